@@ -50,9 +50,11 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
     { board: neighbours, gap: margin },
     { board: shortenCells(neighbours, "short"), gap: margin, legend: short },
     { board: alike, gap: margin },
+    ...(narrow === undefined ? [] : [{ board: shortenCells(alike, "narrow"), gap: margin, legend: narrow } as const]),
     { board: shortenCells(alike, "short"), gap: margin, legend: short },
     ...nearer(shortenCells(board, "shortest"), shortest),
     { board: shared, gap: margin },
+    ...(narrow === undefined ? [] : nearer(shortenCells(shared, "narrow"), narrow)),
     { board: shortenCells(shared, "short"), gap: margin, legend: short },
   ];
   const fitting = candidates.find((candidate) => leastWidth(candidate) <= style.width);

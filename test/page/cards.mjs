@@ -41,11 +41,11 @@ function stateAtFirst({ leader }, sid, role) {
 
 function textOf({ state, vote, serves, isPaused, leader }, role) {
   if (isPaused) return /^paused$/;
-  if (state === "LEADING") return serves ? /^LEADS$/ : /^elected$/;
-  if (state === "FOLLOWING") return new RegExp(`^follows( S${leader})?$`);
-  if (state === "OBSERVING") return /^observes$/;
+  if (state === "LEADING") return serves ? /^LEADING$/ : /^\(LEADING\)$/;
+  if (state === "FOLLOWING") return new RegExp(`^FOLLOWING( S${leader})?$`);
+  if (state === "OBSERVING") return /^OBSERVING$/;
   if (state !== "LOOKING") return new RegExp(`^${state}$`);
-  if (!vote || role === "observer") return /^no vote$/;
+  if (!vote || role === "observer") return /^LOOKING$/;
   const zxid = BigInt(vote.zxid);
   return new RegExp(`^\\(${vote.leader}, (${zxid >> 32n}:)?${zxid & 0xffff_ffffn}(, e${vote.peerEpoch})?\\)$`);
 }

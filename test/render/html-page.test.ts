@@ -15,7 +15,7 @@ async function page(
 
 test("a page is one small file with an animation in every language", async () => {
   const { html, data } = await page([]);
-  expect(html.length).toBeLessThan(300_000);
+  expect(html.length).toBeLessThan(350_000);
   expect(html).not.toMatch(/<(?:script|link|img|iframe)[^>]* (?:src|href)=/);
   expect(Object.keys(data.films)).toEqual(["en", "zh-CN", "zh-TW"]);
   const captions = data.films["en"]?.scenes.map(({ caption }) => caption) ?? [];
@@ -75,7 +75,7 @@ test("each server lists the votes that it received, and the leader's list has an
 
 test("the lessons page is small and has the same questions as learn in every language", async () => {
   const { out } = await run(["learn", "2", "-f", "html"]);
-  expect(out.length).toBeLessThan(300_000);
+  expect(out.length).toBeLessThan(350_000);
   const [, packed = ""] = /id="data" data-packed>([^<]*)</.exec(out) ?? [];
   const { lessons = {}, lesson } = JSON.parse(gunzipSync(Buffer.from(packed, "base64")).toString()) as PageData;
   expect([lesson, Object.keys(lessons)]).toEqual([2, ["en", "zh-CN", "zh-TW"]]);

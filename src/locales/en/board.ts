@@ -251,7 +251,7 @@ export const en = {
   noLeaderOutcome: {
     none: "there is no leader",
     deserted: "no leader has a majority",
-    open: "the logs end before a leader is elected",
+    open: "the logs end before anybody is elected",
     unknown: "the logs do not show who the leader is",
   },
   /** Those who belong to the ensemble since a reconfiguration. */

@@ -74,3 +74,8 @@ export interface BoardCell {
   /** It is what the trace tells of its server up to this line; the header is line 1. */
   readonly line?: number;
 }
+
+/** Returns a row's label followed by its count, for formats that have no column for counts. */
+export function labelWithCount({ label, count }: BoardRow): string {
+  return count === undefined ? label : `${label} (${count})`;
+}

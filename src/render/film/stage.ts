@@ -1,5 +1,7 @@
 /** Draws a scene as SVG: a row of servers, with the current message above them and the board below. */
+
 import type { BoardCell, BoardRow } from "../board/board.ts";
+import { labelWithCount } from "../board/board.ts";
 import { drawElectionArrows, drawVoteArrows } from "../picture/arrows.ts";
 import { drawCell, drawLifelines, drawRowLabel } from "../picture/cells.ts";
 import { paintAttributes } from "../picture/colours.ts";
@@ -132,9 +134,10 @@ function rowParts(rows: readonly BoardRow[], row: BoardRow, at: number, layout: 
   if (!place) return [];
   const above = rows[at - 1];
   const middle = (place.top + place.bottom) / 2;
+  const labelled = { ...row, label: labelWithCount(row) };
   const label = size.isNarrow
-    ? [labelAbove(row, place)]
-    : drawRowLabel(row, middle, {
+    ? [labelAbove(labelled, place)]
+    : drawRowLabel(labelled, middle, {
         left: 0,
         room: row.cells.length === 0 ? size.width : 170,
         height: maxSideLabelHeight(layout.rows, at),

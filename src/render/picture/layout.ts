@@ -5,6 +5,8 @@ export const width = 1280;
 const least = 720;
 export const margin = 48;
 export const labelWidth = 216;
+/** Width of the column with the vote counts, if the board has one. */
+export const countWidth = 120;
 /** Distances between two rows, in px: without arrows, with changed votes, with the votes that elected. */
 const gaps = { plain: 10, taken: 54, elected: 78 };
 const highest = 56;
@@ -39,13 +41,16 @@ export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): nu
   return place ? place.bottom - place.top + Math.min(...gaps, gaps.length === 0 ? 0 : Number.POSITIVE_INFINITY) : 0;
 }
 
-/** @param top of the first row */
-export function computeLayout({ columns, rows }: Board, top: number): Layout {
-  const lanes = width - 2 * margin - labelWidth;
+/**
+ * @param top the space above the first row
+ * @param bottom the space below the last row
+ */
+export function computeLayout({ columns, counts, rows }: Board, top: number, bottom: number): Layout {
+  const lanes = width - 2 * margin - labelWidth - (counts === undefined ? 0 : countWidth);
   const each = lanes / Math.max(columns.length, 1);
   const own = rows.map((row, at) => (at === 0 ? 0 : row.elected ? gaps.elected : row.taken ? gaps.taken : gaps.plain));
   const sum = own.reduce((all, gap) => all + gap, 0);
-  const room = least - 84 - top;
+  const room = least - bottom - top;
   const isTight = sum + lowest * rows.length > room && sum * tight.gap + tight.row * rows.length <= room;
   const high = isTight ? tight.row : Math.max(lowest, Math.min(highest, (room - sum) / rows.length));
   const left = room - sum - high * rows.length;
@@ -60,6 +65,6 @@ export function computeLayout({ columns, rows }: Board, top: number): Layout {
     lane: (column) => margin + labelWidth + each * (column + 0.5),
     cellWidth: Math.min(136, each - 14),
     rows: places,
-    height: Math.max(least, y + 84),
+    height: Math.max(least, y + bottom),
   };
 }

@@ -1,5 +1,7 @@
 /** The board as a sequence diagram of Mermaid, which GitHub and many editors draw. */
+
 import type { BoardCell, BoardRow } from "../board/board.ts";
+import { labelWithCount } from "../board/board.ts";
 import type { Slide } from "./slide.ts";
 
 export function slideToMermaid({ title, rule, why, board }: Slide): string {
@@ -10,7 +12,7 @@ export function slideToMermaid({ title, rule, why, board }: Slide): string {
     ...board.columns.map((column, at) => `participant ${names[at]} as ${plain(column)}`),
     note(all, title),
     ...board.rows.flatMap((row, at) => [
-      note(all, row.label),
+      note(all, labelWithCount(row)),
       ...messages(row, names),
       ...news(row, board.rows[at - 1]).map(({ cell, column }) => note(String(names[column]), cell.text)),
     ]),

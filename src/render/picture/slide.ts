@@ -2,11 +2,12 @@
 
 import type { Block } from "../blocks.ts";
 import type { Board, BoardRow } from "../board/board.ts";
+import { labelWithCount } from "../board/board.ts";
 import { dropShortOnlyRows, mergeEqualColumns } from "../board/columns.ts";
 import { drawElectionArrows, drawVoteArrows } from "./arrows.ts";
 import { drawCell, drawLifelines, drawRowLabel } from "./cells.ts";
 import { darkStyle, paintAttributes } from "./colours.ts";
-import { computeLayout, type Layout, labelWidth, margin, maxSideLabelHeight, width } from "./layout.ts";
+import { computeLayout, countWidth, type Layout, labelWidth, margin, maxSideLabelHeight, width } from "./layout.ts";
 import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
 import { drawCentredText, drawText, fitText } from "./text.ts";
 
@@ -42,9 +43,9 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
   const size = Math.min(34, ...title.map((line) => (width - 2 * margin) / emWidth(line, true)));
   const below = (title.length - 1) * 32;
   const top = 150 + below + (rule.length - 1) * 22;
-  const layout = computeLayout(board, top);
-  const { height } = layout;
   const why = wrapToEmWidth(slide.why, (width - 2 * margin) / 20, 2, true);
+  const layout = computeLayout(board, top, 84 + Math.max(0, why.length - 1) * 26);
+  const { height } = layout;
   const content = [
     svgElement("title", {}, escapeXml(slide.title)),
     svgElement("desc", {}, escapeXml(describe(slide))),
@@ -53,6 +54,7 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
     ...title.map((line, at) => drawText(line, { x: margin, y: 56 + at * 32, size, weight: 800 })),
     ...rule.map((line, at) => drawText(line, { x: margin, y: 86 + below + at * 22, size: 18, colour: "quiet" })),
     ...heads(board, layout, top),
+    ...(board.counts === undefined ? [] : [drawCount(board.counts, top - 24, false)]),
     ...board.rows.flatMap((row, at) => rowParts(board, row, at, layout)),
     ...why.map((line, at) =>
       drawText(line, { x: margin, y: height - 40 - (why.length - 1 - at) * 26, size: 20, weight: 600 }),
@@ -87,6 +89,13 @@ function heads({ columns }: Board, { lane, cellWidth }: Layout, top: number): st
   });
 }
 
+/** Draws a text in the column of the vote counts. */
+function drawCount(text: string, y: number, decides: boolean): string {
+  const fit = fitText(text, { width: countWidth - 4, height: 26, most: 18, isBold: true });
+  const look = decides ? ({ weight: 700, colour: "leader" } as const) : ({ weight: 500, colour: "quiet" } as const);
+  return drawCentredText(fit, { x: width - margin - countWidth / 2, y, ...look });
+}
+
 function rowParts(board: Board, row: BoardRow, at: number, layout: Layout): string[] {
   const place = layout.rows[at];
   if (!place) return [];
@@ -104,13 +113,17 @@ function rowParts(board: Board, row: BoardRow, at: number, layout: Layout): stri
     ...(row.taken ? drawVoteArrows(row.taken, place, layout) : []),
     ...(row.elected ? drawElectionArrows(row.elected, place, layout, margin) : []),
     ...row.cells.flatMap((cell, column) => drawCell(cell, column, { place, layout, isEnd: at === last })),
+    ...(row.count === undefined ? [] : [drawCount(row.count, middle, row.decides === true)]),
   ];
 }
 
 /** The picture in words, row by row, for those who hear it. */
 function describe({ rule, why, board }: Slide): string {
-  const rows = board.rows.map(({ label: name, cells }) => {
-    return [name, ...cells.map(({ text: cell }, column) => `${board.columns[column]} ${cell}`)].join("; ");
+  const rows = board.rows.map((row) => {
+    const { cells } = row;
+    return [labelWithCount(row), ...cells.map(({ text: cell }, column) => `${board.columns[column]} ${cell}`)].join(
+      "; ",
+    );
   });
   // Sentences have their full stop, and rows have none.
   return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");

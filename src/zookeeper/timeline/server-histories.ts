@@ -48,9 +48,10 @@ export class ServerHistories {
     events.forEach((event, index) => {
       if (event.type === "vote") this.#votes.get(event.sid)?.push(index);
       if (event.type !== "state" && event.type !== "decide" && event.type !== "phase") return;
-      const before = now.get(event.sid);
-      const after = before && roleAfter(before, event, index);
-      if (!after || after === before) return;
+      // A log may be of a server that the configuration does not list.
+      const before = now.get(event.sid) ?? { leader: null, serves: false, lookedAt: -1 };
+      const after = roleAfter(before, event, index);
+      if (after === before) return;
       now.set(event.sid, after);
       this.#roles.change(event.sid, index, after);
     });

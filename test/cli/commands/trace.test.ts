@@ -238,7 +238,7 @@ test("trace asks for a log if it has no argument and no pipe", async () => {
 test("on a terminal, trace shows the last elections as a board unless a format or a pipe is given", async () => {
   const files = { "zookeeper-1.log": readFileSync(join(folder, "leader-crash/zookeeper-1.log"), "utf8") };
   const shown = await run(["trace", "zookeeper-1.log"], { files, columns: 80 });
-  expect(shown.out).toContain("most votes");
+  expect(shown.out).toContain("round 1");
   const { out } = await run(["trace", "zookeeper-1.log"], { files });
   expect(out).toMatch(/^\{"type":"trace"/);
   expect((await run(["trace", "zookeeper-1.log", "--json"], { files, columns: 80 })).out).toBe(out);

@@ -99,7 +99,7 @@ test("the environment sets the language, --lang overrides it, and data is not tr
   expect((await run(["simulate", "no-quorum"], { env: { ...env, LC_ALL: "zh_CN.UTF-8" } })).out).toContain(
     "没有 Leader",
   );
-  expect((await run(["simulate", "no-quorum", "--lang", "en"], { env })).out).toContain("nobody leads");
+  expect((await run(["simulate", "no-quorum", "--lang", "en"], { env })).out).toContain("there is no leader");
   expect((await run(["scenarios", "--lang", "zh-CN"])).out).toContain("五台服务器只启动了两台");
   for (const format of ["ndjson", "json", "csv"]) {
     const argv = ["simulate", "no-quorum", "-f", format];

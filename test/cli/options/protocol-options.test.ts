@@ -178,7 +178,7 @@ describe("--protocol and --set", () => {
   test("run another protocol's scenario under ZooKeeper", async () => {
     const { code, out, err } = await run(["simulate", "talk.yaml", "--protocol", "zookeeper"], { files });
     expect({ code, err }).toEqual({ code: 0, err: "zk-elect: note: zookeeper ignores say, lead\n" });
-    expect(out).toContain("S2 becomes the leader");
+    expect(out).toContain("S2 becomes and stays the leader");
   });
 
   test("ignore a setting of another protocol, with a note", async () => {

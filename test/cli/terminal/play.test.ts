@@ -10,7 +10,7 @@ test("--play shows a row at a time, goes back to one, and stops", async () => {
   const rows = out
     .replace(/\p{Cc}\[\d[AK]/gu, "")
     .split("\n")
-    .filter((line) => /follows|fail |round/.test(line) && /^ \S|^ {3}\S/.test(line));
+    .filter((line) => /FOLLOWING|fail |round/.test(line) && /^ \S|^ {3}\S/.test(line));
   expect(rows.map((line) => line.trim().split(/ {2,}/)[0])).toEqual(["at first", "S3 and S5 fail", "at first"]);
 });
 

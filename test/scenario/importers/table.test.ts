@@ -207,9 +207,9 @@ test("whatever the servers, in whatever order of columns and layout, a table say
 test("who looks for a leader beside one that leads comes to it", async () => {
   const table = "sid,zxid,state\n1,8,LOOKING\n2,8,LEADING\n3,8,FOLLOWING\n";
   const shown = async (...more: string[]) => (await run(["simulate", "-", ...more], { stdin: table })).out;
-  expect(await shown()).toMatch(/S1 starts, joins +follows +LEADS/);
-  expect(await shown("--fail", "2")).toMatch(/S1 starts, joins.*S2 fails/s);
-  expect(await shown("--leader", "1")).toMatch(/at first +LEADS +follows +follows/);
+  expect(await shown()).toMatch(/S1 joins S2 +FOLLOWING +LEADING/);
+  expect(await shown("--fail", "2")).toMatch(/S1 joins S2.*S2 fails/s);
+  expect(await shown("--leader", "1")).toMatch(/at first +LEADING +FOLLOWING +FOLLOWING/);
   // A leader that nobody follows yet is taken to have its followers.
   expect(await read(table.replace("FOLLOWING", "LOOKING"), "-")).toMatchObject({ leader: 2, steps: [] });
 });

@@ -158,9 +158,9 @@ test.each([
   "svg",
   "mermaid",
   "html",
-])("the format %s labels round 1 and names the states", async (format) => {
+])("the format %s has round 1, the vote counts and the state names", async (format) => {
   const { out } = await run(["simulate", "five-server-restart", "-f", format]);
-  for (const text of ["round 1", "LOOKING", "FOLLOWING", "LEADING"]) expect(out).toContain(text);
+  for (const text of ["round 1", "S2: 3", "LOOKING", "FOLLOWING", "LEADING"]) expect(out).toContain(text);
 });
 
 test("the board says why a late server's own vote changes nothing", async () => {

@@ -1,11 +1,10 @@
-/** The board shows what the trace says: each cell, each count, and how it ends. */
+/** The layout and the sentences of the board. `referee/board.test.ts` checks its cells and counts against the trace. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { en } from "../../../src/locales/en/board.ts";
-import type { Board, BoardRow } from "../../../src/render/board/board.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import type { Header, ResultEvent, TraceEvent, TraceLine, Vote } from "../../../src/trace/format/events.ts";
+import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/view/trace-view.ts";
 import { renderElectionBoard } from "../../../src/zookeeper/views/board/index.ts";
 import { run } from "../../cli/fake-io.ts";
@@ -27,70 +26,6 @@ function traceOf(lines: readonly TraceLine[]): Trace {
     result: lines.at(-1) as ResultEvent,
   };
 }
-
-/** The whole board, nothing folded. */
-function boardOf(trace: Trace): Board {
-  const told = { words: en, signs: symbolsFor(false), title: undefined, full: true };
-  const block = renderElectionBoard(new TraceView(trace), told).find(({ kind }) => kind === "board");
-  if (block?.kind !== "board") throw new Error("there is no board");
-  return block.board;
-}
-
-/** By the events alone: what each server votes or is at the end. */
-function lastOf({ header, events, result }: Trace): string[] {
-  const paused = new Set<number>();
-  const started = new Set<number>();
-  const votes = new Map<number, Vote>();
-  const observers = new Set(header.cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : [])));
-  if (header.cluster.leader != null)
-    for (const { sid, state } of result.servers) if (state !== "DOWN") started.add(sid);
-  for (const event of events) {
-    if (event.type === "step") {
-      const { pause, resume } = event.action as { pause?: number[]; resume?: number[] };
-      for (const sid of pause ?? []) paused.add(sid);
-      for (const sid of resume ?? []) paused.delete(sid);
-    } else if (event.type === "vote") votes.set(event.sid, event.vote);
-    else if (event.type === "state") {
-      started.add(event.sid);
-      if (event.to === "DOWN") paused.delete(event.sid);
-    }
-  }
-  return result.servers.map(({ sid, state }) => {
-    if (paused.has(sid)) return "paused";
-    if (state === "DOWN") return started.has(sid) ? "down" : "off";
-    if (state === "LOOKING") return observers.has(sid) ? "no vote" : `(${votes.get(sid)?.leader},`;
-    return { LEADING: "leads", FOLLOWING: "follows", OBSERVING: "observes" }[state];
-  });
-}
-
-/** A cell as `lastOf` says it: whom a server follows is not told there, nor what the one it votes for has. */
-function plain(text: string): string {
-  if (text === "LEADS" || text === "elected") return "leads";
-  return /^(\(\d+,|follows)/.exec(text)?.[0] ?? text;
-}
-
-function lastCells({ rows }: Board): string[] {
-  const states = rows.filter(({ cells, label }) => cells.length > 0 && label !== en.lastWrite);
-  return (states.at(-1)?.cells ?? []).map(({ text }) => plain(text));
-}
-
-describe("the board of any simulation", () => {
-  test("ends as the trace does, marks what changed, and counts who votes alike", property, () => {
-    fc.assert(
-      fc.property(runOf(), ({ cluster }) => {
-        const trace = traceOf(linesOf(cluster));
-        const board = boardOf(trace);
-        const last = lastOf(trace);
-        const shown = lastCells(board);
-        // Where nothing but a split network is shown, nobody has started.
-        expect(shown.length > 0 ? shown : last.map(() => "off")).toEqual(last);
-        const rows = board.rows.filter(({ onlyShort }) => !onlyShort);
-        for (const [at, row] of rows.entries()) expect(wrongIn(row, rows[at - 1], trace)).toEqual([]);
-      }),
-      runs(150),
-    );
-  });
-});
 
 test("a step alone is told as if the story ended with it", property, () => {
   const toldOf = (cluster: Cluster, step: number) => {
@@ -124,24 +59,6 @@ test("a step alone has no title, no writes and no outage of others, in any forma
   expect(await shown("simulate raft-stale-leader --step 2")).toMatch(/^1 write: (?!.*1,300 ms)/s);
 });
 
-/** What is wrong in a row of votes, for somebody who only reads the cells. */
-function wrongIn(row: BoardRow, above: BoardRow | undefined, { header }: Trace): string[] {
-  const isVote = (text: string | undefined) => text?.startsWith("(") === true;
-  const wrong = row.cells.flatMap(({ text, changed = false }, column) => {
-    const before = above?.cells[column]?.text;
-    const differs = isVote(before) && isVote(text) && before !== text;
-    return changed && !differs ? [`${row.label}: ${text} is marked below ${before}`] : [];
-  });
-  const voters = header.cluster.servers.filter(({ role }) => role === "participant");
-  const isPlain = voters.every(({ group }) => group === undefined) && !row.count?.includes("|");
-  if (row.count === undefined || !isPlain) return wrong;
-  const cells = row.cells.map(({ text }) => text).filter(isVote);
-  const most = Math.max(0, ...cells.map((text) => cells.filter((other) => other === text).length));
-  const needed = Math.floor(voters.length / 2) + 1;
-  const expected = `${most} of ${voters.length}${most >= needed ? " ✔" : ""}`;
-  return row.count === expected ? wrong : [...wrong, `${row.label}: ${row.count}, and not ${expected}`];
-}
-
 describe("a built-in scenario fits the screen", () => {
   const cases = zookeeperScenarios.flatMap(({ name }) => ["en", "zh-CN", "zh-TW"].map((lang) => ({ name, lang })));
 
@@ -163,7 +80,9 @@ test("who has been looking since before is named where others begin anew in its 
   const { out } = await run(["simulate", "my.yaml"], {
     files: { "my.yaml": `{ servers: 3, leader: 3, steps: ${steps} }` },
   });
-  expect(out.replace(/\s+/g, " ")).toContain("S1 is in election 3 already, so S2 and S3 begin anew in it.");
+  expect(out.replace(/\s+/g, " ")).toContain(
+    "S1 was already in election 3, so S2 and S3 voted again in that election.",
+  );
 });
 
 async function shown(words: string, files: Record<string, string> = {}): Promise<string> {
@@ -171,35 +90,35 @@ async function shown(words: string, files: Record<string, string> = {}): Promise
   return out;
 }
 
-test("each side of a split network has its own count, in the order of the sides", async () => {
+test("each side of a split network has its own count, and the highest comes first", async () => {
   const split = "simulate --servers 5 --leader 5 --partition";
-  expect(await shown(`${split} 1,2,3/4,5`)).toContain("3 of 5 ✔ | 2 of 5");
-  expect(await shown(`${split} 4,5/1,2,3`)).toContain("2 of 5 | 3 of 5 ✔");
-  expect(await shown(`${split} 1,2,3/4,5 --lang zh`)).toContain("3/5 过半 | 2/5");
-  expect(await shown(`${split} 1,2/4,5/3`)).toContain("2 | 2 | 1 of 5");
+  expect(await shown(`${split} 1,2,3/4,5`)).toContain("S3: 3 ✔, S5: 2");
+  expect(await shown(`${split} 4,5/1,2,3`)).toContain("S3: 3 ✔, S5: 2");
+  expect(await shown(`${split} 1,2,3/4,5 --lang zh`)).toContain("S3: 3 过半");
+  expect(await shown(`${split} 1,2/4,5/3`)).toContain("S2: 2");
 });
 
 test("the vote that is explained is the winner's, and why a better one lost is told", async () => {
   const split = await shown("simulate partition");
-  expect(split).toContain("(5, 8): a vote for S5");
-  expect(split).toContain("Why not S2, which had the newest write? It was cut off");
+  expect(split).toContain("(5, 8) is a vote for S5");
+  expect(split).toContain("Why not S2, whose zxid is higher? It was cut off");
   const servers = [1, 2, 3].map((sid) => `{ sid: ${sid}, group: 1, weight: ${sid === 3 ? 0 : 1} }`);
   const weights = (await shown("simulate my.yaml", { "my.yaml": `{ servers: [${servers}] }` })).replace(/\s+/g, " ");
-  expect(weights).toContain("(2, 0): a vote for S2");
+  expect(weights).toContain("(2, 0) is a vote for S2");
   expect(weights).toContain("1 group (S1 S2), and S3 with weight 0");
-  expect(weights).toContain("Why not S3, whose id is the largest? Its weight is 0");
+  expect(weights).toContain("Why not S3, whose sid is higher? Its weight is 0");
 });
 
 test("where nobody wrote, no write is newer, and who wins after any write is told", async () => {
   for (const command of ["simulate", "explain"]) {
     const text = (await shown(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
     expect(text).not.toMatch(/newest last write|: newer last write/);
-    expect(text).toContain("all would have the same last write, and S4 would win by its larger id");
+    expect(text).toContain("all zxids would be equal, and S4 would win by its higher sid");
   }
 });
 
 test("a leader to which nothing happens is shown, with what shows an election", async () => {
-  expect(await shown("simulate --servers 5 --leader 3")).toMatch(/at first +follows +follows +LEADS/);
+  expect(await shown("simulate --servers 5 --leader 3")).toMatch(/at first +FOLLOWING +FOLLOWING +LEADING/);
   expect(await shown("explain --servers 5 --leader 3")).toContain("--fail 3");
   expect(await shown("quiz --servers 5 --leader 3")).toContain("no election here");
 });
@@ -207,23 +126,23 @@ test("a leader to which nothing happens is shown, with what shows an election", 
 test("what decides is on the board, however little room there is", async () => {
   expect(await shown("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,2")).toContain("(5,7,e2)");
   const short = await shown("simulate --servers 7 --zxid 8,8,8,7,7,7,7 --epoch 1,1,1,2,2,2,2");
-  expect(short).toMatch(/epoch is +1 +1 +1 +2 +2 +2 +2\n/);
+  expect(short).toMatch(/epoch +1 +1 +1 +2 +2 +2 +2\n/);
   expect(short).toContain('"S7" means a vote for S7');
 });
 
 test.each([7, 8, 9])("%i servers that start one by one fit one board", async (count) => {
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const text = await shown(`simulate --servers ${count} --start ${sids}`);
-  expect(text.match(/most votes/g)).toHaveLength(1);
+  expect(text.match(/ votes$/gm)).toHaveLength(1);
   expect(text.split("\n").filter((line) => line.length > 80)).toEqual([]);
 });
 
-test("no leader is said to have served in epoch 0, and no epoch is spoken of where nobody gave one", async () => {
+test("no leader is said to have served in epoch 0", async () => {
   const led = "simulate --servers 5 --leader 3 --zxid 8 --fail 3";
   const text = await shown(`${led} --write 2`);
   expect(text).toContain("0:8 is write 8; the number before the colon rises with each new leader.");
-  expect(text).not.toContain("epoch");
-  expect(await shown(`${led} --write 2 --lang zh`)).not.toContain("epoch");
+  expect(text).not.toContain("epoch 0");
+  expect(await shown(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
   expect(await shown(`${led} --phases`)).toContain("epoch 1: the first, since none is given");
   // Servers that have never had a leader have accepted none.
   expect(await shown("simulate --servers 3 --phases")).toContain("highest acceptedEpoch of a quorum (S1,S3) is 0");
@@ -231,7 +150,7 @@ test("no leader is said to have served in epoch 0, and no epoch is spoken of whe
 
 test("in Chinese, several writes are several", async () => {
   const text = (await shown("simulate --servers 3 --zxid 5,5,9 --start 1,2,3 --lang zh")).replace(/\s+/g, "");
-  expect(text).toContain("删除写入6到9：其他服务器都没有，这些写入");
+  expect(text).toContain("删除zxid为6到9的事务：其他服务器都没有这些事务");
 });
 
 test("where columns are narrow, the words of a label stay whole", async () => {
@@ -244,10 +163,10 @@ test("where columns are narrow, the words of a label stay whole", async () => {
 test("why a server that comes back does not lead is told where it comes back", async () => {
   const text = async (words: string) => (await shown(words)).replace(/\s+/g, " ");
   const again = "simulate --servers 3 --leader 1 --fail 1 --restart 1";
-  expect(await text(again)).toContain("Why does S1 not lead again? S3 led already when it came back");
+  expect(await text(again)).toContain("Why does S1 not lead again? It came back after S3 was elected");
   expect(await text(`${again} --step 1`)).not.toContain("Why does");
   const other = await text("simulate --servers 5 --leader 3 --fail 5 --fail 3 --restart 5");
-  expect(other).toContain("Why not S5, whose id is the largest? S4 led already when it came back");
+  expect(other).toContain("Why not S5, whose sid is higher? It came back after S4 was elected");
   const whyNot = await text("explain --servers 3 --leader 3 --fail 3 --restart 3 --why-not 3");
   expect(whyNot).toContain("S2 led already when it came back");
   expect(whyNot).toContain("It wins if it stays up.");
@@ -255,4 +174,20 @@ test("why a server that comes back does not lead is told where it comes back", a
   expect(await text("explain --servers 3 --leader 3 --fail 3 --why-not 3")).toContain(
     "It was down. Smallest change It wins if it is up",
   );
+});
+
+test("two LEADING servers are reported in every language, and a leader that does not serve is in parentheses", async () => {
+  const command = "simulate --servers 3 --latency 1-600 --seed 53";
+  const text = await shown(command);
+  expect(text).toMatch(/S3 is elected +\(1, 0\) +\(LEADING\) +\(LEADING\)/);
+  expect(text).toContain("S2 and S3 were LEADING at the same time for 19.6 s.");
+  expect(await shown(`${command} -f svg`)).toContain("S2 and S3 were LEADING at the same time");
+  expect(await shown(`${command} --lang zh-CN`)).toContain("S2、S3 曾同时处于 LEADING 状态");
+  expect(await shown(`${command} --lang zh-TW`)).toContain("S2、S3 曾同時處於 LEADING 狀態");
+});
+
+test("a lost write is not blamed on a crash that the scenario does not have", async () => {
+  const text = await shown("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,1 --leader 3 --fail 3,5");
+  expect(text.replace(/\s+/g, " ")).toMatch(/Write 8 is lost.* can cause this \(ZOOKEEPER-4643\)/);
+  expect(text).not.toContain("crashed");
 });

@@ -10,10 +10,22 @@ async function said(command: string, words: string, files: Record<string, string
 const restarted = "--servers 3 --leader 3 --write 5 --fail 3";
 
 test.each([
-  ["two writes of a new epoch", `${restarted} --write 2 --restart 3`, "S3 lacked writes 1:1 and 1:2"],
-  ["more than there were before", `${restarted} --write 7 --restart 3`, "S3 lacked writes 1:1 to 1:7"],
+  [
+    "two writes of a new epoch",
+    `${restarted} --write 2 --restart 3`,
+    "S3 the writes that it was missing (zxid 1:1 and 1:2)",
+  ],
+  [
+    "more than there were before",
+    `${restarted} --write 7 --restart 3`,
+    "S3 the writes that it was missing (zxid 1:1 to 1:7)",
+  ],
   ["what it has deleted", "deposed-leader-late", "S3 deletes writes 1:9 and 1:10"],
-  ["last writes of several epochs", "--servers 3 --zxid 1:3,1:3,2:8", "S1 and S2 lacked writes 2:1 to 2:8"],
+  [
+    "last writes of several epochs",
+    "--servers 3 --zxid 1:3,1:3,2:8",
+    "S1 and S2 the writes that they were missing (zxid 2:1 to 2:8)",
+  ],
 ])("writes are named with their epoch where another has the same number: %s", async (_, flags, words) => {
   expect(await said("simulate", flags)).toContain(words);
   expect(await said("explain", flags)).toContain(words);
@@ -39,10 +51,10 @@ test.each([
 
 test("everybody that lacked writes is named, in one sentence where they lacked different ones", async () => {
   const flags = "--servers 5 --zxid 9,5,6,7,8";
-  const words = "S2-S5 lacked up to 4 writes and got them from S1.";
+  const words = "S1 sent S2-S5 the writes that they were missing, up to 4 each.";
   expect(await said("simulate", flags)).toContain(words);
   expect(await said("explain", flags)).toContain(words);
-  expect(await said("explain", `${flags} --lang zh-CN`)).toContain("S2-S5 最多缺少 4 次写入");
+  expect(await said("explain", `${flags} --lang zh-CN`)).toContain("S2-S5 最多缺少 4 个事务");
 });
 
 test("the vote that is explained is one that a cell shows", async () => {
@@ -50,6 +62,6 @@ test("the vote that is explained is one that a cell shows", async () => {
   const groups = ["group.1=1:2:3", "group.2=4:5:6", "group.3=7:8:9", "weight.9=0"];
   const flags = "zoo.cfg --zxid 8 --leader 8 --fail 1,2,4,8";
   const text = await said("simulate", flags, { "zoo.cfg": [...members, ...groups].join("\n") });
-  expect(text).toContain("(7, 8): a vote for S7");
-  expect(text).toContain("*(7, 8)");
+  expect(text).toContain("(7, 8) is a vote for S7");
+  expect(text).toMatch(/\*\(7, ?8\)/);
 });

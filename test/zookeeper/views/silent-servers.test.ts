@@ -21,7 +21,7 @@ test.each([
   ["paused-leader", "Leader S3 falls silent: S2 becomes the leader.", "S3 silent: the others"],
   ["deposed-leader", "Leader S3 falls silent: S2 becomes the leader.", "exactly 2 vote", "S3 silent: the others"],
   ["leader-crash", "Leader S3 goes down: S5 becomes the leader.", "4 are up", "S3 down"],
-  ["removed-member", "Leader S2 goes down: nobody leads.", "exactly 2 are up", "S2 down"],
+  ["removed-member", "Leader S2 goes down: there is no leader.", "exactly 2 are up", "S2 down"],
 ])("why there was an election, and who had no part in it: %s", async (folder, ...texts) => {
   const told = await fixture(folder);
   for (const text of texts) expect(told).toContain(text);
@@ -55,7 +55,7 @@ function frozenMajority(...later: readonly object[]): string {
 
 test("followers that do not notice that their leader is gone are silent, and lose by no number", async () => {
   const told = await toldOf(frozenMajority());
-  expect(told).toContain("Leader S3 loses its majority: nobody leads.");
+  expect(told).toContain("Leader S3 loses its majority: there is no leader.");
   expect(told).toContain("it hears nothing from S1 and S2, which are frozen or cut off");
   expect(told).toContain("only 1 votes");
   expect(told).toContain("S1, S2 silent: the others heard nothing from them");
@@ -77,15 +77,15 @@ test("who votes seconds later has a row of its own, and the time until then is n
   );
   const told = await toldOf(trace);
   expect(told).toMatch(
-    /silent silent \(3, 2\) 1 of 3 .*\(1, 2\) silent \(3, 2\) 1 of 3 .*\*\(3, 2\) silent \(3, 2\) 2 of 3/,
+    /silent silent \(3, 2\) S3: 1 .*\(1, 2\) silent \(3, 2\) 1 each .*\*\(3, 2\) silent \(3, 2\) S3: 2/,
   );
   expect(told).toContain("4,000 until enough servers were back, 20 for the votes, 200 wait, 80 until S3 serves");
 });
 
 test("servers that are started one after another have a row each", async () => {
   const told = await fixture("cold-start-sequential");
-  expect(told).toMatch(/\(1, 0\) off off off off 1 of 5 .*\(1, 0\) \(2, 0\) off off off 1 of 5 /);
-  expect(told).toMatch(/\(2, 0\) \(2, 0\) \(3, 0\) off off 2 of 5 /);
+  expect(told).toMatch(/\(1, 0\) off off off off S1: 1 .*\(1, 0\) \(2, 0\) off off off 1 each /);
+  expect(told).toMatch(/\(2, 0\) \(2, 0\) \(3, 0\) off off S2: 2, S3: 1 /);
 });
 
 test("a follower that is well looks at once", async () => {
@@ -112,5 +112,5 @@ test("who leads beside the leader when a part of the logs begins is not heard an
     .replace('"leader":3', '"leader":2')
     .replace(/("sid":2,.*?)"FOLLOWING"/, '$1"LEADING"');
   const [header = "", , , , result = ""] = leaders.split("\n");
-  expect(await toldOf(`${header}\n${result}\n`)).toContain("at first follows LEADS silent");
+  expect(await toldOf(`${header}\n${result}\n`)).toContain("at first FOLLOWING LEADING silent");
 });

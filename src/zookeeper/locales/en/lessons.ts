@@ -52,18 +52,18 @@ export const en: LessonMessages = {
     vote: {
       title: "what is in a vote",
       lines: [
-        "(4, 8) is a vote for server S4, whose last write is number 8.",
+        "(4, 8) is a vote for server S4, whose zxid (its last write) is 8.",
         "Each server votes for itself at first, and tells the others.",
-        "Then it changes to the best vote that it hears: the newer last write wins.",
-        "Only where the last writes are the same, the larger server id wins.",
+        "Then it changes to the best vote that it hears: the higher zxid wins.",
+        "If the zxids are the same, the higher server id (sid) wins.",
         "Here S5 has the largest id, but S3 has the newest write:",
       ],
     },
     rounds: {
       title: "an election, round by round",
       lines: [
-        "Read it downwards: a column is a server, a row is what all of them do then.",
-        "S3, the leader, fails, and S5 with it. The other three vote for themselves.",
+        "Read it downwards: a column is a server, and a row is one moment or round.",
+        "Leader S3 and S5 fail. Round 1: the others are LOOKING and vote for themselves.",
         "Round 2: they have heard each other. S1 and S4 change their votes (*).",
         "S2 has 3 of 5 votes, more than half. After 200 ms without a better one it leads.",
         "S4 lacked write 8 and gets it from S2. Then clients are served again:",

@@ -60,7 +60,7 @@ export function renderQuizSheet(
   return [
     ...questions.flatMap((question, at) => {
       const before = questions[at - 1];
-      const isSame = before && JSON.stringify(before.board) === JSON.stringify(question.board);
+      const isSame = before && appearanceOf(before.board) === appearanceOf(question.board);
       return renderQuestion(
         isSame ? { ...question, board: [] } : question,
         quiz.progress(at + 1, undefined, undefined),
@@ -97,4 +97,9 @@ export function renderMarkedAnswers(
     }),
     { kind: "line", text: words.quiz.score(right, questions.length), tone: "strong" },
   ];
+}
+
+/** Returns a key for what a board shows. Equal cells may come from different lines of the trace. */
+function appearanceOf(board: readonly Block[]): string {
+  return JSON.stringify(board, (key, value) => (key === "line" ? undefined : value));
 }

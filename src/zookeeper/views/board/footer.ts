@@ -15,6 +15,7 @@ import {
   findElectionStatements,
   findIdleCluster,
   findNewerElections,
+  findOverlaps,
   findRepetitions,
   findServiceStatements,
 } from "./statements.ts";
@@ -69,7 +70,7 @@ export function renderFooter(
     ...(passedOver ? [describe({ kind: "passed-over", ...passedOver })] : []),
   ]);
   const statements = findElectionStatements(view, chapters);
-  const overlaps = statements.filter(({ kind }) => kind === "overlap").map(describe);
+  const overlaps = describeOverlaps(view, chapters, words);
   const rows = chapters.reduce((sum, { frames }) => sum + frames.length, 0);
   const texts = [
     ...(overlaps.length > 0 ? [words.sentences([...overlaps, words.overlapMeaning(isLog)])] : []),
@@ -79,6 +80,12 @@ export function renderFooter(
     ...findServiceStatements(view, before).map(describe),
   ];
   return texts.flatMap((text): Block[] => (known.has(text) ? [] : [{ kind: "line", text }]));
+}
+
+/** Returns one sentence for each set of servers that were LEADING at the same time. */
+export function describeOverlaps(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string[] {
+  const statements = findOverlaps(timelineOf(view), chapters[0]?.segment.from ?? 0);
+  return statements.map((statement) => describeStatement(statement, words));
 }
 
 export function describeIdleCluster(view: ZooKeeperView, words: BoardMessages): string | undefined {

@@ -9,7 +9,7 @@ import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import { chooseBoardNotation } from "../common/notation.ts";
 import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse.ts";
-import { renderFooter, renderVoteReasons } from "./footer.ts";
+import { describeOverlaps, renderFooter, renderVoteReasons } from "./footer.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "./frames.ts";
 import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
 import { buildBoard } from "./rows.ts";
@@ -52,9 +52,12 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
-  const legend = [renderLegend(view, frames, context), words.rule, describeSpecialCells(view, frames, words)].filter(
-    (text) => text !== "",
-  );
+  const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
+  // A slide has one paragraph above the board and one below it, and no footer.
+  const paragraphs = isSlide
+    ? [words.sentences([needed, special]).trim(), words.rule, ...describeOverlaps(view, all, words)]
+    : [needed, words.rule, special];
+  const legend = paragraphs.filter((text) => text !== "");
   return [
     ...buildBoardHeading({ subject, outcome, legend }, view.trace.header, words),
     { kind: "board", board: buildBoard(frames, context), join: createHeaderJoiner(words) },

@@ -115,7 +115,7 @@ export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperVie
 }
 
 /** Sums up the overlaps since the moment `from`, one statement for each set of servers. */
-function findOverlaps({ overlaps }: Timeline, from: number): FooterStatement[] {
+export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatement[] {
   const shown = overlaps.filter(({ ended }) => !ended || ended.index >= from);
   return groupBy(shown, ({ sids }) => String(sids)).map((same) => ({
     kind: "overlap",
