@@ -37,7 +37,7 @@ export function buildSlide(blocks: readonly Block[]): Slide | undefined {
 
 /** @param command that draws the slide, if it can be said */
 export function slideToSvg(slide: Slide, command: string | undefined, language: string): string {
-  const { board } = slide;
+  const board = slide.board.columns.length > maxLanesWithCounts ? withoutCounts(slide.board) : slide.board;
   const rule = wrapToEmWidth(slide.rule, (width - 2 * margin) / 18, 2);
   const title = titleLines(slide.title);
   const size = Math.min(34, ...title.map((line) => (width - 2 * margin) / emWidth(line, true)));
@@ -87,6 +87,13 @@ function heads({ columns }: Board, { lane, cellWidth }: Layout, top: number): st
     const fit = fitText(name, { width: cellWidth + 10, height: 34, most: 22, isBold: true });
     return drawCentredText(fit, { x: lane(column), y: top - 13 - Math.max(fit.height, 22) / 2, weight: 700 });
   });
+}
+
+/** More lanes than these need the width that the column of vote counts would take. */
+const maxLanesWithCounts = 7;
+
+function withoutCounts({ counts: _, rows, ...board }: Board): Board {
+  return { ...board, rows: rows.map(({ count: _, ...row }) => row) };
 }
 
 /** Draws a text in the column of the vote counts. */
