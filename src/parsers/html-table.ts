@@ -1,4 +1,4 @@
-/** Tables of web pages, as browsers save them, in the signs of a spreadsheet. */
+/** Converts the tables of an HTML page to tab-separated text. */
 
 const rows = /<tr\b[^>]*>([\s\S]*?)(?=<\/?(?:tr|table|tbody|thead|tfoot)\b|$)/gi;
 const cells = /<t[dh]\b[^>]*>([\s\S]*?)(?=<\/?t[dhr]\b|$)/gi;
@@ -12,7 +12,10 @@ const entities: Readonly<Record<string, string>> = {
   emsp: " ",
 };
 
-/** A line for each row, where the row begins, with tabs between cells; undefined for a text without such a table. */
+/**
+ * Converts HTML table rows to tab-separated lines, keeping their line numbers where possible. Returns undefined if the
+ * text is not HTML with a table.
+ */
 export function htmlTablesToText(text: string): string | undefined {
   if (!/<t[dh]\b/i.test(text) || !/^\s*</.test(text)) return undefined;
   const lines: string[] = [];

@@ -1,4 +1,4 @@
-/** The command line's flags that make a cluster description, or change one. */
+/** Builds a scenario from command-line flags, or applies the flags to an existing scenario. */
 
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import type { Path } from "../../errors/path.ts";
@@ -25,18 +25,18 @@ export { type ScenarioFlags, type StepFlag, stepFlags };
 
 type Data = Record<string, unknown>;
 
-/** A server, and its index in the servers of the file that it comes from. */
+/** A server, and its index in the `servers` list of the input file if it came from there. */
 interface Entry {
   server: unknown;
   from?: number;
 }
 
 /**
- * `base` changed by the flags, or a description made of the flags alone. What the flags did not give keeps its place
- * in the file. A flag that changes who can win drops the file's `expect`, `title` and `source`: they speak of
- * another scenario.
+ * Applies the flags to the scenario `base`, or builds a scenario from the flags if there is no `base`. Values that the
+ * flags do not override keep their source location. A flag that can change the winner removes `expect`, `title` and
+ * `source`, because they describe the original scenario.
  *
- * @throws {InputError} for a malformed flag, or when nothing says which servers there are
+ * @throws {InputError} if a flag is malformed, or if neither `base` nor the flags define the servers
  */
 export function applyFlags(base: Description | undefined, flags: ScenarioFlags): Description {
   const parsed = parseFlags(flags);
@@ -47,7 +47,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
 
   const written: Data = isMapping(base?.data) ? base.data : {};
   const data: Data = { ...written };
-  // Other zxids are another history, of which the file does not say what is committed.
+  // `--zxid` replaces the transaction history, so the file's `committed` value no longer applies.
   if (values.zxid) delete data.committed;
   if (values.down) data.down = values.down;
   if (changesOutcome(values)) for (const field of ["expect", "title", "source"]) delete data[field];
@@ -78,17 +78,23 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   };
 }
 
-/** The servers that flags name all the same where nothing says which there are: one a value, all that start, or all sides. */
+/**
+ * Infers the number of servers when `--servers` is missing: from the number of `--zxid` or `--epoch` values, or else
+ * from the sids in `--start` and `--partition`.
+ */
 function serversIn({ zxid = [], epoch = [], steps = [] }: FlagValues): number[] | undefined {
   const count = Math.max(zxid.length, epoch.length);
   if (count > 1) return [count];
   const named = steps.filter(({ flag }) => flag === "start" || flag === "partition").flatMap(({ given }) => given);
   const sids = new Set((named as (number | number[])[][]).flat(2));
-  // Of others, as S1 beside 2 and 3, it is not known whether they belong to it.
+  // The sids must be exactly 1 to n. If only 2 and 3 are named, it is unknown whether S1 exists.
   return sids.size > 1 && sids.size === Math.max(...sids) ? [sids.size] : undefined;
 }
 
-/** Has the servers that there are now start as pods do; where flags say how they start, as nothing was said. */
+/**
+ * Resets the initial leader and returns the steps that start the servers in pod order. If `pods` is undefined, because
+ * flags define the start, it only removes the leader and the steps.
+ */
 function setPods(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
   delete data.steps;
@@ -106,7 +112,10 @@ function changesOutcome({ servers, zxid, epoch, observers, leader, down, steps, 
   return [servers, zxid, epoch, observers, leader, down, steps, loss].some((value) => value !== undefined);
 }
 
-/** The servers that the flag names, as the file has them or new; those of the file when there is no flag. */
+/**
+ * Returns the servers selected by `--servers`, reusing their entries from the file. Without the flag, returns all
+ * servers of the file.
+ */
 function chooseServers(written: unknown, flag: number[] | undefined): Entry[] | undefined {
   const inFile: Entry[] | undefined = Array.isArray(written)
     ? written.map((server, from) => ({ server, from }))
@@ -117,13 +126,13 @@ function chooseServers(written: unknown, flag: number[] | undefined): Entry[] | 
   return sids?.map((sid) => bySid.get(sid) ?? { server: { sid } });
 }
 
-/** Sids 1 to n, when n is a number of servers. */
+/** Returns the sids 1 to n, or undefined if n is not a valid number of servers. */
 function count(n: unknown): number[] | undefined {
   const valid = typeof n === "number" && Number.isInteger(n) && n >= 1 && n <= maxServers;
   return valid ? Array.from({ length: n }, (_, index) => index + 1) : undefined;
 }
 
-/** The servers with the zxids and epochs of the flags; `epoch` is that of servers which have none of their own. */
+/** Applies `--observers`, `--zxid` and `--epoch` to the servers. `epoch` is the scenario's default epoch. */
 function setFields(entries: readonly Entry[], values: FlagValues, epoch: unknown, faults: LocatedError[]): unknown[] {
   let servers = withObservers(entries, values.observers, faults);
   for (const field of ["zxid", "epoch"] as const) {
@@ -143,7 +152,7 @@ function setFields(entries: readonly Entry[], values: FlagValues, epoch: unknown
   return known.map((server) => (isMapping(server) ? withoutOldPromise(server, epoch) : server));
 }
 
-/** The servers as they are written, those of the flag as observers: these count in no group. */
+/** Returns the servers with the given sids turned into observers. An observer loses its weight and group. */
 function withObservers(entries: readonly Entry[], sids: readonly number[] = [], faults: LocatedError[]): unknown[] {
   const known = entries.flatMap(({ server }) => (isMapping(server) ? Number(server.sid) : []));
   for (const sid of sids) {
@@ -156,14 +165,14 @@ function withObservers(entries: readonly Entry[], sids: readonly number[] = [], 
   });
 }
 
-/** Another zxid is another history: what the file says of the one before is left out. */
+/** Sets a server's zxid or epoch. A new zxid also removes `log` and `snapshot`, which describe the old history. */
 function withField(server: Data, field: "zxid" | "epoch", value: unknown): Data {
   if (field === "epoch") return { ...server, epoch: value };
   const { log, snapshot, ...others } = server;
   return { ...others, zxid: value };
 }
 
-/** The server, without an accepted epoch that its epoch has left behind. */
+/** Removes the server's `acceptedEpoch` if it is lower than its epoch, which would be invalid. */
 function withoutOldPromise(server: Data, defaultEpoch: unknown): Data {
   const { acceptedEpoch, ...others } = server;
   const zxid = parseZxid(server.zxid ?? 0);
@@ -172,10 +181,10 @@ function withoutOldPromise(server: Data, defaultEpoch: unknown): Data {
 }
 
 /**
- * Sets leader and steps, and returns the steps that flags make: they take the place of the file's.
+ * Writes the initial leader and the steps into `data`. Steps from flags replace the steps of the file.
  *
- * @param standing steps that stand for who is down in the file, which goes on holding
- * @returns undefined in place of these
+ * @param standing setup steps derived from the server states in the file, such as "down"; these are kept
+ * @returns for each resulting step, the flag that produced it, or undefined for a setup step
  */
 function setInitialLeader(
   data: Data,
@@ -186,10 +195,10 @@ function setInitialLeader(
   const isStarted = (sid: unknown) => steps.some(({ step: { start } }) => Array.isArray(start) && start.includes(sid));
   const hadLeader = typeof data.leader === "number";
   if (leader !== undefined) data.leader = leader;
-  // Who is started cannot have led: the flag, being the later word, wins over the file.
+  // A server named in `--start` cannot be the initial leader. The flag overrides the file.
   else if (isStarted(data.leader)) delete data.leader;
   const down = downUnder(data, standing, hadLeader);
-  // Where the network is split before anything else happens, the servers start cut off from each other.
+  // If the first step is a partition, start the servers after it, so that they begin disconnected.
   const startsSplit = steps[0]?.flag === "partition" && typeof data.leader !== "number";
   if (startsSplit && !steps.some(({ flag }) => flag === "start")) {
     const starts =
@@ -203,14 +212,14 @@ function setInitialLeader(
 }
 
 /**
- * The steps by which those servers are down, or look for the leader; under one that only a flag names, who has not started
- * has failed.
+ * Adapts the setup steps (which servers are down or LOOKING) to the initial leader. If the leader comes only from
+ * `--leader`, the servers that the file does not start are crashed instead.
  */
 function downUnder({ leader, servers }: Data, standing: unknown, hadLeader: boolean): readonly Data[] {
   const steps = Array.isArray(standing) ? standing.filter(isMapping) : [];
   const start = steps.find((step) => Array.isArray(step.start))?.start;
   if (typeof leader !== "number" || !Array.isArray(start)) return steps;
-  // Who looks beside a leader does not when it leads itself.
+  // The leader is already running, so remove it from the servers that start as LOOKING.
   if (hadLeader) {
     const others = start.filter((sid) => sid !== leader);
     return steps.flatMap((step) => (step.start !== start ? [step] : others.length > 0 ? [{ start: others }] : []));
@@ -222,13 +231,13 @@ function sidsIn(servers: unknown): unknown[] {
   return Array.isArray(servers) ? servers.map((server) => (isMapping(server) ? server.sid : undefined)) : [];
 }
 
-/** A step, and the flag that makes it. */
+/** A step, and the flag that produced it. */
 interface MadeStep {
   readonly flag: StepFlag["flag"];
   readonly step: Data;
 }
 
-/** The steps that the flags make: in the order of the flags, but who fails has started before. */
+/** Converts step flags to steps in command-line order, except that all starts move before the first crash. */
 function stepsOf(values: readonly StepValue[]): MadeStep[] {
   const firstFailure = values.findIndex(({ flag }) => flag === "fail");
   const late = values.filter(({ flag }, at) => flag === "start" && firstFailure !== -1 && at > firstFailure);
@@ -243,7 +252,7 @@ function setNetwork(data: Data, { latency, loss, seed }: FlagValues): void {
   if (given.length > 0 && isMapping(written)) data.network = { ...written, ...Object.fromEntries(given) };
 }
 
-/** The flag that gave what is at `path`, if one did. */
+/** Returns the flag that supplied the value at `path` as an error location, or undefined if no flag did. */
 function flagPlace(
   values: FlagValues,
   steps: readonly (MadeStep | undefined)[],
@@ -274,7 +283,7 @@ function flagPlace(
   }
 }
 
-/** Where the file has what is at `path`, its servers counted as they stand there. */
+/** Returns the location in the input file of the value at `path`, mapping server indexes back to the file's order. */
 function basePlace(
   base: Description | undefined,
   path: Path,

@@ -1,11 +1,11 @@
-/** The way back from a cluster to the flags of the command line. */
+/** Converts a cluster back to command-line flags. */
 import { epochOf, shortZxid } from "../../zxid.ts";
 import type { Cluster, Step } from "../model/cluster.ts";
 import type { ScenarioFlags, StepFlag } from "./apply-flags.ts";
 
 /**
- * Flags that say of the cluster what flags can say: its servers with their zxids, epochs and roles, the leader at the start, and
- * who starts, fails and is cut off. What else it has they leave out. Undefined where a step, or a single link, has no flag.
+ * Returns flags for the cluster's servers, zxids, epochs, observers, initial leader, network and steps. Other settings
+ * are omitted. Returns undefined if a step or a per-link setting cannot be expressed as a flag.
  */
 export function flagsFromCluster({ servers, leader, steps, network }: Cluster): ScenarioFlags | undefined {
   const sids = servers.map(({ sid }) => sid);
@@ -30,7 +30,7 @@ export function flagsFromCluster({ servers, leader, steps, network }: Cluster): 
   );
 }
 
-/** Servers that all start at once need no flag. */
+/** Drops the first step if it starts all servers together, which is the default. */
 function withoutFullStart(steps: readonly Step[], sids: readonly number[]): readonly Step[] {
   const [first, ...others] = steps;
   const isFull = first?.action.kind === "start" && sids.every((sid) => startsNow(first, sid));
@@ -41,7 +41,7 @@ function startsNow({ action }: Step, sid: number): boolean {
   return action.kind === "start" && action.sids.includes(sid);
 }
 
-/** A flag for each step; starts one after another share one. */
+/** Converts steps to flags, merging consecutive starts into one `--start`. Returns undefined if that is impossible. */
 function stepFlags(steps: readonly Step[]): StepFlag[] | undefined {
   const flags: StepFlag[] = [];
   for (const { action, forMs } of steps) {

@@ -1,4 +1,4 @@
-/** The flags of the command line as values: what each must look like, and what it says. */
+/** Checks the syntax of the scenario flags and parses their values. */
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
@@ -8,49 +8,53 @@ import { replaceNamesWithSids } from "../model/server-names.ts";
 import { parseNumberWithUnit } from "../values/units.ts";
 
 /**
- * The flags that make steps. `start`: one after another, `+` for together: `1+2,3`. `partition`: the sides between which
- * nothing gets through: `1,2,3/4,5`. `write`: how many transactions. `heal` says nothing more. All others: who, together: `3,5`.
+ * The flags that add steps to a scenario.
+ * - `start`: sids in start order; `+` joins servers that start together: `1+2,3`
+ * - `partition`: the sides of the partition: `1,2,3/4,5`
+ * - `write`: the number of transactions
+ * - `heal`: takes no value
+ * - all others: the affected sids: `3,5`
  */
 export const stepFlags = ["start", "fail", "restart", "pause", "resume", "wipe", "partition", "heal", "write"] as const;
 
-/** One of them, with its text. */
+/** A step flag and its unparsed value, such as `--fail 3,5`. */
 export interface StepFlag {
   readonly flag: (typeof stepFlags)[number];
   readonly text: string;
 }
 
-/** As they stand on the command line. */
+/** The unparsed values of the command-line flags that describe a scenario. */
 export interface ScenarioFlags {
-  /** A count, or sids: `5`, `1,2,4`. */
+  /** The number of servers, or their sids: `5`, `1,2,4`. */
   servers?: string | undefined;
-  /** One for all or one per server: `8`, `0x100000008,1:8,8`; `-` for a server of which it is not known. */
+  /** One zxid for all servers, or one per server: `8`, `0x100000008,1:8,8`. `-` means unknown. */
   zxid?: string | undefined;
-  /** One for all or one per server: `1`, `1,1,2`. */
+  /** One epoch for all servers, or one per server: `1`, `1,1,2`. */
   epoch?: string | undefined;
-  /** Who has no vote: `4,5`. */
+  /** The sids of the non-voting servers: `4,5`. */
   observers?: string | undefined;
   /** The sid of the leader before the first step. */
   leader?: string | undefined;
   /** Servers that are down from the start: `3,5`. */
   down?: string | undefined;
-  /** In the order in which they were given. */
+  /** The step flags in command-line order. */
   steps?: readonly StepFlag[] | undefined;
   seed?: string | undefined;
-  /** Milliseconds: `1`, `1-20`. */
+  /** The message latency in ms, fixed or a range: `1`, `1-20`. */
   latency?: string | undefined;
-  /** A probability: `0.1`. */
+  /** The probability that a message is lost: `0.1`. */
   loss?: string | undefined;
 }
 
-/** What a flag says that makes steps: what each of them is given. */
+/** A parsed step flag. `given` holds one argument for each step that the flag produces. */
 export interface StepValue {
   readonly flag: StepFlag["flag"];
   readonly given: readonly unknown[];
 }
 
-/** What they say. Whether a value is in its range is for the schema. */
+/** The parsed scenario flags. Ranges are checked later, by the schema. */
 export interface FlagValues {
-  /** One number is a count. */
+  /** The sids, or the number of servers if the array has only one element. */
   servers?: number[];
   zxid?: (number | bigint | string)[];
   epoch?: number[];
@@ -66,7 +70,7 @@ export interface FlagValues {
 type Form = { readonly pattern: RegExp; readonly expected: MessagePart };
 type SingleFlag = Exclude<keyof ScenarioFlags, "steps">;
 
-/** What stands in brackets is one: a vote, or an epoch and a counter. */
+/** Pattern for one item of `--zxid`. A bracketed tuple (a vote, or epoch and counter) counts as one item. */
 const zxidItem = String.raw`(?:[(<⟨][^()<>⟨⟩\s]+[)>⟩]|[^,\s()<>⟨⟩]+)`;
 
 const together: Form = { pattern: /^\d+([+,]\d+)*$/, expected: ["sids", "3,5"] };
@@ -88,10 +92,14 @@ const forms: Readonly<Record<SingleFlag | StepFlag["flag"], Form>> = {
   loss: { pattern: /^(\d+(\.\d*)?|\.\d+)(e-?\d+)?$/i, expected: ["probability"] },
 };
 
-/** Flags whose values are server ids, which may be written as servers are named: `S3`, `zk3`. */
+/** The flags whose values are sids. They also accept server names such as `S3` or `zk3`. */
 const ofSids: readonly string[] = ["servers", "observers", "leader", "down", ...stepFlags];
 
-/** @throws {InputError} naming each flag that is malformed, as `--zxid` */
+/**
+ * Parses the scenario flags.
+ *
+ * @throws {InputError} with one error for each malformed flag
+ */
 export function parseFlags(flags: ScenarioFlags): FlagValues {
   const faults: LocatedError[] = [];
   const parse = <Name extends SingleFlag>(
@@ -121,7 +129,7 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
   if (faults.length > 0) throw new InputError(faults);
   return { ...values, ...(steps.length > 0 && { steps }) };
 
-  /** The text without what does not matter; undefined, and a fault, where it has not the form. */
+  /** Returns the flag's normalized value. If it is malformed, records an error and returns undefined. */
   function checked(name: keyof typeof forms, written: string): string | undefined {
     const text = plainText(name, written);
     const { pattern, expected } = forms[name];
@@ -132,30 +140,30 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
   }
 }
 
-/** What a flag makes steps of when it is given that text, an item for each; undefined where the text has not its form. */
+/** Parses the value of a step flag into one argument per step. Returns undefined if the value is malformed. */
 export function parseStepFlag(flag: StepFlag["flag"], written: string): unknown[] | undefined {
   const text = plainText(flag, written);
   return forms[flag].pattern.test(text) ? givenTo(flag, text) : undefined;
 }
 
-/** With the full-width signs of Chinese keyboards as the plain ones they stand for. */
+/** Converts the full-width punctuation of Chinese keyboards to ASCII, and trims the result. */
 export function toAsciiPunctuation(written: string): string {
   return written.normalize("NFKC").replaceAll("、", ",").trim();
 }
 
-/** Without blanks between values. */
+/** Normalizes the accepted spellings of a flag's value (spaces, brackets, server names, units) to one compact form. */
 function plainText(name: string, written: string): string {
   const text = toAsciiPunctuation(written)
-    // As a list of YAML or JSON.
+    // Accept YAML and JSON list syntax.
     .replace(/^\[(.*)\]$/, "$1")
     .trim()
     .replace(/\s*([,+/])\s*/g, "$1")
     .replace(/(?<=\d)\s*-\s*(?=\d)/g, "-");
-  // Between votes that are copied a comma may be missing.
+  // Pasted votes may have no comma between them.
   if (name === "zxid") {
     const apart = text.replace(/(?<=[)>⟩])\s*(?=[(<⟨])/g, ",");
     const whole = apart.replace(/[(<⟨][^()<>⟨⟩]*[)>⟩]/g, (numbers) => numbers.replace(/[\s,]+/g, ","));
-    // Numbers that only blanks part: 8 8 7.
+    // Accept space-separated numbers: 8 8 7.
     return whole.replace(/(?<=[\da-f)>⟩-])\s+(?=[\d(<⟨-])/gi, ",");
   }
   if (name === "loss") return String(parseNumberWithUnit(name, text));
@@ -165,23 +173,23 @@ function plainText(name: string, written: string): string {
       .map((part) => parseNumberWithUnit(name, part))
       .join("-");
   }
-  // As the output has an epoch: e1.
+  // Accept epochs as the program prints them: e1.
   if (name === "epoch") return text.replace(/(?<!\w)e(?=\d)/gi, "").replace(/\s+/g, ",");
   if (!ofSids.includes(name)) return text;
   const sids = replaceNamesWithSids(text)
-    // As the output has the sides of a network: S1 S2 | S3.
+    // Accept partitions as the program prints them: S1 S2 | S3.
     .replace(/\s*\|\s*/g, "/")
     .replace(/\s+/g, ",");
-  // Together, or one after another: of those that start a range does not say.
+  // `--start` accepts no ranges, because 1-3 could mean together or one after another.
   return name === "start" ? sids : withRanges(sids);
 }
 
-/** Sids as they are typed where nothing else can be: `S1-S3`, `A、B`. */
+/** Converts a list of server names or ranges, such as `S1-S3` or `A、B`, to comma-separated sids. */
 export function normalizeSidList(written: string): string {
   return withRanges(replaceNamesWithSids(toAsciiPunctuation(written)));
 }
 
-/** `1-4`, as the output sums up servers, written out. */
+/** Expands sid ranges: `1-4` becomes `1,2,3,4`. */
 function withRanges(sids: string): string {
   return sids.replace(/(?<![\d-])(\d{1,16})-(\d{1,16})(?![\d-])/g, (range, first: string, last: string) => {
     const count = Number(last) - Number(first) + 1;
@@ -209,7 +217,7 @@ function integers(text: string): number[] {
   return text.split(/[,+-]/).map(Number);
 }
 
-/** A decimal number of any length, or one of the forms that are text in a file too. */
+/** Parses a decimal zxid, as a bigint if necessary. Other notations stay strings, as they are in a scenario file. */
 function zxid(text: string): number | bigint | string {
   if (!/^-?\d+$/.test(text)) return text.replace(/^(\d+)(?:-|\.(?!0+$))(\d+)$/, "$1:$2");
   const number = Number(text);

@@ -1,4 +1,4 @@
-/** `--protocol` and `--set`: a description under another protocol, or with other options of one. */
+/** Applies `--protocol` and `--set` to a scenario. */
 
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
@@ -15,13 +15,13 @@ interface Setting {
   readonly value: unknown;
 }
 
-/** The fields of a description that can be set beside those of protocols: one with fields of its own, and one without. */
+/** Besides protocol options, `--set` accepts the fields of `timing` and the single value `release`. */
 const timing = "timing";
 const release = "release";
 
 /**
- * The description under that protocol. Under one that it is not meant for, nothing is expected of it, and its source is
- * left out: it speaks of another.
+ * Sets the scenario's protocol. If that changes the protocol, removes `expect` and `source`, which apply only to the
+ * original one.
  */
 export function applyProtocol(base: Description, protocol: string): Description {
   if (!isMapping(base.data)) return base;
@@ -35,9 +35,9 @@ export function applyProtocol(base: Description, protocol: string): Description 
 }
 
 /**
- * The description with these settings, `raft.preVote=true` each, of a protocol's options or of the timing, or `release=3.9.3`.
+ * Applies `--set` values such as `raft.preVote=true`, `timing.tickTime=500` or `release=3.9.3` to a scenario.
  *
- * @throws {InputError} for one that is malformed, or of something else
+ * @throws {InputError} if a setting is malformed or names a field that cannot be set
  */
 export function applySettings(base: Description, texts: readonly string[], parts: ProtocolExtensions): Description {
   const settings = texts.map((text) => readSetting(text, parts));
@@ -48,9 +48,9 @@ export function applySettings(base: Description, texts: readonly string[], parts
 }
 
 /**
- * The settings among these that are options of a protocol, with the protocol that each is for.
+ * Returns the `--set` values that are protocol options, each with the protocol it belongs to.
  *
- * @throws {InputError} as `withSettings`
+ * @throws {InputError} if a setting is malformed or names a field that cannot be set
  */
 export function findProtocolSettings(
   texts: readonly string[],
@@ -78,7 +78,7 @@ function readSetting(text: string, parts: ProtocolExtensions): Setting {
       { path: `--set ${formatPath(path)}`, fault: unknownNameErrorCode("field", String(path[0]), known) },
     ]);
   }
-  // No schema would see it: it stands for what an object is made from, not for a field.
+  // Reject `__proto__` here: it refers to an object's prototype, so the schema check would not see it as a field.
   if (path.includes("__proto__")) {
     throw new InputError([{ path: `--set ${formatPath(path)}`, fault: ["unknown", "field", quote("__proto__")] }]);
   }
@@ -86,13 +86,13 @@ function readSetting(text: string, parts: ProtocolExtensions): Setting {
   return { path, value: path[0] === release ? findEquivalentRelease(value) : value };
 }
 
-/** As JSON where it is JSON, else as text. */
+/** Parses the value as JSON if possible, and otherwise keeps it as a string. */
 function readValue(written: string): unknown {
   const value = parseShallowJson(written);
   return value === undefined ? written : value;
 }
 
-/** A copy of the data with another value at the path; what is not there on the way is made. */
+/** Returns a copy of `data` with `value` at the given path, creating missing objects along the path. */
 function changed(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value;
   if (Array.isArray(data) && typeof key === "number") {
@@ -105,7 +105,7 @@ function changed(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
   return { ...object, [key]: changed(within, rest, value) };
 }
 
-/** The setting that gave what is at the path, or that made what holds it. */
+/** Returns, as an error location, the last `--set` flag whose path is a prefix or an extension of `path`. */
 function settingPlace(settings: readonly Setting[], path: Path, key: string | undefined): InputLocation | undefined {
   const asked = key === undefined ? path : [...path, key];
   const found = settings.findLast((setting) => begins(asked, setting.path) || begins(setting.path, asked));

@@ -1,12 +1,12 @@
 import type { ScenarioFlags } from "./parse-flags.ts";
 
-/** What `--protocol` and `--set` say. */
+/** The values of `--protocol` and `--set`. */
 interface ProtocolFlags {
   readonly protocol?: string | undefined;
   readonly set?: readonly string[] | undefined;
 }
 
-/** Flags as the words of a command line that give them again. */
+/** Converts scenario flags back to command-line arguments. */
 export function flagsToArgv(flags: ScenarioFlags, { protocol, set = [] }: ProtocolFlags): string[] {
   const { steps = [], ...others } = flags;
   return [

@@ -1,10 +1,10 @@
-/** The scenarios that come with the program, from fixtures/scenarios (see src/build/builtins.mjs). */
+/** The built-in scenarios, bundled from fixtures/scenarios by src/build/builtins.mjs. */
 import scenarios from "virtual:builtin-scenarios";
 import { pathToLocation } from "../../errors/path.ts";
 import type { LocalizedText } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
 
-/** All built-in scenarios in name order; `text` is the YAML with its comments, `protocol` the one they are meant for. */
+/** Lists the built-in scenarios by name. `text` is the YAML source with its comments. */
 export function builtinScenarios(): { name: string; title: LocalizedText; text: string; protocol: string }[] {
   return scenarios.map(({ name, text, description }) => {
     const { title, protocol = "zookeeper" } = description as { title: LocalizedText; protocol?: string };
@@ -12,14 +12,17 @@ export function builtinScenarios(): { name: string; title: LocalizedText; text: 
   });
 }
 
-/** What the built-in scenario of this name describes, before it is checked. Problems name the scenario in place of a file. */
+/** Returns a built-in scenario before validation. Errors show the scenario's name in place of a file name. */
 export function builtinDescription(name: string): Description | undefined {
   const found = scenarios.find((scenario) => scenario.name === name);
   if (!found) return undefined;
   return { data: found.description, faults: [], place: (path) => ({ file: name, ...pathToLocation(path) }) };
 }
 
-/** To begin with: who wins, who stays, why a majority, and what becomes of writes. */
+/**
+ * The scenarios recommended to new users. They show who wins, why a leader stays, why a majority is needed, and what
+ * happens to writes.
+ */
 export const starterScenarios: readonly string[] = [
   "five-server-restart",
   "five-server-cold-start",

@@ -1,14 +1,14 @@
 import { stripPasteArtifacts, unicodeSpaces } from "../../text/pasted-text.ts";
 
-/** What editors make of a dash, or of a star, before an item. */
+/** Matches the bullet characters that word processors substitute for a list's `-` or `*`. */
 const bullets = /^([^\S\n]*)[•·▪◦‣●–—](?=\s)/gm;
 
-/** What zsh prints behind an answer that ends without a new line. */
+/** Matches the `%` that zsh prints after output that has no final newline. */
 const promptSign = /(?<=[}\]])%(?=\s*$)/;
 
 /**
- * The text without what came along when it was copied or saved, and with the blanks of YAML where a value begins. It is as
- * long as before, so that places in it stay what they are.
+ * Removes copy-and-paste artifacts, and replaces Unicode spaces before a value with the ASCII spaces that YAML needs.
+ * The length does not change, so offsets stay valid.
  */
 export function cleanText(text: string): string {
   return stripPasteArtifacts(text)

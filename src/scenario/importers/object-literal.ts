@@ -1,15 +1,15 @@
-/** An object as programs have it, in the signs of YAML. */
+/** Converts a JavaScript, JSON5 or Python object literal to text that the YAML parser accepts. */
 
-/** Up to the bracket with which the object begins: `const cluster =`, `module.exports =`, `return`. */
+/** Matches the code before an object's opening brace: `const cluster =`, `module.exports =`, `return`. */
 const statement =
   /^\s*(?:(?:export\s+)?(?:const|let|var)\s[^\n={]{1,100}=|[\w$.]{1,100}\s*=|export\s+default|return)\s*(?=\{)/;
 
-/** Texts, which stay what they are; comments; and words of Python. */
+/** Matches comments and Python's `None`. It also matches string literals, so that their contents are skipped. */
 const parts = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*|\/\*[\s\S]*?\*\/|\bNone\b/g;
 
 /**
- * The text without the statement and the comments around an object of JavaScript, JSON5 or Python; any other text as it is.
- * It is as long as before.
+ * Replaces the comments and the enclosing statement of a JavaScript, JSON5 or Python object with spaces. Other input is
+ * returned unchanged. The length does not change, so offsets stay valid.
  */
 export function extractObjectLiteral(text: string): string {
   if (!/^\s*(?:[{[]|\/[/*])/.test(text) && !statement.test(text)) return text;

@@ -1,26 +1,29 @@
-/** Texts that are no cluster description in any format, told by how they begin. */
+/** Detects common inputs that are not scenarios, such as logs and traces, from how they begin. */
 import type { ErrorCode } from "../../errors/error-codes.ts";
 
-/** How each begins, and what is said of it. */
+/** A pattern for each kind of unsupported input, and the error to report. */
 const kinds: readonly (readonly [begin: RegExp, fault: ErrorCode])[] = [
   [/^(?:\s|#[^\n]*(?:\n|$))*$/, ["empty"]],
-  // Its notes, where standard error was piped along.
+  // zk-elect's own messages, piped in from standard error.
   [/^\s*zk-elect: /, ["ownMessage"]],
   [/^\s*(?:\[\s*)?\{(?:[^\n]*|\s*)"type"\s*:\s*"trace"/, ["isTrace"]],
   [/^\s*\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}.* - (?:TRACE|DEBUG|INFO|WARN|ERROR)\b/, ["isLog"]],
   [/^\s*(?:[^\n]*\n){0,2}(?:Zookeeper version: |zk_version\s|Mode: )/, ["isStatus"]],
-  // The head of a board, and a vote on it.
+  // zk-elect's own board: a header of server names, followed by a vote.
   [/^[ |]*(?:S\d+[ |]+){2}[\s\S]*\(\d+, \d+(?::\d+)?(?:, e\d+)?\)/m, ["isBoard"]],
   [/^\s*<(?:[!?]|\/?[a-z][\w:-]*[\s/>])/i, ["isMarkup"]],
 ];
 
-/** Why a text is none; undefined where it may be one. */
+/** Returns an error code if the text is a known kind of input that is not a scenario. */
 export function detectUnsupportedInput(text: string): ErrorCode | undefined {
-  // All of the text is looked at for whether there is anything in it.
+  // The check for empty input needs the whole text. The other checks need only the start.
   return kinds.find(([begin], at) => begin.test(at === 0 ? text : text.slice(0, 2000)))?.[1];
 }
 
-/** Whether anything in the text looks like a field of such a name, however it is written; a sentence may have its word in the middle. */
+/**
+ * Returns true if one of the given fields appears as a key, in any syntax. The same word inside a sentence does not
+ * count.
+ */
 export function mentionsField(text: string, fields: ReadonlySet<string>): boolean {
   return [...text.matchAll(/(?:^|[{,，[])[\s-]*["'“‘]?([\p{L}\w$-]+)["'”’]?\s*[:：=]/gmu)].some(([, name = ""]) =>
     fields.has(name),

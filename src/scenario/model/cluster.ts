@@ -1,9 +1,9 @@
 /**
- * The one normalised cluster that every way of describing an ensemble (YAML, JSON, zoo.cfg, flags, a built-in
- * name) is turned into, and the only form the simulation accepts.
+ * The validated, normalized form of a scenario. Every input format (YAML, JSON, zoo.cfg, flags, a built-in name) is
+ * converted to it, and the simulation accepts nothing else.
  */
 
-/** A text in one language, or in several with English always among them. */
+/** A plain string, or translations that always include English. */
 export type LocalizedText = string | { en: string; "zh-CN"?: string; "zh-TW"?: string };
 
 /** One configured server. */
@@ -12,85 +12,92 @@ export interface Server {
   sid: number;
   /** Last logged zxid: 64 bits, unsigned. */
   zxid: bigint;
-  /** currentEpoch: the peerEpoch of the vote it casts for itself. */
+  /** The server's currentEpoch, used as the peerEpoch in its vote for itself. */
   epoch: number;
-  /** The highest epoch that it has promised a leader to accept; never below `epoch`. */
+  /** The highest epoch that the server has accepted from a leader. Never lower than `epoch`. */
   acceptedEpoch: number;
   /**
-   * zxids of the transactions on its disk since its last snapshot, ascending, the last of them being `zxid`. Absent:
-   * it has what the others have, up to its zxid.
+   * The zxids logged since the last snapshot, in ascending order and ending with `zxid`. If absent, the server has the
+   * same history as the others, up to its own zxid.
    */
   log?: bigint[];
-  /** Up to which zxid its last snapshot holds everything. Absent: what it logged is all it has. */
+  /** The last zxid included in the server's latest snapshot. If absent, all of its data is in the log. */
   snapshot?: bigint;
-  /** Logical clock before it first looks for a leader; that election uses one more. */
+  /** The server's logical clock before its first election. That election uses this value plus one. */
   electionEpoch: number;
   role: "participant" | "observer";
-  /** Hierarchical quorums only: 0 never counts and never wins. Absent with majority quorums. */
+  /**
+   * The voting weight in a hierarchical quorum. A server with weight 0 never counts or wins. Absent with majority
+   * quorums.
+   */
   weight?: number;
-  /** Hierarchical quorums only; named by every participant or by none. */
+  /** The server's group in a hierarchical quorum. Either all participants have a group or none does. */
   group?: number;
 }
 
 /**
- * How a learner comes to serve, by the first release that does it so: up to 3.8.4 and 3.9.1 it writes its currentEpoch
- * before the transactions that it got; up to 3.8.6 and 3.9.2 it logs at NEWLEADER what is not committed, too.
+ * The variants of learner synchronization, each named after the first ZooKeeper release that has it. Up to 3.8.4 and
+ * 3.9.1, a learner writes its currentEpoch before the received transactions. Up to 3.8.6 and 3.9.2, it also logs
+ * uncommitted proposals at NEWLEADER.
  */
 export const releases = ["3.8.0", "3.8.5", "3.9.3"] as const;
 export type Release = (typeof releases)[number];
 
 /**
- * What a server has just done on its way to serve under a leader: written the epoch that it accepts, the transactions that it
- * got, or its currentEpoch, or acknowledged NEWLEADER.
+ * The points during synchronization with a leader at which a server can be crashed: after it writes its acceptedEpoch,
+ * the received transactions or its currentEpoch, or after it acknowledges NEWLEADER.
  */
 export const crashPoints = ["epoch-accepted", "transactions-written", "epoch-written", "acknowledged"] as const;
 export type CrashPoint = (typeof crashPoints)[number];
 
-/** What a step does. */
+/** The action of one scenario step. */
 export type Action =
   | { kind: "start" | "restart" | "wipe" | "pause" | "resume"; sids: number[] }
-  /** `at`: the step before lasts until they have come that far, if they do. */
+  /** With `at`, the previous step runs only until the server reaches that point, if it ever does. */
   | { kind: "fail"; sids: number[]; at?: CrashPoint }
   | { kind: "partition"; groups: number[][] }
   | { kind: "heal" }
-  /** Nothing gets over these links until the next `heal`. */
+  /** Blocks these links until the next `heal`. */
   | { kind: "cut"; links: LinkEnds[] }
-  /** `reach`: those who get the proposals before the next step, beside the leader; nothing of it commits before that. */
+  /** With `reach`, only these servers and the leader get the proposals, and nothing commits before the next step. */
   | { kind: "write"; count: number; reach?: number[] }
   | { kind: "wait"; ms: number }
-  /** What only some protocols know. */
+  /** A command that only some protocols support. */
   | { kind: "command"; name: string; argument: unknown };
 
-/** A step of the scenario: what it does, and how long it may run (without `forMs`, until the cluster settles). */
+/** One step of a scenario. It runs for `forMs` of virtual time, or by default until the cluster settles. */
 export interface Step {
   action: Action;
   forMs?: number;
 }
 
-/** Network conditions; a one-way latency is drawn from [min, max] ms, each notification is lost with probability `loss`. */
+/**
+ * Network conditions. Each one-way latency is random between `min` and `max` ms. A notification is lost with
+ * probability `loss`.
+ */
 export interface Network {
   latency: { min: number; max: number };
   loss: number;
   seed: number;
-  /** Links on which it is otherwise; of several that name a link the last holds. */
+  /** Links with their own latency or loss. If several entries match a link, the last one applies. */
   slow?: SlowLink[];
-  /** Over these nothing ever gets. */
+  /** Links that are blocked for the whole run. */
   cut?: LinkEnds[];
 }
 
-/** One direction of one link, or of several: what is left out stands for all servers. Never both. */
+/** One direction of a link. An omitted end means every server. At least one end is always given. */
 export interface LinkEnds {
   from?: number;
   to?: number;
 }
 
-/** What it leaves out is as everywhere. */
+/** A link with its own conditions. Omitted values are those of the whole network. */
 export interface SlowLink extends LinkEnds {
   latency?: Network["latency"];
   loss?: number;
 }
 
-/** ZooKeeper's own names; `initLimit` and `syncLimit` in ticks, the rest in ms. */
+/** Timing settings, named as in ZooKeeper. `initLimit` and `syncLimit` are in ticks, the others in ms. */
 export interface Timing {
   tickTime: number;
   initLimit: number;
@@ -102,23 +109,34 @@ export interface Timing {
 
 export interface Cluster {
   title?: LocalizedText;
-  /** The protocol that it is run with, if that is not ZooKeeper's own. */
+  /** The protocol to simulate. Absent for ZooKeeper's own. */
   protocol?: string;
-  /** What the description says to single protocols, as written there: `{ raft: { preVote: true } }`. */
+  /** Protocol-specific options as written in the scenario, keyed by protocol: `{ raft: { preVote: true } }`. */
   parts?: Readonly<Record<string, unknown>>;
   source?: string;
-  /** In sid order, at least one participant. */
+  /** The servers, sorted by sid. At least one is a participant. */
   servers: Server[];
-  /** Leads before the first step, every server up but those that a `start` step names; null: all are down at first. */
+  /**
+   * The sid of the initial leader. With one, all servers are running except those named in a `start` step. With null,
+   * all servers are initially down.
+   */
   leader: number | null;
-  /** The last zxid that is committed before the first step. Absent: with a leader at the start, what a quorum has logged. */
+  /**
+   * The last zxid committed before the first step. Default: with an initial leader, the last zxid that a quorum has
+   * logged.
+   */
   committed?: bigint;
-  /** How many committed proposals a leader keeps in memory for followers that lack them (zookeeper.commitLogCount). */
+  /**
+   * The number of committed proposals that a leader keeps in memory for lagging followers (zookeeper.commitLogCount).
+   */
   commitLogCount: number;
-  /** Which servers these are, where releases differ. Absent: 3.8.0. */
+  /** The ZooKeeper release whose synchronization behaviour is simulated. Default: 3.8.0. */
   release?: Release;
   until: "elected" | "established";
-  /** Never empty unless there is a leader: a description that starts nobody starts everybody. */
+  /**
+   * The steps to run. Empty only with an initial leader; otherwise a step that starts all servers is added if none
+   * starts any.
+   */
   steps: Step[];
   network: Network;
   timing: Timing;

@@ -1,11 +1,11 @@
-/** What a description that is silent means. */
+/** Default values for the fields that a scenario omits. */
 import type { Network, Release, Timing } from "./cluster.ts";
 
 export const defaultNetwork: Network = { latency: { min: 1, max: 1 }, loss: 0, seed: 1 };
 
 /**
- * The ticks are those of the sample zoo.cfg that comes with ZooKeeper; the waits are FastLeaderElection's
- * `finalizeWait`, `minNotificationInterval` and `maxNotificationInterval`.
+ * Default timing. `tickTime`, `initLimit` and `syncLimit` come from ZooKeeper's sample zoo.cfg. The other values come
+ * from FastLeaderElection.
  */
 export const defaultTiming: Timing = {
   tickTime: 2000,
@@ -16,7 +16,7 @@ export const defaultTiming: Timing = {
   maxNotificationInterval: 60_000,
 };
 
-/** That of the articles, and of the recorded logs. */
+/** The default ZooKeeper release. It matches the published articles and the recorded logs. */
 export const defaultRelease: Release = "3.8.0";
 
 /** ZKDatabase.DEFAULT_COMMIT_LOG_COUNT. */

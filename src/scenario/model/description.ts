@@ -1,42 +1,49 @@
-/** A cluster description before it is checked: plain data, and where each part of it was written. */
+/** A scenario before validation: the parsed data, and the source location of each value. */
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { InputLocation, LocatedError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import type { Path } from "../../errors/path.ts";
 import type { ImportNotice } from "./notice.ts";
 
-/** One thing wrong with the data, by its path in the data. */
+/** A validation error, located by its path in the scenario data. */
 export interface ValidationIssue {
   path: Path;
   fault: ErrorCode;
-  /** The name of this field is at fault, not its value; `path` is then that of the object which holds the field. */
+  /**
+   * Set if the error is in this field name rather than in a value. `path` then points to the object that has the field.
+   */
   key?: string;
 }
 
 /**
- * How Kubernetes starts the pods of an ensemble. `inOrder`: each when the one before is ready, which takes no quorum;
- * `firstAlone`: it takes one, so that no other follows; `joining`: the first leads alone, and takes the others into its ensemble.
+ * How Kubernetes starts the pods of an ensemble.
+ * - `inOrder`: each pod starts when the previous one is ready, and readiness needs no quorum
+ * - `firstAlone`: readiness needs a quorum, so only the first pod ever starts
+ * - `joining`: the first pod leads by itself, and the others are added to its ensemble
  */
 export type PodOrder = "inOrder" | "firstAlone" | "joining";
 
 export interface Description {
-  /** As parsed; nothing is known of its shape yet. Integers that a number cannot hold exactly are bigints. */
+  /** The parsed, unvalidated data. Integers too large for an exact number are bigints. */
   readonly data: unknown;
-  /** What reading the text or the flags has already found wrong. */
+  /** Errors already found while parsing the text or the flags. */
   readonly faults: readonly LocatedError[];
-  /** Fields of `data` that nobody wrote: what the form of the text means where it says nothing. */
+  /** Fields of `data` that the importer filled in and the user did not write. */
   readonly implied?: readonly string[];
   /** What the importer assumed or skipped, at most one notice of each kind. */
   readonly notices?: readonly ImportNotice[];
-  /** How the pods of a manifest start, by which `data` has its leader and steps. */
+  /** The pod start order from which the leader and steps in `data` were derived. */
   readonly pods?: PodOrder;
-  /** Servers that a manifest lists, and does not start. */
+  /** The sids of servers that a deployment file lists but does not start. */
   readonly off?: readonly number[];
-  /** It is a table, which may leave out servers that are down. */
+  /** Set if the input was a table. Tables often omit the servers that are down. */
   readonly isTable?: true;
-  /** The lines of the table, where the text may have others. */
+  /** The line numbers that belong to the table, as opposed to the text around it. */
   readonly tableLines?: ReadonlySet<number>;
-  /** Place of the value at `path`, of the field name `key` in it, or of the nearest thing around them that was written. */
+  /**
+   * Returns the source location of the value at `path`, or of its field name `key`. If the user did not write that
+   * value, returns the location of the nearest enclosing one.
+   */
   place(path: Path, key?: string): InputLocation;
 }
 

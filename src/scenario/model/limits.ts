@@ -1,20 +1,20 @@
-/** Upper ends of the numbers in a cluster description; chosen so that sums and products of them stay exact in a double. */
+/** Upper limits for the numbers in a scenario, chosen so that their sums and products stay exact in a double. */
 
-/** Servers in one ensemble; real ones have single digits, and an election costs the square of their number. */
+/** Maximum number of servers. Real ensembles have fewer than ten, and an election takes quadratic time. */
 export const maxServers = 2_000;
 export const maxSteps = 10_000;
-/** Links that are described one by one. */
+/** Maximum number of entries in a list of slow or cut links. */
 export const maxLinks = 10_000;
-/** Transactions that are written out in one server's log. */
+/** Maximum number of zxids in one server's `log` field. */
 export const maxLog = 10_000;
-/** Largest sid: ZooKeeper's is a Java long, of which a JSON number holds this much exactly. */
+/** Maximum sid. ZooKeeper uses a Java long, but a JSON number is exact only up to this value. */
 export const maxSid = Number.MAX_SAFE_INTEGER;
-/** About 24 days of virtual time in one value. */
+/** Maximum for one duration, in ms: about 24 days of virtual time. */
 export const maxMs = 2 ** 31 - 1;
-/** `initLimit` and `syncLimit` are multiplied by `tickTime`. */
+/** Maximum for `initLimit` and `syncLimit`. It is lower than `maxMs` because they are multiplied by `tickTime`. */
 export const maxTicks = 1_000_000;
 export const maxSeed = 2 ** 32 - 1;
-/** Weights, transactions in one `write` step, and proposals that a leader keeps. */
+/** Maximum for a weight, for the transactions of one `write` step, and for `commitLogCount`. */
 export const maxCount = 2 ** 31 - 1;
 
 /** Maximum length of a scenario file, in UTF-16 units. Two thousand servers with all their fields take a twentieth of it. */

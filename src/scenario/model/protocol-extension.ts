@@ -1,38 +1,40 @@
 /**
- * What a protocol adds to cluster descriptions. Whoever reads a description hands in the parts of the protocols that it
- * may be for: nothing in this folder knows one.
+ * The interface through which a protocol adds options and commands to scenarios. Callers pass the extensions in, so
+ * this folder depends on no particular protocol.
  */
 import type { GenericSchema } from "valibot";
 import type { Action, Cluster, Network, Server, Timing } from "./cluster.ts";
 
-/** One protocol's part: a field of the protocol's name with its options, and the commands that steps can give it. */
+/** A protocol's additions to the scenario format: an options field named after the protocol, and step commands. */
 export interface ProtocolExtension<Options> {
-  /** The shape of the field, made with the helpers of `schema/builders.ts`. */
+  /** The schema of the options field, built with `schema/builders.ts`. */
   readonly schema: GenericSchema;
   /**
-   * The protocol's options, every default filled in.
+   * Returns the protocol's options with all defaults applied.
    *
-   * @param written what the description has in the field, of the right shape; undefined when it has nothing
-   * @throws {InputError} when the protocol has no use for this cluster, with the path of the field that rules it out
+   * @param written the schema-checked options field, or undefined if the scenario has none
+   * @throws {InputError} if the protocol does not support this cluster; the error has the path of the offending field
    */
   options(written: unknown, cluster: Cluster): Options;
-  /** Commands that only this protocol knows, by their names: a step gives one as `command: { name: argument }`. */
+  /** The protocol's own step commands, by name. A step invokes one as `command: { name: argument }`. */
   readonly commands?: Readonly<Record<string, StepCommand>>;
-  /** Fields and kinds of steps that mean nothing to the protocol: a run says that it ignores them. */
+  /** The fields and step kinds that have no effect under this protocol. The user is told if a scenario uses them. */
   readonly ignores: readonly IgnorableField[];
 }
 
-/** The parts of several protocols, by the protocols' names. ZooKeeper's own has none. */
+/** Protocol extensions, keyed by protocol name. ZooKeeper's own protocol has none. */
 export type ProtocolExtensions = Readonly<Record<string, ProtocolExtension<unknown>>>;
 
 export interface StepCommand {
-  /** The shape of its argument. */
+  /** The schema of the command's argument. */
   readonly argument: GenericSchema;
-  /** The argument is a list of sids, and these servers stop: a later step can `restart` them, but not `fail` them. */
+  /**
+   * Set if the argument is a list of sids that the command stops. A later step can `restart` them, but not `fail` them.
+   */
   readonly stopsServers?: true;
 }
 
-/** A field, wherever in a description it stands, a kind of step, or `observer` for servers of that role. */
+/** Something a protocol can ignore: a field at any level, a kind of step, or `observer` for servers with that role. */
 export type IgnorableField =
   | keyof Cluster
   | keyof Server
@@ -42,7 +44,7 @@ export type IgnorableField =
   | "at"
   | "observer";
 
-/** What a description says of ZooKeeper's own protocol alone: no other asks for it. */
+/** The scenario fields that only ZooKeeper's own protocol uses. */
 export const zookeeperOnlyFields: readonly IgnorableField[] = [
   "electionEpoch",
   "acceptedEpoch",
@@ -62,12 +64,12 @@ export const zookeeperOnlyFields: readonly IgnorableField[] = [
   "maxNotificationInterval",
 ];
 
-/** Every command that one of the protocols knows, by its name. */
+/** Returns the step commands of all protocols, keyed by command name. */
 export function collectStepCommands(parts: ProtocolExtensions): Readonly<Record<string, StepCommand>> {
   return Object.assign({}, ...Object.values(parts).map(({ commands }) => commands));
 }
 
-/** The names that `protocol` may have in a description: ZooKeeper's own protocol, and all others. */
+/** Returns the valid values of a scenario's `protocol` field. */
 export function protocolNames(parts: ProtocolExtensions): string[] {
   return ["zookeeper", ...Object.keys(parts)];
 }

@@ -1,6 +1,6 @@
 import type { Release } from "./cluster.ts";
 
-/** The last patches before ZooKeeper's learners changed, in 3.8 and in 3.9, and the releases that stand for what they did. */
+/** For each variant of learner synchronization: the last 3.8.x and 3.9.x patch that has it, and the variant's name. */
 const changes: readonly (readonly [upTo: readonly [eight: number, nine: number], first: Release])[] = [
   [[4, 1], "3.8.0"],
   [[6, 2], "3.8.5"],
@@ -8,8 +8,8 @@ const changes: readonly (readonly [upTo: readonly [eight: number, nine: number],
 ];
 
 /**
- * The first release of ZooKeeper that does as that version, `3.8.4`. What is no whole version stays what it is: `3.9` may be either
- * side of a change.
+ * Maps a ZooKeeper version such as `3.8.4` to the first release with the same synchronization behaviour. Other values
+ * are returned unchanged, including `3.9`, whose patches differ.
  */
 export function findEquivalentRelease(version: unknown): unknown {
   const numbers = typeof version === "string" ? /^3\.(\d+)\.(\d+)$/.exec(version.trim()) : null;

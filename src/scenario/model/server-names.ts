@@ -1,6 +1,8 @@
-/** Servers as people name them, by the numbers that these names stand for. */
+/** Converts server names such as `S3`, `zk-3` or `C` to sids. */
 
-/** Ten each are as many as examples have: an `S` alone is no name, but one that has lost its number. */
+/**
+ * Letter sequences used as server names, for sids 1 to 10. Stopping at J keeps a bare `S` from being read as a name.
+ */
 const orders = ["abcdefghij", "甲乙丙丁戊己庚辛壬癸", "一二三四五六七八九十"] as const;
 
 const kind = "(?:server|zookeeper|zk|node|host|machine|peer|no\\.|服务器|伺服器|节点|節點|机器|機器|主机|主機)";
@@ -16,7 +18,7 @@ function placeOf(name: string): string {
   return String(1 + Math.max(...orders.map((order) => order.indexOf(name.toLowerCase()))));
 }
 
-/** Servers by their numbers alone: 3 for `S3`, `zk-3` and `3号`, and for `C`. */
+/** Replaces each server name in the text with its sid: `S3`, `zk-3`, `3号` and `C` all become 3. */
 export function replaceNamesWithSids(text: string): string {
   return text
     .replace(before, "")
@@ -24,16 +26,16 @@ export function replaceNamesWithSids(text: string): string {
     .replace(letter, (_, name: string) => placeOf(name));
 }
 
-/** `zk3.example.com`, `zk3:2181`; no address of numbers alone. */
+/** Captures the number in a host name such as `zk3.example.com` or `zk3:2181`. IP addresses do not match. */
 const address = /^[^\d:=.]*[^\d:=.-]-?(\d{1,16})(?:[.:][\w.:-]*)?$/u;
 
-/** The digits of the sid that a name stands for; undefined for a name without any. */
+/** Returns the sid in a server name, as a string of digits. Returns undefined if the name implies no sid. */
 export function sidFromName(name: string): string | undefined {
   const plain = replaceNamesWithSids(name);
   return /^\d{1,16}$/.test(plain) ? plain : address.exec(name)?.[1];
 }
 
-/** A server that is called otherwise where it was written. */
+/** A server's name in the input, and the sid that it was given. */
 export interface NamedServer {
   readonly name: string;
   readonly sid: string;

@@ -1,14 +1,14 @@
-/** What the cells of a table say of a server: whether it leads, observes, or is down. */
+/** Parses a server's status in a table or list: whether it is the leader, an observer, LOOKING or down. */
 
 export interface ReportedStatus {
   readonly role?: "leader" | "participant" | "observer";
-  /** Whether it is down; undefined where nothing says so. */
+  /** Whether the server is down. Undefined if the input does not say. */
   readonly isDown?: boolean;
-  /** It looks for a leader: where another leads, it comes to that one. */
+  /** True if the server is LOOKING. If there is a leader, the server joins it. */
   readonly isLooking?: boolean;
 }
 
-/** What a column may ask: each has its own answer for yes and no, but for `type`, which is answered by a word. */
+/** The table columns that describe a status. All contain yes or no, except `type`, which contains a role name. */
 export const statusColumns = ["isLeader", "isObserver", "isVoter", "isUp", "type"] as const;
 export type StatusColumn = (typeof statusColumns)[number];
 
@@ -24,7 +24,10 @@ const words: readonly (readonly [RegExp, ReportedStatus])[] = [
   ],
 ];
 
-/** A cross marks one of many, and says no of each. A number may be the sid of whom the server follows. */
+/**
+ * Yes/no values for the leader and observer columns. Here "x" means yes, and digits are rejected because they could be
+ * sids. The voter and up columns use `each`, which accepts 1 and 0.
+ */
 const oneOfMany = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
 const each = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
 const answers = { isLeader: oneOfMany, isObserver: oneOfMany, isVoter: each, isUp: each } as const;
@@ -35,21 +38,21 @@ const told: Readonly<Record<keyof typeof answers, Readonly<Record<"yes" | "no", 
   isUp: { yes: { isDown: false }, no: { isDown: true } },
 };
 
-/** What can be said of a server, for who said something else. */
+/** The status words that error messages list as valid. */
 export const statusWords = ["participant", "observer", "leader", "follower", "up", "down"] as const;
 
-/** Says nothing of its own. */
+/** Matches filler words, which are ignored in a status. */
 const filler = /^(?:is|are|the|and|but|now|has|have|goes|went|是|为|為|已|已经|和|的)$/;
 
 const was = /\bwas\s+(?:the\s+)?lead|(?:原来|原本|之前|此前|曾经?)是?\s*(?:leader|领导|領導|主)/;
 
-/** Who led once leads no more, unless it is told how that ended. */
+/** Matches "former" before "leader". This is accepted only if the server is also marked as down. */
 const past = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|前)(?=lead|领导|領導|主)/;
 
-/** Between words, and where Chinese goes on behind a Latin word. */
+/** Matches word boundaries: whitespace, or a change between Latin and Chinese script. */
 const blanks = /\s+|(?<=[a-z])(?=\p{Script=Han})|(?<=\p{Script=Han})(?=[a-z])/u;
 
-/** The sum of the words in a cell, as `LEADING（宕机）` or `was leader, crashed`; undefined where one of them is not known. */
+/** Parses status words such as `LEADING（宕机）` or `was leader, crashed`. Returns undefined if any word is unknown. */
 export function parseStatusWords(cell: string): ReportedStatus | undefined {
   const text = cell.normalize("NFKC").toLowerCase();
   const parts = text
@@ -63,12 +66,17 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
   return past.test(text) && !standing.isDown ? undefined : standing;
 }
 
-/** The words of a sentence: who was the leader there has failed since, or there would be no election to ask about. */
+/**
+ * Appends "down" to a status like "was the leader". A former leader must have crashed, or there would be no election.
+ */
 export function markFormerLeaderDown(words: string): string {
   return was.test(words.toLowerCase()) && !parseStatusWords(words) ? `${words}, down` : words;
 }
 
-/** Of words without a sign between them: `leader down`; undefined where they contradict each other, as in `following leader`. */
+/**
+ * Parses space-separated status words such as `leader down`. Returns undefined if they are unknown or contradict each
+ * other, as in `following leader`.
+ */
 function standingIn(part: string): ReportedStatus | undefined {
   const said = part
     .replace(/^\s*[是为為](?=\p{Script=Han})/u, "")
@@ -81,7 +89,9 @@ function standingIn(part: string): ReportedStatus | undefined {
   return isClear ? Object.assign({}, ...found) : undefined;
 }
 
-/** The answer in a cell of such a column, where an empty one is no; undefined where it is none. */
+/**
+ * Parses a cell of a status column. An empty yes/no cell means no. Returns undefined if the value is not recognized.
+ */
 export function parseStatusCell(question: StatusColumn, cell: string): ReportedStatus | undefined {
   if (question === "type") return parseStatusWords(cell);
   const text = cell.normalize("NFKC").trim().toLowerCase();

@@ -1,24 +1,24 @@
-/** Changes to a cluster, as `--what-if` takes them: what each says, and how it is written. */
+/** The changes that `--what-if` can make to a cluster, and their text form. */
 import { shortZxid } from "../../zxid.ts";
 import type { Server } from "./cluster.ts";
 
-/** The numbers of a server that are integers. */
+/** The integer fields of a server that `--what-if` can change. */
 export const numberFields = ["epoch", "electionEpoch", "weight", "group"] as const;
 
-/** One thing that is different. */
+/** One `--what-if` change. */
 export type Change =
-  /** `4.zxid=9`; its epoch stays as it was. */
+  /** `4.zxid=9`. The server's epoch does not change. */
   | { readonly field: "zxid"; readonly sid: number; readonly value: bigint }
   /** `4.epoch=2` */
   | { readonly field: (typeof numberFields)[number]; readonly sid: number; readonly value: number }
   /** `4.role=observer` */
   | { readonly field: "role"; readonly sid: number; readonly value: Server["role"] }
-  /** `5.up`: no step fails it, and it is started; `4.down`: it never starts, or fails before anything else. */
+  /** `5.up`: the server runs and never crashes. `4.down`: it never starts, or crashes before the first step. */
   | { readonly field: "up" | "down"; readonly sid: number }
-  /** `start=1,2+3`: the sids that each `start` step starts, one step after another. */
+  /** `start=1,2+3`: the new start order, with one list of sids per `start` step. */
   | { readonly field: "start"; readonly order: readonly (readonly number[])[] };
 
-/** The change as `--what-if` takes it; no shell finds anything special in it. */
+/** Formats a change in `--what-if` syntax. The result needs no shell quoting. */
 export function formatChange(change: Change): string {
   switch (change.field) {
     case "start":
@@ -33,12 +33,12 @@ export function formatChange(change: Change): string {
   }
 }
 
-/** Several changes as one text. */
+/** Formats changes in `--what-if` syntax, separated by spaces. */
 export function formatChanges(changes: readonly Change[]): string {
   return changes.map(formatChange).join(" ");
 }
 
-/** What it changes: of two changes with one target only one can hold. */
+/** Returns a key for the value that a change sets, such as `4.zxid`. Two changes with the same key conflict. */
 export function targetOf(change: Change): string {
   if (change.field === "start") return "start";
   return `${change.sid}.${change.field === "down" ? "up" : change.field}`;

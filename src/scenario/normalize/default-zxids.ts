@@ -1,4 +1,4 @@
-/** Servers of which nobody says what they logged last: they are taken to have as much as any other. */
+/** Handles servers whose zxid is given as unknown (`-`). They are assumed to be fully up to date. */
 
 import { isMapping } from "../../parsers/plain-data.ts";
 import { hexZxid, parseZxid } from "../../zxid.ts";
@@ -7,7 +7,7 @@ import { unknownZxid } from "../model/defaults.ts";
 import type { ValidationIssue } from "../model/description.ts";
 import type { ServerData } from "../schema/cluster-schema.ts";
 
-/** The servers with the highest zxid of the others in place of each that is not known. */
+/** Replaces each unknown zxid with the highest zxid of the other servers. */
 export function fillUnknownZxids(
   servers: readonly ServerData[],
   report: (finding: ValidationIssue) => void,
@@ -25,9 +25,9 @@ export function fillUnknownZxids(
 }
 
 /**
- * The servers whose zxid a description leaves open, and what it is taken as.
+ * Returns the servers whose zxid was given as unknown, and the zxid assumed for them. Undefined if there are none.
  *
- * @param data what the cluster was made from
+ * @param data the scenario data from which the cluster was built
  */
 export function findAssumedZxids(
   data: unknown,

@@ -1,10 +1,10 @@
-/** What is wrong with flags that make steps, in terms of flags. */
+/** Rewrites errors about steps that came from flags, so that they suggest flags rather than scenario fields. */
 import type { LocatedError } from "../../errors/input-error.ts";
 
-/** What must have happened before, by the flag for it. */
+/** For errors that an earlier step would fix: the replacement error code, and the flag for that step. */
 const before = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 
-/** What would do instead. */
+/** For errors that a different step would fix: the flag to suggest. */
 const instead = {
   startInstead: "--start",
   resumeInstead: "--resume",
@@ -16,7 +16,7 @@ function isKey<T extends object>(key: PropertyKey, of: T): key is keyof T {
   return Object.hasOwn(of, key);
 }
 
-/** The same faults; of flags with the flags that would do, and a line for all servers that lack the same. */
+/** Adds a suggested flag to each error about a step flag, and merges errors that differ only in the sid. */
 export function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
   return faults.flatMap((one): readonly LocatedError[] => {
     const { fault, path = "" } = one;

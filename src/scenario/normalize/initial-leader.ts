@@ -1,4 +1,4 @@
-/** Who leads or is up before the first step, and who may be expected to lead after the last. */
+/** Determines which servers are running before the first step, and validates the initial and the expected leader. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
@@ -10,7 +10,7 @@ import { checkNamed, type ServerCondition } from "./step-preconditions.ts";
 
 type Report = (finding: ValidationIssue) => void;
 
-/** Each sid that a `start` step names, with the index of the first step that does. */
+/** Maps each sid that is named in a `start` step to the index of the first such step. */
 function starts(steps: readonly Step[]): Map<number, number> {
   const first = new Map<number, number>();
   for (const [index, { action }] of steps.entries()) {
@@ -20,7 +20,7 @@ function starts(steps: readonly Step[]): Map<number, number> {
   return first;
 }
 
-/** Who leads and who is down before the first step, and the steps as the user wrote them. */
+/** A scenario's initial leader, its initially down servers, and the steps that the user wrote. */
 export interface Opening {
   readonly leader: number | null;
   readonly down: readonly number[];
@@ -66,9 +66,9 @@ export function checkDownServers(opening: Opening, report: Report): void {
 }
 
 /**
- * Checks that `leader` can lead before the first step.
+ * Checks that `leader` can be the initial leader.
  *
- * @param called what is said of a place in the description
+ * @param called describes a path in the scenario, for use in an error message
  */
 export function checkInitialLeader(
   leader: number,
@@ -85,7 +85,9 @@ export function checkInitialLeader(
   report({ path, fault: ["leaderStarts", leader, called(["steps", started])] });
 }
 
-/** Checks that the server which the description expects to lead could; `conditions` are those after the last step. */
+/**
+ * Checks that the server in `expect.leader` is able to lead. `conditions` is the servers' state after the last step.
+ */
 export function checkExpectedLeader(
   leader: number,
   servers: readonly Server[],
@@ -98,7 +100,7 @@ export function checkExpectedLeader(
   if (fault) report({ path: ["expect", "leader"], fault });
 }
 
-/** Why a server can never lead. */
+/** Returns an error code if the server can never lead: it does not exist, is an observer, or has weight 0. */
 function unfit(leader: number, servers: readonly Server[]): ErrorCode | undefined {
   const server = servers.find(({ sid }) => sid === leader);
   if (!server) return ["noServer", leader, summarizeSids([...new Set(servers.map(({ sid }) => sid))])];

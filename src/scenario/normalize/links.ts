@@ -1,14 +1,14 @@
-/** Single links of a description: both directions of one as two, and whether there are such links. */
+/** Validates the network links in a scenario and expands two-way links. */
 
 import type { Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import type { LinkEnds } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/description.ts";
 
-/** A link as a description names it. */
+/** A link as written in a scenario: one direction (`from`, `to`) or both (`between`). */
 export type NamedLink = LinkEnds | { readonly between: readonly [number, number] };
 
-/** The directions that are meant. */
+/** Converts a link to one-way links: two for `between`, otherwise one. */
 export function expandLinkDirections(link: NamedLink): LinkEnds[] {
   if ("between" in link) {
     const [a, b] = link.between;
@@ -21,7 +21,7 @@ export function expandLinkDirections(link: NamedLink): LinkEnds[] {
   return [{ ...(from !== undefined && { from }), ...(to !== undefined && { to }) }];
 }
 
-/** Checks the links of a list that stands at `path`: each names a server, and only servers that there are. */
+/** Checks that each link in the list at `path` names at least one server, that its ends differ, and that they exist. */
 export function checkLinks(
   links: readonly NamedLink[],
   path: Path,

@@ -1,4 +1,4 @@
-/** Network conditions and timing with their defaults. */
+/** Validates the network and timing settings and applies their defaults. */
 
 import type { Path } from "../../errors/path.ts";
 import type { Cluster, Network, SlowLink, Timing } from "../model/cluster.ts";
@@ -9,7 +9,11 @@ import { checkLinks, expandLinkDirections } from "./links.ts";
 
 type Report = (finding: ValidationIssue) => void;
 
-/** @param sids of the servers; undefined where they are not known, and links are not checked */
+/**
+ * Validates the network settings and applies the defaults.
+ *
+ * @param sids the servers' sids, or undefined if they are invalid; links are then not checked
+ */
 export function normalizeNetwork(
   data: ClusterData["network"] = {},
   sids: readonly number[] | undefined,
@@ -59,7 +63,7 @@ export function normalizeTiming(data: ClusterData["timing"] = {}, report: Report
   return timing;
 }
 
-/** The same cluster with another seed for what chance decides. */
+/** Returns the cluster with a different random seed. */
 export function withSeed(cluster: Cluster, seed: number): Cluster {
   return seed === cluster.network.seed ? cluster : { ...cluster, network: { ...cluster.network, seed } };
 }

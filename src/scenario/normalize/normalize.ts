@@ -1,4 +1,4 @@
-/** From a description to the cluster that it means, or to everything that is wrong with it. */
+/** Validates a scenario and converts it to a `Cluster`. */
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { Path } from "../../errors/path.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
@@ -25,23 +25,23 @@ import { checkStepPreconditions } from "./step-preconditions.ts";
 import { checkCrashPoints, checkCuts, checkWriteTargets, completePartitions, normalizeStep } from "./steps.ts";
 
 /**
- * The cluster that a description means, every default filled in.
+ * Validates a scenario and returns its cluster with all defaults applied.
  *
- * @param parts what the description may say to single protocols; it may name no other
- * @throws {InputError} with every problem, in the order in which they stand in the input.
+ * @param parts the extensions of the protocols that the scenario may use
+ * @throws {InputError} listing the problems in input order
  */
 export function normalize(description: Description, parts: ProtocolExtensions): Cluster {
   const cluster = normalizeForAnyProtocol(description, parts);
-  // Whether its protocol can do with it shows only when it is whole.
+  // The protocol's own checks need the complete cluster, so they run last.
   checkProtocolSupport(cluster, description, parts);
   return cluster;
 }
 
 /**
- * Holds a cluster against its protocol.
+ * Checks that the cluster's protocol supports it.
  *
- * @param description where the cluster comes from
- * @throws {InputError} when the protocol has no use for it
+ * @param description the cluster's source, used for error locations
+ * @throws {InputError} if the protocol does not support the cluster
  */
 export function checkProtocolSupport(cluster: Cluster, description: Description, parts: ProtocolExtensions): void {
   const findings: ValidationIssue[] = [];
@@ -52,15 +52,15 @@ export function checkProtocolSupport(cluster: Cluster, description: Description,
 }
 
 /**
- * The same cluster, whether or not its protocol has a use for it.
+ * Works like `normalize`, but skips the protocol's own checks.
  *
- * @throws {InputError} as `normalize`, of what is wrong under any protocol
+ * @throws {InputError} for problems that do not depend on the protocol
  */
 export function normalizeForAnyProtocol(description: Description, parts: ProtocolExtensions): Cluster {
   const { data, broken, findings } = checkShape(description.data, parts);
   const report = (finding: ValidationIssue) => findings.push(finding);
 
-  // What depends on a field of the wrong shape is left unchecked: it would be reported twice, or wrongly.
+  // Skip checks that depend on a malformed field. They would report duplicate or misleading errors.
   const whole = (...fields: string[]) => !fields.some((field) => broken.has(field));
   const called = (path: Path) => describeLocation(description.place(path));
   const servers = whole("servers") ? normalizeServers(data, called, report) : [];
@@ -103,11 +103,11 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
   };
 }
 
-/** Nobody reads more, and to find the place of each takes its time. */
+/** Maximum number of errors reported for one scenario. Finding each error's source location is slow. */
 export const mostFaults = 100;
 
 function throwAny(description: Description, findings: readonly ValidationIssue[]): void {
-  // What nobody wrote is wrong where something else is.
+  // Errors in fields that the importer filled in are side effects, so prefer errors in fields that the user wrote.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
   const own = written.length > 0 ? written : findings;
   const told = own.slice(0, mostFaults).map((finding) => located(finding, description));
@@ -127,7 +127,7 @@ function normalizeTitle(title: LocalizedText): LocalizedText {
   };
 }
 
-/** Text that is printed as one line and cannot steer a terminal. */
+/** Collapses the text to one line, and removes escape sequences and control characters that could affect a terminal. */
 function oneLine(text: string): string {
   return stripColours(text)
     .replace(/[\s\p{Cc}]+/gu, " ")
@@ -138,7 +138,9 @@ function located({ path, key, fault }: ValidationIssue, description: Description
   return { ...description.place(path, key), fault };
 }
 
-/** By line and column; what has none, as a flag, comes first. What one flag gave to many servers is said once. */
+/**
+ * Removes duplicate errors and sorts by line and column. Errors without a position, such as those of flags, come first.
+ */
 function inOrder(faults: readonly LocatedError[]): LocatedError[] {
   const distinct = new Map(faults.map((fault) => [JSON.stringify(fault), fault]));
   return [...distinct.values()].sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));

@@ -1,19 +1,19 @@
-/** What a description says to single protocols, and what a protocol makes of it. */
+/** Extracts and validates the protocol-specific options of a scenario. */
 import { InputError } from "../../errors/input-error.ts";
 import { type Path, parsePath } from "../../errors/path.ts";
 import type { Cluster } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 
-/** What a description of the right shape says to single protocols, by their names. */
+/** Returns the protocol option fields of a schema-checked scenario, keyed by protocol name. */
 export function extractProtocolFields(data: object, parts: ProtocolExtensions): Record<string, unknown> {
   return Object.fromEntries(Object.entries(data).filter(([field]) => Object.hasOwn(parts, field)));
 }
 
 /**
- * Reports why the protocol of a cluster has no use for it, if it has none.
+ * Reports the reasons, if any, why the cluster's protocol does not support it.
  *
- * @param written how many of the steps the description has: one that nobody wrote stands before them
+ * @param written the number of steps that the user wrote; the cluster may have an implicit start step before them
  */
 export function checkProtocolOptions(
   cluster: Cluster,
@@ -36,15 +36,16 @@ function inDescription(path: Path, implied: number): Path {
 }
 
 /**
- * The options of the cluster's protocol, every default filled in; undefined for ZooKeeper's own.
- * @throws {InputError} when the protocol has no use for this cluster
+ * Returns the options of the cluster's protocol with all defaults applied, or undefined for ZooKeeper's own protocol.
+ *
+ * @throws {InputError} if the protocol does not support this cluster
  */
 export function resolveProtocolOptions(cluster: Cluster, parts: ProtocolExtensions): unknown {
   const { protocol } = cluster;
   return protocol === undefined ? undefined : parts[protocol]?.options(cluster.parts?.[protocol], cluster);
 }
 
-/** The cluster under another protocol than it may be meant for, which then is not held to what is expected there. */
+/** Returns the cluster with a different protocol. Drops `expect` and `source`, which apply only to the original one. */
 export function switchProtocol(cluster: Cluster, name: string): Cluster {
   const { protocol = "zookeeper", expect, source, ...others } = cluster;
   if (protocol === name) return cluster;

@@ -1,4 +1,4 @@
-/** The way back: a normalised cluster as a description, for the header of a trace. */
+/** Converts a normalized cluster back to scenario JSON, for the header of a trace. */
 import { hexZxid } from "../../zxid.ts";
 import type {
   Cluster,
@@ -13,13 +13,13 @@ import type {
 } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../model/defaults.ts";
 
-/** A server as descriptions write it: without what goes without saying. */
+/** A server whose `acceptedEpoch` is omitted if it has the default value. */
 export interface CompactServer extends Omit<Server, "acceptedEpoch"> {
-  /** Only where it is not the epoch. */
+  /** The highest epoch that the server has accepted from a leader. Present only if it differs from `epoch`. */
   acceptedEpoch?: number;
 }
 
-/** zxids are `0x…` in lower case. */
+/** A server in JSON form. Its zxids are lower-case hexadecimal strings, `0x…`. */
 interface ServerJson extends Omit<CompactServer, "zxid" | "log" | "snapshot"> {
   zxid: string;
   log?: string[];
@@ -28,7 +28,7 @@ interface ServerJson extends Omit<CompactServer, "zxid" | "log" | "snapshot"> {
 
 type LatencyJson = number | [number, number];
 
-/** One step in the form of the description: one action, and `for` where the step is limited in time. */
+/** One scenario step: an action, and `for` (in ms) if the step has a time limit. */
 export type StepJson = (
   | { start: number[] }
   | { fail: number[]; at?: CrashPoint }
@@ -44,34 +44,34 @@ export type StepJson = (
   | { command: Record<string, unknown> }
 ) & { for?: number };
 
-/** A cluster description as plain JSON data, every default of a server filled in. */
+/** A scenario as plain JSON data, with the defaults of each server filled in. */
 export interface ClusterJson {
   title?: LocalizedText;
   source?: string;
   protocol?: string;
   servers: ServerJson[];
   leader: number | null;
-  /** `0x…` */
+  /** The last zxid committed before the first step, as `0x…`. */
   committed?: string;
-  /** Only where it is not the default. */
+  /** The number of committed proposals that a leader keeps in memory. Omitted if it is the default, 500. */
   commitLogCount?: number;
-  /** Only where it is not the default. */
+  /** The simulated ZooKeeper release. Omitted if it is the default, 3.8.0. */
   release?: Cluster["release"];
   until: Cluster["until"];
   steps: StepJson[];
-  /** Only what differs from the defaults. */
+  /** The network settings that differ from the defaults. */
   network?: Partial<Omit<Network, "latency" | "slow">> & {
     latency?: LatencyJson;
     slow?: (Omit<SlowLink, "latency"> & { latency?: LatencyJson })[];
   };
-  /** Only what differs from the defaults. */
+  /** The timing settings that differ from the defaults. */
   timing?: Partial<Timing>;
   expect?: { leader: number | null };
-  /** Beside `protocol`, what is said to single protocols, by their names. */
+  /** Protocol-specific options, keyed by protocol name. */
   [part: string]: unknown;
 }
 
-/** A description that gives an equal cluster when it is read. Shares nothing with `cluster`. */
+/** Converts a cluster to scenario JSON that normalizes to an equal cluster. The result is a deep copy. */
 export function serializeCluster(cluster: Cluster): ClusterJson {
   const { title, source, protocol, committed, commitLogCount, release, expect, parts } = cluster;
   const network = describeNetwork(cluster.network);
@@ -94,7 +94,7 @@ export function serializeCluster(cluster: Cluster): ClusterJson {
   };
 }
 
-/** The server without what goes without saying. Shares nothing with it. */
+/** Returns a deep copy of the server, without `acceptedEpoch` if that equals `epoch`. */
 export function omitServerDefaults(server: Server): CompactServer {
   const { sid, zxid, epoch, electionEpoch, acceptedEpoch, log, snapshot, ...others } = server;
   return {
@@ -116,7 +116,7 @@ function serverJson(server: Server): ServerJson {
   };
 }
 
-/** `{ fail: [3, 5] }`; with `for` when the step has it. */
+/** Converts a step to its JSON form, such as `{ fail: [3, 5] }`. */
 export function serializeStep(step: Step): StepJson {
   const { action, forMs } = step;
   return { ...bareAction(action), ...(forMs !== undefined && { for: forMs }) };
@@ -170,7 +170,7 @@ function slowJson({ latency, ...others }: SlowLink) {
   return { ...others, ...(latency && { latency: latencyJson(latency) }) };
 }
 
-/** The fields of `values` that are not as in `defaults`. */
+/** Returns the fields of `values` that differ from `defaults`. */
 function differing<Values extends object>(values: Values, defaults: Values): Partial<Values> {
   const keys = Object.keys(values) as (keyof Values)[];
   const changed = keys.filter((key) => values[key] !== defaults[key]);

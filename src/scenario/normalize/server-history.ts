@@ -1,4 +1,4 @@
-/** What a description says of the servers' disks, and whether it can be: epochs, logs, snapshots, what is committed. */
+/** Checks that the servers' epochs, logs and snapshots, and the committed zxid, are consistent. */
 
 import type { Path } from "../../errors/path.ts";
 import { majorityOf } from "../../trace/cluster/quorum.ts";
@@ -9,7 +9,7 @@ import type { ServerData } from "../schema/cluster-schema.ts";
 
 type Report = (finding: ValidationIssue) => void;
 
-/** Checks what a server has by itself; `written` is what the description says, `path` is where. */
+/** Checks one server's epochs, log and snapshot. `written` is the server as the user wrote it, at `path`. */
 export function checkHistory(server: Server, written: ServerData, path: Path, report: Report): void {
   const { zxid, epoch, acceptedEpoch, log, snapshot } = server;
   // QuorumPeer.loadDataBase: "The accepted epoch, x is less than the current epoch, y".
@@ -23,7 +23,7 @@ export function checkHistory(server: Server, written: ServerData, path: Path, re
   if (snapshot !== undefined) checkSnapshot(snapshot, server, [...path, "snapshot"], report);
 }
 
-/** Transactions as leaders number them: in an epoch from 1, one after another. */
+/** Checks that the log's zxids ascend without gaps, and that each new epoch starts at counter 1. */
 function checkLog(log: readonly bigint[], path: Path, report: Report): void {
   for (const [index, zxid] of log.entries()) {
     const before = log[index - 1];
@@ -32,7 +32,7 @@ function checkLog(log: readonly bigint[], path: Path, report: Report): void {
     if (counterOf(zxid) === 0) {
       report({ path: at, fault: ["noTransaction", shortZxid(zxid)] });
     } else if (before === undefined) {
-      // What comes before the first is in a snapshot.
+      // The first entry may have any counter, because earlier transactions are in a snapshot.
     } else if (zxid <= before) {
       report({ path: at, fault: ["logDescends", shortZxid(zxid), shortZxid(before)] });
     } else if (epoch === epochOf(before)) {
@@ -51,14 +51,14 @@ function checkSnapshot(snapshot: bigint, { zxid, log }: Server, path: Path, repo
     return;
   }
   const first = log?.[0];
-  // Before the first transaction of an epoch anything may be the last: only counters have a neighbour.
+  // If the log starts a new epoch, the preceding zxid is unknown, so a gap cannot be detected.
   if (first === undefined || counterOf(first) <= 1 || snapshot >= first - 1n) return;
   report({ path, fault: ["snapshotGap", shortZxid(first - 1n), shortZxid(first), shortZxid(snapshot)] });
 }
 
 /**
- * Checks that those have what is committed who must: a majority of the participants, and `leader`, if one leads.
- * Which servers of groups are a quorum is not asked.
+ * Checks that a majority of the participants, and the initial leader if there is one, have the committed zxid. The
+ * majority check is skipped for hierarchical quorums.
  */
 export function checkCommitted(
   committed: bigint,
@@ -81,7 +81,7 @@ export function checkCommitted(
   }
 }
 
-/** A snapshot, or the history that all share, holds what comes before a log. */
+/** Returns true if the server has the transaction. Anything older than its log is assumed to be in a snapshot. */
 function has({ zxid, log }: Server, committed: bigint): boolean {
   const first = log?.[0];
   return log === undefined || first === undefined || committed < first ? zxid >= committed : log.includes(committed);

@@ -1,4 +1,4 @@
-/** From the servers of a description to those of a cluster: defaults, and what holds between servers. */
+/** Validates a scenario's servers and applies their defaults. */
 import type { MessagePart } from "../../errors/message-parts.ts";
 import type { Path } from "../../errors/path.ts";
 import { epochOf, readZxid } from "../../zxid.ts";
@@ -8,17 +8,19 @@ import type { ClusterData, ServerData } from "../schema/cluster-schema.ts";
 import { fillUnknownZxids } from "./default-zxids.ts";
 import { checkHistory } from "./server-history.ts";
 
-/** The servers as a list of objects: `5` is short for sids 1 to 5. */
+/** Expands a server count to a list: `5` means sids 1 to 5. */
 function listServers(servers: ClusterData["servers"]): ServerData[] {
   return typeof servers === "number" ? Array.from({ length: servers }, (_, index) => ({ sid: index + 1 })) : servers;
 }
 
 /**
- * The servers in sid order. A server without an epoch of its own has `description.epoch`, else the upper half of its
- * zxid. A `description.leader` means that one election has been held. Those that are up have taken part in it, and have
- * written the leader's epoch; a process that starts later begins to count at 0 (FastLeaderElection.logicalclock).
+ * Returns the validated servers, sorted by sid. A server's epoch defaults to `description.epoch`, or else to the upper
+ * 32 bits of its zxid.
  *
- * @param called what is said of a place in the description
+ * An initial leader implies that one election has taken place. Running servers then default to electionEpoch 1 and at
+ * least the leader's epoch. A server that starts later counts from 0 (FastLeaderElection.logicalclock).
+ *
+ * @param called describes a path in the scenario, for use in an error message
  */
 export function normalizeServers(
   description: Partial<ClusterData>,
@@ -50,10 +52,10 @@ export function normalizeServers(
 
 interface Defaults {
   epoch: number | undefined;
-  /** Where neither it nor the description names one. */
+  /** The minimum epoch, used if neither the server nor the scenario specifies an epoch. */
   leastEpoch: number;
   electionEpoch: number;
-  /** Of a server in a group. */
+  /** The default weight of a server that is in a group. */
   weight?: number;
 }
 
@@ -75,7 +77,7 @@ function normalizeServer(data: ServerData, defaults: Defaults): Server {
   };
 }
 
-/** An empty log says that the last snapshot holds all that the server has. */
+/** Returns the server's log, last zxid and snapshot. An empty log means that all of its data is in the snapshot. */
 function diskOf(data: ServerData): Pick<Server, "log" | "zxid" | "snapshot"> {
   const log = data.log?.map(readZxid);
   const snapshot = data.snapshot === undefined ? {} : { snapshot: readZxid(data.snapshot) };
@@ -100,8 +102,8 @@ function checkSids(
 }
 
 /**
- * Whether quorums are hierarchical. ZooKeeper reads weights only together with groups, and a participant outside
- * every group would never count (QuorumHierarchical.parse).
+ * Validates groups and weights, and returns true if quorums are hierarchical. ZooKeeper reads weights only together
+ * with groups, and a participant without a group would never count (QuorumHierarchical.parse).
  */
 function checkGroups(list: readonly ServerData[], report: (finding: ValidationIssue) => void): boolean {
   const hierarchical = list.some((server) => votes(server) && server.group !== undefined);

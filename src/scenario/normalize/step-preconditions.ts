@@ -1,7 +1,4 @@
-/**
- * Follows through the steps which servers are up, paused or down, as far as the description alone tells, and reports
- * a step that cannot happen.
- */
+/** Tracks which servers are up, paused or down from step to step, without simulating, and reports impossible steps. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/path.ts";
@@ -10,18 +7,18 @@ import type { Action, Step } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/description.ts";
 import { collectStepCommands, type ProtocolExtensions } from "../model/protocol-extension.ts";
 
-/** `absent`: it has not started yet; `down`: it has crashed. */
+/** A server's process state between steps. `absent` means not started yet, and `down` means crashed. */
 export type ServerCondition = "absent" | "up" | "paused" | "down";
 
 type Change = Extract<Action, { sids: number[] }>["kind"];
 
-/** A server whose disk is wiped stays as it is. */
+/** The condition of a server after each kind of step. `wipe` does not change it. */
 const after: Record<Change, ServerCondition | undefined> = {
   ...{ start: "up", fail: "down", restart: "up", pause: "paused", resume: "up" },
   wipe: undefined,
 };
 
-/** Faults that a sid completes. */
+/** The error codes for impossible steps. Each takes a sid as its argument. */
 type Reason = Extract<
   ErrorCode[0],
   | `already${"Up" | "Down" | "Paused"}`
@@ -29,7 +26,7 @@ type Reason = Extract<
   | ("startInstead" | "resumeInstead" | "restartCrashed" | "restartDown")
 >;
 
-/** Why a server in this condition cannot do this; what is left out, it can. */
+/** The error for each kind of step on a server in a given condition. Combinations that are not listed are valid. */
 const impossible: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
   start: { up: "alreadyUp", paused: "alreadyUp", down: "restartCrashed" },
   fail: { absent: "notStarted", down: "alreadyDown" },
@@ -40,8 +37,8 @@ const impossible: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
 };
 
 /**
- * The condition of each server after the last step; `before` is that before the first, in sid order, and is left as
- * it is. A step that cannot happen is reported and taken as done, so that it is reported once.
+ * Reports impossible steps, and returns each server's condition after the last step. `before` holds the initial
+ * conditions and is not modified. An impossible step is still applied, to avoid follow-up errors.
  */
 export function checkStepPreconditions(
   before: ReadonlyMap<number, ServerCondition>,
@@ -56,7 +53,7 @@ export function checkStepPreconditions(
     if (action.kind === "partition") {
       for (const [group, sids] of action.groups.entries()) checkNamed([...path, group], sids, conditions, report);
     } else if (action.kind === "cut") {
-      // The links are checked as they are written: here both directions of one are two.
+      // `checkCuts` validates these links in their original form, before two-way links are expanded.
     } else if (action.kind === "write") {
       checkNamed([...path, "reach"], action.reach ?? [], conditions, report);
     } else if ("sids" in action) {
@@ -67,14 +64,15 @@ export function checkStepPreconditions(
         conditions.set(sid, after[action.kind] ?? condition);
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
-      // Only who is up hears of it. A protocol that does not know the command stops them when they are to restart.
+      // Only running servers receive the command. A protocol that lacks the command stops them just before their
+      // restart.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
     }
   }
   return conditions;
 }
 
-/** Those of `sids` that exist, once each, with their paths. */
+/** Reports unknown and repeated sids, and returns the valid ones with their paths. */
 export function checkNamed(
   path: Path,
   sids: readonly number[],

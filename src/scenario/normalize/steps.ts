@@ -1,4 +1,4 @@
-/** From the steps of a description to those of a cluster. */
+/** Validates a scenario's steps and converts them to actions. */
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatPath, type Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
@@ -7,7 +7,7 @@ import type { ValidationIssue } from "../model/description.ts";
 import type { StepData } from "../schema/step-schema.ts";
 import { checkLinks, expandLinkDirections } from "./links.ts";
 
-/** The steps with every server on a side of each partition: those that no group names are together on one. */
+/** Completes each partition step: the servers that it does not name form one more side. */
 export function completePartitions(steps: readonly Step[], servers: readonly Server[]): Step[] {
   return steps.map((step) => {
     const { action } = step;
@@ -18,7 +18,7 @@ export function completePartitions(steps: readonly Step[], servers: readonly Ser
   });
 }
 
-/** `{ fail: [3], for: 100 }` as an action and its limit. */
+/** Converts a step such as `{ fail: [3], for: 100 }` to an action and a time limit. */
 export function normalizeStep(data: StepData): Step {
   const action = toAction(data);
   return data.for === undefined ? { action } : { action, forMs: data.for };
@@ -49,7 +49,9 @@ function toWrite(written: Extract<StepData, { write: unknown }>["write"]): Actio
   return { kind: "write", count: written.n, ...(written.reach && { reach: written.reach }) };
 }
 
-/** Checks that no write names an observer: a leader proposes to participants alone (Leader.sendPacket). */
+/**
+ * Checks that no write's `reach` names an observer. A leader sends proposals only to participants (Leader.sendPacket).
+ */
 export function checkWriteTargets(
   steps: readonly Step[],
   servers: readonly Server[],
@@ -66,7 +68,7 @@ export function checkWriteTargets(
   }
 }
 
-/** Checks that `at` is said of one server: several would have to wait for each other. */
+/** Checks that a `fail` step with `at` names only one server. Several would not reach that point at the same time. */
 export function checkCrashPoints(steps: readonly Step[], report: (finding: ValidationIssue) => void): void {
   for (const [index, { action }] of steps.entries()) {
     if (action.kind !== "fail" || !action.at || action.sids.length === 1) continue;
@@ -74,7 +76,7 @@ export function checkCrashPoints(steps: readonly Step[], report: (finding: Valid
   }
 }
 
-/** Checks the links that steps cut. */
+/** Validates the links in `cut` steps. */
 export function checkCuts(
   steps: readonly StepData[],
   servers: readonly Server[],
@@ -86,7 +88,7 @@ export function checkCuts(
   }
 }
 
-/** The commands of that name among the steps, each with the path of what it is given. */
+/** Returns the argument and path of every step command with the given name. */
 export function findStepCommands(steps: readonly Step[], name: string): { argument: unknown; path: Path }[] {
   return steps.flatMap(({ action }, index) =>
     action.kind === "command" && action.name === name
@@ -95,7 +97,7 @@ export function findStepCommands(steps: readonly Step[], name: string): { argume
   );
 }
 
-/** Those of the sids in the list at `path` that no server has. */
+/** Returns an error for each sid in the list at `path` that belongs to no server. */
 export function findUnknownSids(path: Path, sids: readonly number[], servers: readonly Server[]): LocatedError[] {
   const known = servers.map(({ sid }) => sid);
   return sids.flatMap((sid, at): LocatedError[] =>

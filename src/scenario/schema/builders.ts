@@ -1,6 +1,6 @@
 /**
- * The building blocks of the schema. Each has two faces: the one that JSON Schema is made from, and the one that runs,
- * which looks at the input first, so that the message is about what the user meant and not about a union.
+ * Helpers for building the scenario schema with valibot. A schema can have two forms: one for generating JSON Schema,
+ * and one for validation. The second inspects the input first, so it gives a specific error instead of a union error.
  */
 import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
@@ -11,23 +11,23 @@ import { maxMs, maxSid } from "../model/limits.ts";
 
 type Schema = v.GenericSchema;
 
-/** Documented as one schema, checked by the one that `choose` picks for an input. */
+/** Returns a schema that appears as `documented` in JSON Schema, but validates with the schema that `choose` picks. */
 export function either<Documented extends Schema>(documented: Documented, choose: (input: unknown) => Schema) {
   // JSON Schema conversion calls the getter with undefined, which no JSON or YAML value is.
   return v.lazy<Documented>((input) => (input === undefined ? documented : (choose(input) as Documented)));
 }
 
-/** A fault as a message function of valibot, whose messages are texts. */
+/** Returns a valibot message function that encodes an error code as JSON, because valibot messages must be strings. */
 export function issueMessage<Issue>(fault: (issue: Issue) => ErrorCode): (issue: Issue) => string {
   return (issue) => JSON.stringify(fault(issue));
 }
 
-/** What `saying` has put into an issue's message. */
+/** Decodes the error code that `issueMessage` stored in an issue's message. */
 export function errorCodeOfIssue(issue: v.BaseIssue<unknown>): ErrorCode {
   return JSON.parse(issue.message) as ErrorCode;
 }
 
-/** Accepts nothing. */
+/** Returns a schema that rejects every input with the given error. */
 export function reject(fault: (input: unknown) => ErrorCode): Schema {
   return v.custom<never>(
     () => false,
@@ -35,22 +35,22 @@ export function reject(fault: (input: unknown) => ErrorCode): Schema {
   );
 }
 
-/** "expected an integer from 0 to 10, found …", as a message function of valibot. */
+/** Returns a valibot message function for errors like "expected an integer from 0 to 10, found …". */
 export function expectedMessage(what: MessagePart) {
   return issueMessage((issue: { input: unknown }) => ["expected", what, describeValue(issue.input)]);
 }
 
 /**
- * An object with these fields and no others. A field that must be there is named in `required`, with what it is
- * expected to be.
+ * Returns a schema for an object that allows only the given fields. `required` maps each mandatory field to the
+ * description of its expected value, used in the error if the field is missing.
  */
 export function objectSchema<Entries extends v.ObjectEntries>(
   what: MessagePart,
   entries: Entries,
   required: Partial<Record<keyof Entries, MessagePart>> = {},
 ) {
-  // strictObject would stop at the first unknown field. A field's name is not known where the message is made, so
-  // the message carries the known names to `check-shape.ts`, which names the fault.
+  // strictObject would stop at the first unknown field. The unknown name is not available here, so the message carries
+  // the valid names to `check-shape.ts`, which builds the error.
   const known = v.never(
     Object.keys(entries)
       .filter((name) => !name.startsWith("$"))
@@ -67,7 +67,7 @@ export function objectSchema<Entries extends v.ObjectEntries>(
 
 type RangePhrase = "integer" | "sid" | "sidOrNull" | "serverCount" | "transactions" | "milliseconds" | "ticks";
 
-/** An integer from `min` to `max`; `what` is what it counts or names. */
+/** Returns a schema for an integer from `min` to `max`. `what` selects the noun in the error message. */
 export function integer(min: number, max: number, what: RangePhrase = "integer") {
   const message = expectedMessage([what, min, max]);
   return v.pipe(v.number(message), v.integer(message), v.minValue(min, message), v.maxValue(max, message));
@@ -76,7 +76,7 @@ export function integer(min: number, max: number, what: RangePhrase = "integer")
 export const sid = integer(0, maxSid, "sid");
 export const ms = integer(0, maxMs, "milliseconds");
 
-/** A list of one to `max` items, or of none where `min` allows it; `what` names the list, with an example. */
+/** Returns a schema for a list of `min` to `max` items. `what` describes the list in error messages. */
 export function listSchema<Item extends Schema>(item: Item, what: MessagePart, max: number, min = 1) {
   return v.pipe(
     v.array(item, expectedMessage(what)),
@@ -88,12 +88,12 @@ export function listSchema<Item extends Schema>(item: Item, what: MessagePart, m
   );
 }
 
-/** A field that must be there, with its description. */
+/** Adds a description to the schema of a mandatory field. */
 export function required<S extends Schema>(schema: S, description: string) {
   return v.pipe(schema, v.description(description));
 }
 
-/** A field that may be left out, with its description. */
+/** Makes a field optional and adds its description. */
 export function optional<S extends Schema>(schema: S, description: string) {
   return v.exactOptional(v.pipe(schema, v.description(description)));
 }

@@ -1,4 +1,4 @@
-/** Checks the shape of the data, and names everything that is wrong with it. */
+/** Checks scenario data against the schema and reports every mismatch. */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatPath } from "../../errors/path.ts";
@@ -11,9 +11,9 @@ import { errorCodeOfIssue } from "./builders.ts";
 import { buildClusterSchema, type ClusterData } from "./cluster-schema.ts";
 
 interface Structure {
-  /** The fields whose shape is right; unknown fields inside them do no harm. */
+  /** The top-level fields that passed the schema check. They may still contain unknown nested fields. */
   data: Partial<ClusterData>;
-  /** The fields that were given but are not in `data`. */
+  /** The top-level fields that failed the schema check and are left out of `data`. */
   broken: ReadonlySet<string>;
   findings: ValidationIssue[];
 }
@@ -42,7 +42,10 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): Structure 
   };
 }
 
-/** One line for one mistake: a field that is misspelt is not missing as well, and what has no field of ours is something else. */
+/**
+ * Reduces the issues to one per mistake. A misspelt field is not also reported as missing. If no field is known, a
+ * single issue says that the input is not a scenario.
+ */
 function told(findings: readonly ValidationIssue[], data: Readonly<Record<string, unknown>>): ValidationIssue[] {
   const names = Object.keys(data);
   const strange = findings.filter(({ path, fault: [kind] }) => path.length === 0 && kind === "unknownOf");
@@ -59,10 +62,10 @@ function told(findings: readonly ValidationIssue[], data: Readonly<Record<string
   return findings.filter(({ path, fault: [kind] }) => kind !== "missingField" || !misspelt.has(formatPath(path)));
 }
 
-/** Of the fields of something else, so many are named. */
+/** Maximum number of field names shown when the input is not a scenario. */
 const mostNames = 3;
 
-/** Where fields belong that some write beside these. */
+/** The nested fields of each top-level field, used to explain errors when a user writes them at the top level. */
 const owners: Readonly<Record<string, readonly string[]>> = {
   servers: ["sid", "zxid", "role", "weight", "group", "log", "snapshot", "electionEpoch", "acceptedEpoch"],
   steps: ["start", "fail", "restart", "wipe", "pause", "resume", "partition", "cut", "heal", "write", "wait"],

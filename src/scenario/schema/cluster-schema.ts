@@ -1,6 +1,6 @@
 /**
- * The shape of a cluster description, field by field. What one field means for another (a leader that is not among
- * the servers, say) is checked where the description is normalised.
+ * The schema of a scenario. Rules that involve several fields, such as that the leader must be one of the servers, are
+ * checked during normalization.
  */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
@@ -53,13 +53,16 @@ const zxid = either(
   () => writtenZxid,
 );
 
-/** A last zxid; `-` where it is not known, as of a server in an example that tells of it only that it crashed. */
+/** A server's last zxid, or `-` if it is unknown. Examples often give no zxid for a server that crashes. */
 const lastZxid = either(
   v.union([zxid, required(v.literal(unknownZxid), "Not known: taken as the highest of the other servers")]),
   (input) => (input === unknownZxid ? v.literal(unknownZxid) : writtenZxid),
 );
 
-/** Readers take other words, too, where nothing else in the description says the same. */
+/**
+ * The error for an invalid role. Importers also accept status words, so an unknown word gets the longer list of
+ * choices.
+ */
 const otherRole = issueMessage(({ input }: { input: unknown }) => {
   const isKnown = typeof input !== "string" || parseStatusWords(input) !== undefined;
   return ["expected", isKnown ? ["either", "participant", "observer"] : ["oneOf", statusWords], describeValue(input)];
@@ -150,7 +153,7 @@ function protocolSchema(names: readonly string[]) {
   );
 }
 
-/** The whole description, in the order in which its fields are told. */
+/** Builds the schema of a whole scenario. The field order is the order in the generated JSON Schema. */
 function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSchema>["step"]) {
   const own = Object.entries(parts).map(([name, { schema }]) => [name, optional(schema, `For protocol ${name} alone`)]);
   return objectSchema(
@@ -196,7 +199,7 @@ function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSc
       timing: optional(timing, "ZooKeeper's own names and defaults, in ms and ticks"),
       expect: optional(expect, "What must come out; zk-elect exits with 1 when it does not"),
       $schema: optional(text, "Where this schema is, for editors"),
-      // Of their types only the protocols know.
+      // The types of the protocol options are known only to the protocols.
       ...(Object.fromEntries(own) as Record<never, v.GenericSchema>),
     },
     { servers: ["serversOrCount"] },
@@ -235,8 +238,8 @@ type DescriptionSchema = ReturnType<typeof descriptionSchema>;
 const made = new WeakMap<ProtocolExtensions, DescriptionSchema>();
 
 /**
- * The shape of a description with these parts, which is made once: `cluster` is all of it, for anything but what is no
- * object at all; `named` is what JSON Schema names under `$defs`.
+ * Returns the scenario schema for the given protocol extensions, and caches it. `cluster` is the root schema, and
+ * `named` holds the sub-schemas that JSON Schema lists under `$defs`.
  */
 export function buildClusterSchema(parts: ProtocolExtensions): DescriptionSchema {
   const schema = made.get(parts) ?? descriptionSchema(parts);
@@ -244,7 +247,7 @@ export function buildClusterSchema(parts: ProtocolExtensions): DescriptionSchema
   return schema;
 }
 
-/** A description whose shape is right. */
+/** Scenario data that has passed the schema check. */
 export type ClusterData = v.InferOutput<DescriptionSchema["cluster"]>;
 
 export type ServerData = v.InferOutput<typeof server>;

@@ -1,12 +1,12 @@
-/** JSON Schema of the cluster description, for editors and other programs. */
+/** Generates the JSON Schema of a scenario, for editors and other programs. */
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { buildClusterSchema } from "./cluster-schema.ts";
 
 /**
- * JSON Schema (draft 2020-12) of what `readScenario` accepts as JSON or YAML. A zxid above 2^53 has to be a string
- * there. It says all that can be said of one field; that sids are unique, or that the leader exists, only reading tells.
+ * Returns the JSON Schema (draft 2020-12) of a JSON or YAML scenario. A zxid above 2^53 must be a string. The schema
+ * covers single fields only: `readScenario` also checks that sids are unique, that the leader exists, and so on.
  *
- * @param parts what the description may say to single protocols
+ * @param parts the extensions of the protocols that a scenario may use
  */
 export async function clusterJsonSchema(parts: ProtocolExtensions): Promise<object> {
   const { toJsonSchema } = await import("@valibot/to-json-schema");

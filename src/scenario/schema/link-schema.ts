@@ -1,4 +1,4 @@
-/** The shape of single links: which they are, and what else is said of them. */
+/** The schema of a network link in a scenario. */
 import * as v from "valibot";
 import { describeValue } from "../../errors/quote.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
@@ -10,10 +10,10 @@ const noPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], describeVal
 const twoSids = either(pair, (input) => (Array.isArray(input) && input.length === 2 ? pair : noPair));
 
 /**
- * One direction of a link, or of several, as `from` and `to`, or both directions of one as `between`.
+ * Returns the schema of a link: one direction with `from` and `to`, or both directions with `between`.
  *
- * @param example of such an object
- * @param more its other fields
+ * @param example a valid link, shown in error messages
+ * @param more additional fields of the link
  */
 export function linkSchema<More extends v.ObjectEntries>(example: string, more: More) {
   const oneWay = objectSchema(["objectSuchAs", example], {

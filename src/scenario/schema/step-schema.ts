@@ -1,4 +1,4 @@
-/** The shape of one step of a scenario: an object with one action, and optionally `for`. */
+/** The schema of a scenario step: an object with one action and an optional `for`. */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
@@ -23,7 +23,7 @@ import {
 import { cutLinkSchema, cutLinksSchema } from "./link-schema.ts";
 
 const sids = listSchema(sid, ["sidList", "[3]"], maxServers);
-/** One after another, as the flag has them, or together? */
+/** Rejects `start: 1,2`, which could mean one after another (as in `--start`) or together. */
 const order = reject((input) => ["startUnclear", describeValue(input)]);
 const started = either(sids, (input) => (typeof input === "string" && /[,+]/.test(input) ? order : sids));
 const groups = listSchema(sids, ["sidLists", "[[1, 2], [3]]"], maxServers);
@@ -55,7 +55,7 @@ const forMs = optional(ms, "Move on after this many ms of virtual time; without 
 
 const what: MessagePart = ["step", "{ fail: [3] }"];
 
-/** One shape a kind of step, by the name of its action: those that every protocol knows. */
+/** The schema of each kind of step that all protocols share, keyed by action name. */
 const commonShapes = {
   start: objectSchema(what, { start: required(started, "These start together, LOOKING"), for: forMs }),
   fail: objectSchema(what, {
@@ -92,7 +92,7 @@ const commonShapes = {
   wait: objectSchema(what, { wait: required(ms, "This much virtual time passes, in ms"), for: forMs }),
 };
 
-/** What `command` holds: one of these commands, with its argument. */
+/** Builds the schema of a `command` step's value: exactly one of the given commands, with its argument. */
 function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
   const names = Object.keys(commands);
   const oneCommand: MessagePart = ["objectSuchAs", `{ ${names[0]}: … }`];
@@ -110,7 +110,7 @@ function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
   }) as v.GenericSchema<Readonly<Record<string, unknown>>>;
 }
 
-/** The shapes of steps; `command` is one where a protocol knows any. */
+/** Returns the schemas of all kinds of step, including `command` if any protocol defines commands. */
 function shapesWith(parts: ProtocolExtensions) {
   const commands = collectStepCommands(parts);
   if (Object.keys(commands).length === 0) return commonShapes;
@@ -118,14 +118,14 @@ function shapesWith(parts: ProtocolExtensions) {
   return { ...commonShapes, command: objectSchema(what, { command, for: forMs }) };
 }
 
-/** The shape of one step, and what JSON Schema names of it. */
+/** Returns the schema of one step, and the sub-schemas that JSON Schema lists under `$defs`. */
 export function stepSchema(parts: ProtocolExtensions) {
   const shapes = shapesWith(parts);
   const byKind = new Map(Object.entries(shapes));
   const kinds = [...byKind.keys()];
   const step = either(v.union([...byKind.values()]), (input) => {
     const named = isMapping(input) ? kinds.filter((kind) => Object.hasOwn(input, kind)) : [];
-    // Checked against the one shape whose action the input names.
+    // Validate only against the schema of the action that the input names.
     return (named.length === 1 && byKind.get(named[0] ?? "")) || notOneAction(kinds);
   });
   return { step, named: { written, limitedWrite, cutLink: cutLinkSchema, ...shapes } };

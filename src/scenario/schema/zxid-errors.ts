@@ -2,11 +2,11 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import { describeValue, formatScalar } from "../../errors/quote.ts";
 import { hexZxid, maxEpoch, maxZxid, parseZxid } from "../../zxid.ts";
 
-/** What is wrong with a value of a description that is no zxid. */
+/** Returns the error code that explains why a value is not a valid zxid. */
 export function invalidZxidErrorCode(value: unknown): ErrorCode {
   switch (parseZxid(value)) {
     case "tooLarge":
-      // Of a large number all digits, not 1e+30.
+      // Print all digits of a large number, not 1e+30.
       return ["largeZxid", formatScalar(typeof value === "number" ? BigInt(value) : value), hexZxid(maxZxid)];
     case "largeHalf":
       return ["largeHalf", formatScalar(value), maxEpoch];
@@ -17,7 +17,7 @@ export function invalidZxidErrorCode(value: unknown): ErrorCode {
   }
 }
 
-/** The advice for an integer that a JSON number does not hold exactly. */
+/** Returns the error for a zxid that is too large to be exact as a JSON number. It suggests the hexadecimal string. */
 export function inexactZxidErrorCode(value: bigint): ErrorCode {
   return ["inexactZxid", String(value), hexZxid(value)];
 }

@@ -1,10 +1,10 @@
-/** What the columns of a table of servers are called, and what their cells mean. */
+/** Recognizes the column names of a server table and parses its cells. */
 
 import { unknownZxid } from "../model/defaults.ts";
 import { sidFromName } from "../model/server-names.ts";
 import { type StatusColumn, statusColumns } from "../model/server-states.ts";
 
-/** Fields of a server that fit a cell. */
+/** The server fields that can be table columns. */
 const fields = [
   "sid",
   "zxid",
@@ -19,11 +19,14 @@ const fields = [
 export type Field = (typeof fields)[number];
 export const columnFields: readonly Field[] = fields;
 
-/** What a column may be for: a field, the lower half of a zxid whose upper one is the epoch, or a question. */
+/** The meaning of a table column: a server field, a zxid's counter (its lower 32 bits), or a status. */
 export type Column = Field | "counter" | StatusColumn;
 const columns: readonly Column[] = [...fields, "counter", ...statusColumns];
 
-/** Other names, without case, blanks and signs. Of several columns that name a server, the first here has its sid. */
+/**
+ * Aliases for each column, in lower case and without spaces or punctuation. If several columns match, the earlier alias
+ * wins.
+ */
 const names: Readonly<Partial<Record<Column, readonly string[]>>> = {
   sid: `myid id serverid nodeid 服务器id 伺服器id 节点id 節點id 编号 編號 服务器编号 server node 服务器 伺服器 节点 節點 机器 機器 machine`.split(
     " ",
@@ -43,17 +46,17 @@ const names: Readonly<Partial<Record<Column, readonly string[]>>> = {
 const newest = "last|latest|newest|max|highest|logged|committed|最大|最新|最后|最後|最近|已?提交|的";
 const write = "zxid|txn|tx|transaction|write|事务|事務|交易|写入|寫入";
 const itsId = "id|number|no|value|值|编号|編號|序号|序號|号|號";
-/** The last write, however it is called: `last txn`, `最大事务编号`, `transaction id`. */
+/** Matches the many names for the last zxid: `last txn`, `最大事务编号`, `transaction id`. */
 const lastWrite = new RegExp(`^(?:(?:${newest})+(?:${write})(?:${itsId})?|(?:${write})(?:${itsId}))s?$`);
 
 function plain(name: string): string {
   return name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
 }
 
-/** The name of a column, with what stands behind it in brackets: "zxid (last write)", "服务器 ID（myid）". */
+/** Splits a column name from its explanation in brackets: "zxid (last write)", "服务器 ID（myid）". */
 const explained = /^(.*)[(（]([^()（）]*)[)）]$/su;
 
-/** What a column is for, and how well its name says so (0 is best); undefined for any other column. */
+/** Returns the meaning of a column name and the rank of the match (0 is best), or undefined if the name is unknown. */
 export function matchColumnName(name: string): { readonly column: Column; readonly rank: number } | undefined {
   for (const part of [name, ...(explained.exec(name) ?? []).slice(1)].map(plain)) {
     const column = columns.find((one) => one.toLowerCase() === part);
@@ -65,21 +68,21 @@ export function matchColumnName(name: string): { readonly column: Column; readon
   return undefined;
 }
 
-/** What else people say of a server, which is nothing to an election. */
+/** Matches columns that do not affect an election, such as host names, ports and comments. */
 export const ignoredColumnPattern =
   /^(?:(?:.*\W)?(?:name|host|hostname|ip|address|port)|comment|notes?|remarks?|description|名称|主机|端口|备注|说明)$/i;
 
-/** Names of columns whose numbers are hexadecimal. */
+/** Matches column names that declare their zxids to be hexadecimal. */
 const hexadecimal = /zxid.*(?:\bhex|十六进制|十六進位|16\s*进制)/i;
 
-/** What stands in a cell of which the value is not known. */
+/** Matches the placeholders for an unknown value, including an empty cell. */
 const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不明)$/i;
 
 /**
- * A cell as a value of YAML: a number where it is one, however spreadsheets show it. A sid may be a name that ends with it, as
- * `zk3`, also before the rest of its address.
+ * Converts a table cell to a scenario value. Numbers may be in any spreadsheet format. A sid may be a name or host name
+ * such as `zk3`. Other text is returned as a string.
  *
- * @param name of the column, which may say that its numbers are hexadecimal
+ * @param name the column's name, which may declare the numbers to be hexadecimal
  */
 export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const text = cell.normalize("NFKC").trim();
@@ -87,16 +90,19 @@ export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const named = field === "sid" ? sidFromName(text) : field === "epoch" ? ofEpoch.exec(text)?.[1] : undefined;
   const digits = wholeNumber(text) ?? named;
   if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
-  // As Zab's epoch and counter are also written: 1-3.
+  // Accept epoch-counter (1-3) as well as epoch:counter.
   if (digits === undefined) return field === "zxid" ? text.replace(/^(\d+)\s?[-–]\s?(\d+)$/, "$1:$2") : cell;
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : BigInt(digits);
 }
 
-/** `e1`, `epoch 1`, `第1届`. */
+/** Matches an epoch with a label: `e1`, `epoch 1`, `第1届`. */
 const ofEpoch = /^(?:e|epoch|第|纪元|紀元)\s*(\d{1,10})(?:届|屆|代|个?纪元)?$/i;
 
-/** The digits of `8`, `8.0`, `4,294,967,304` and `4.294967304E+09`; undefined for others, and where some have been lost. */
+/**
+ * Returns the digits of an integer written as `8`, `8.0`, `4,294,967,304` or `4.294967304E+09`. Returns undefined for
+ * other text, or if scientific notation has dropped digits.
+ */
 function wholeNumber(text: string): string | undefined {
   const [, whole] = /^(-?\d+)(?:\.0+)?$/.exec(text) ?? [];
   if (whole !== undefined) return whole;

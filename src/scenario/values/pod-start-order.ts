@@ -1,16 +1,16 @@
-/** The order in which Kubernetes starts the pods of an ensemble, and with them its servers. */
+/** Derives the servers' start order from the way Kubernetes starts their pods. */
 
 import { fieldsOf } from "../../parsers/plain-data.ts";
 import type { Description, PodOrder } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
 
-/** What succeeds only where somebody leads; a port, and `ruok`, answer without that. */
+/** Matches probe commands that succeed only if there is a leader. A port check or `ruok` succeeds without one. */
 const asksForLeader = /zkServer(?:\.sh)?\s+status|zkCli|grep\b[^|]*(?:Mode|leader|follower|not currently serving)/i;
 
 /**
- * Undefined where all start together.
+ * Returns the start order of a StatefulSet's pods, or undefined if they all start together.
  *
- * @param spec of a StatefulSet
+ * @param spec the StatefulSet's `spec`
  */
 export function podOrderOf(spec: unknown): PodOrder | undefined {
   const { podManagementPolicy = "OrderedReady", template } = fieldsOf(spec);
@@ -23,7 +23,7 @@ export function podOrderOf(spec: unknown): PodOrder | undefined {
   return asksForLeader.test(probes.join("\n")) ? "firstAlone" : "inOrder";
 }
 
-/** What a description has in which they start so. */
+/** Returns the initial leader or the start steps that represent a pod start order. */
 export function startStepsFor(
   order: PodOrder,
   sids: readonly unknown[],
@@ -34,7 +34,7 @@ export function startStepsFor(
   return { steps: (order === "inOrder" ? sorted : sorted.slice(0, 1)).map((sid) => ({ start: [sid] })) };
 }
 
-/** The same ensemble, started so; those that are off stay down. */
+/** Adds the start steps for a pod order to a scenario. The servers in `description.off` are not started. */
 export function applyPodOrder(order: PodOrder | undefined, description: Description): Description {
   const data = fieldsOf(description.data);
   const { servers } = data;

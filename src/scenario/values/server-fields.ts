@@ -1,4 +1,4 @@
-/** What names and values say of servers, in whatever form these are written. */
+/** Builds scenario servers from name/value pairs, which may come from a table, a list or an object. */
 
 import { unknownZxid } from "../model/defaults.ts";
 import {
@@ -11,15 +11,15 @@ import {
 import { type Column, parseCellValue } from "./field-names.ts";
 import { convertZxidPairs } from "./zxid-pairs.ts";
 
-/** One thing that is said of a server. */
+/** One value of a server, such as a table cell. */
 export interface ServerField {
   readonly column: Column;
-  /** The name that the column or the field has where it was written. */
+  /** The column or field name as the user wrote it. */
   readonly name: string;
   readonly value: unknown;
 }
 
-/** A server as a description has it, and what else was said of it. */
+/** A server's scenario fields, and its reported status (role, down, LOOKING). */
 export interface ParsedServer {
   readonly server: Readonly<Record<string, unknown>>;
   readonly standing: ReportedStatus;
@@ -29,7 +29,7 @@ export function isStatusColumn(column: Column | undefined): column is StatusColu
   return statusColumns.some((question) => question === column);
 }
 
-/** The server of which all that was said; what means nothing stays as it is, for the schema to turn away. */
+/** Builds a server from its fields. Unrecognized values are left unchanged for the schema to reject. */
 export function buildServerFromFields(said: readonly ServerField[]): ParsedServer {
   const server: Record<string, unknown> = {};
   let counter: unknown;
@@ -49,10 +49,10 @@ export function buildServerFromFields(said: readonly ServerField[]): ParsedServe
 }
 
 /**
- * What they say together, as fields of a description. Who is down has failed where somebody leads, and has not started
- * elsewhere; who looks starts beside a leader.
+ * Converts parsed servers to a scenario's `servers`, `leader` and `steps`. With a leader, servers that are down crash,
+ * and LOOKING servers start and join it. Without a leader, servers that are down never start.
  *
- * @param isLed whether something else says who leads
+ * @param isLed true if the leader is specified elsewhere in the scenario
  */
 export function serversToDescription(
   told: readonly ParsedServer[],
@@ -66,7 +66,7 @@ export function serversToDescription(
   const written = convertZxidPairs(told.map(({ server }) => server));
   const servers = told.map((one, at) => {
     const { role } = one.standing;
-    // A second leader is turned away.
+    // A second leader keeps the role "leader", which the schema rejects.
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });
@@ -75,7 +75,7 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = told.filter(({ standing }) => standing.role !== "observer");
   const looking = voters.filter(({ standing }) => standing.isLooking && !standing.isDown);
-  // A leader has a majority with it: else nobody may look yet.
+  // LOOKING servers can join later only if the leader has a majority without them.
   const hasLeader = isLed || leader !== undefined;
   const isJoined = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

@@ -1,4 +1,4 @@
-/** Texts in place of numbers, as people write them who name the unit, or the server. */
+/** Converts strings with units or server names, such as `30s`, `10%` and `S3`, to numbers. */
 import { parseCellValue } from "./field-names.ts";
 
 const fields = {
@@ -10,10 +10,10 @@ const fields = {
 
 type Kind = keyof typeof fields;
 
-/** What single protocols know is theirs to read, and a moment has a name. */
+/** Fields that are never converted: protocols parse their own commands, and `at` is the name of a crash point. */
 const others: readonly string[] = ["command", "at"];
 
-/** Units of time. */
+/** The time units and their length in ms. */
 const inMs: readonly (readonly [unit: RegExp, ms: number])[] = [
   [/^(?:ms|milliseconds?|毫秒)$/i, 1],
   [/^(?:s|secs?|seconds?|秒)$/i, 1000],
@@ -29,7 +29,7 @@ const readers: Readonly<Record<Kind, (text: string) => unknown>> = {
   },
   share: (text) => {
     const [, number] = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim()) ?? [];
-    // 0.7 % is 0.007, and not 0.006999….
+    // Round, so that 0.7% becomes 0.007 and not 0.006999….
     return number === undefined ? plainNumber(text) : Number((Number(number) / 100).toPrecision(12));
   },
   count: plainNumber,
@@ -48,16 +48,16 @@ function kindOf(field: string): Kind | undefined {
   return kindsByField.get(field);
 }
 
-/** The number that a text stands for in a field of that name: `30s`, `10%`, `S3`; any other text as it is. */
+/** Parses `30s`, `10%` or `S3` as a number if the field takes that kind of value. Other text is returned unchanged. */
 export function parseNumberWithUnit(field: string, text: string): unknown {
   const kind = kindOf(field);
   return kind ? readers[kind](text) : text;
 }
 
 /**
- * The value of a field, with numbers for such texts in it.
+ * Recursively converts the strings with units or server names in a field's value to numbers.
  *
- * @param made what has been made of objects, by the field that they stood in: aliases may stand for one many times
+ * @param made a cache of converted objects for each kind of field; YAML aliases can refer to one object many times
  */
 export function convertUnits(field: string, value: unknown, made = new Map<string, Map<object, unknown>>()): unknown {
   if (typeof value === "string") return parseNumberWithUnit(field, value);

@@ -1,4 +1,4 @@
-/** Votes as articles print them: the numbers of a server in brackets, `(1, 8)` or `（1，8，1）`, and above them perhaps what each is. */
+/** Parses votes in the notation of articles, `(1, 8)` or `（1，8，1）`, and optional headings such as `(sid, zxid)`. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote.ts";
@@ -8,27 +8,27 @@ import { mergeNotices } from "../model/notice.ts";
 import { sidFromName } from "../model/server-names.ts";
 import { type Column, matchColumnName } from "./field-names.ts";
 
-/** A number of a vote: a zxid may have its epoch before it. */
+/** Pattern for one number in a vote: hexadecimal, decimal, or epoch:counter. */
 export const voteNumberPattern = String.raw`(?:0x[\da-f]+|\d+(?::\d+)?)`;
 const open = String.raw`[(<⟨[]\s*`;
 const close = String.raw`\s*[)>⟩\]]`;
 
-/** Two or three numbers in brackets, in a text with plain signs. */
+/** Matches two or three numbers in brackets. The text must be NFKC-normalized. */
 export const votePattern = new RegExp(
   `${open}(${voteNumberPattern}(?:\\s*[,、]\\s*${voteNumberPattern}){1,2})${close}`,
   "giu",
 );
 const alone = new RegExp(`^${votePattern.source}$`, "iu");
 
-/** Names in brackets: `(EPOCH, ZXID, SID)`. */
+/** Matches a heading that names the numbers of a vote: `(EPOCH, ZXID, SID)`. */
 export const headingPattern = /[(<⟨[]([^()<>⟨⟩[\]\d]+(?:[,、][^()<>⟨⟩[\]\d]+){1,2})[)>⟩\]]/gu;
 
-/** The numbers of a vote that is all there is in the text. */
+/** Returns the numbers of a vote if the whole text is one vote, and undefined otherwise. */
 export function parseVoteTuple(text: string): readonly string[] | undefined {
   return alone.exec(text.normalize("NFKC").trim())?.[1]?.split(/\s*[,、]\s*/);
 }
 
-/** What the numbers below are, where the text says it in brackets: `vote (myid, ZXID)`. */
+/** Returns the field order from a heading such as `vote (myid, ZXID)`, or undefined if the text has none. */
 export function parseTupleHeading(text: string): readonly Column[] | undefined {
   for (const [, names = ""] of text.normalize("NFKC").matchAll(headingPattern)) {
     const columns = names.split(/[,、]/).map((name) => matchColumnName(name.trim())?.column);
@@ -38,7 +38,7 @@ export function parseTupleHeading(text: string): readonly Column[] | undefined {
   return undefined;
 }
 
-/** Votes in the orders that articles have. */
+/** The field orders that articles use for votes. */
 const usual: readonly (readonly Column[])[] = [
   ["sid", "zxid"],
   ["zxid", "sid"],
@@ -47,9 +47,10 @@ const usual: readonly (readonly Column[])[] = [
 ];
 
 /**
- * What each number of the votes is: as their heading says, else told by where the sids stand. Undefined where that is not clear.
+ * Determines the field order of the votes from their heading, or else from the position of the sids. Returns undefined
+ * if it is ambiguous.
  *
- * @param sids of the servers whose votes these are; without them the numbers must tell the servers apart
+ * @param sids the sid of each vote's server, if known; otherwise the sid position must hold distinct numbers
  */
 export function detectTupleOrder(
   votes: readonly (readonly string[])[],
@@ -63,10 +64,10 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // With sids, two orders that fit say the same.
+  // If the sids are known, any two matching orders give the same result.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
-  // Of pairs alone the sids count from 1, or else stand first, as this program writes them, too.
+  // For pairs, prefer the position that holds 1 to n. Otherwise assume (sid, zxid), the order that this program prints.
   const counted = fitting.find((order) => {
     const own = votes.map((vote) => Number(vote[order.indexOf("sid")]));
     return own.every((sid) => sid >= 1 && sid <= own.length);
@@ -85,7 +86,7 @@ export function recordAssumedOrder(
   return { ...description, notices: mergeNotices(description.notices, [notice]) };
 }
 
-/** Of a text with votes for which there is no such order. */
+/** Returns the error for votes whose field order cannot be determined. */
 export function tupleOrderErrorCode(found: string): ErrorCode {
   return ["expected", ["columnNames", "(epoch, zxid, sid)"], ["written", quote(found)]];
 }
@@ -95,14 +96,14 @@ interface Columns {
   readonly rows: readonly Row[];
 }
 
-/** The same table with a column for each number in a column of votes, where it has no such column yet. */
+/** Splits a column of votes into one column per number, leaving out fields that the table already has. */
 export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
   const { header, rows } = table;
   const known = header.cells.map(({ text }) => matchColumnName(text)?.column);
   const textAt = (row: Row, at: number) => row.cells[at]?.text ?? "";
   for (const [at, cell] of header.cells.entries()) {
     const heading = parseTupleHeading(cell.text);
-    // `(1, 3)` under the name zxid is write 3 of epoch 1.
+    // In a zxid column, `(1, 3)` is not a vote but epoch 1, counter 3.
     const isZxid = known[at] === "zxid" && !heading;
     if (sidAt === -1 || at === sidAt || (known.includes("zxid") && known.indexOf("zxid") !== at) || isZxid) continue;
     const given = rows.filter((row) => textAt(row, at) !== "");

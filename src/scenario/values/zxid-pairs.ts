@@ -1,12 +1,14 @@
-/** Zxids in brackets: `(1, 3)` is write 3 of epoch 1, but articles and this program also write votes so. */
+/**
+ * Converts zxids written in brackets. `(1, 3)` usually means epoch 1, counter 3, but can also be a (sid, zxid) vote.
+ */
 import { parseCellValue } from "./field-names.ts";
 import { detectTupleOrder, parseVoteTuple } from "./vote-tuples.ts";
 
 const pair = /^[(<⟨]\s*(\d+)\s*[,:]\s*(\d+)\s*[)>⟩]$/;
 
 /**
- * The servers with a zxid in place of each such pair, and with the epoch that a vote of three numbers has as well. Where each
- * pair begins with the sid of its server, they are votes: no ensemble comes to such epochs.
+ * Converts each server's bracketed zxid to a plain one. A three-number vote also supplies the epoch. If every pair
+ * starts with its server's sid, the pairs are read as votes, because such epochs would be unrealistic.
  */
 export function convertZxidPairs<Server extends Readonly<Record<string, unknown>>>(
   servers: readonly Server[],

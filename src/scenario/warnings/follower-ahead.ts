@@ -1,4 +1,4 @@
-/** Starts to which no ensemble comes: a leader that lacks what those who follow it have. */
+/** Detects an impossible initial state: followers that have newer data than their leader. */
 import { compareZxids } from "../../zxid.ts";
 import type { Cluster } from "../model/cluster.ts";
 
@@ -8,7 +8,7 @@ export interface FollowersAhead {
   readonly by: "epoch" | "zxid";
 }
 
-/** Who follows at first, and has a newer epoch than its leader, or else newer writes. */
+/** Returns the initial followers whose epoch is higher than the leader's, or else those whose zxid is higher. */
 export function findFollowersAhead({ leader, servers, steps }: Cluster): FollowersAhead | undefined {
   const first = servers.find(({ sid }) => sid === leader);
   if (!first) return undefined;

@@ -2,10 +2,10 @@ import { isMapping } from "../../parsers/plain-data.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 
 /**
- * What stands in a description and is nothing to its protocol, by the names of fields and steps, in the order of the
- * protocol's own list; commands that only others know come last.
+ * Returns the names of the fields and steps in a scenario that its protocol ignores, in the order of the protocol's
+ * `ignores` list. Commands of other protocols come last.
  *
- * @param data a description of the right shape
+ * @param data schema-checked scenario data
  */
 export function findIgnoredFields(data: unknown, protocol: string, parts: ProtocolExtensions): string[] {
   const part = parts[protocol];
@@ -14,7 +14,7 @@ export function findIgnoredFields(data: unknown, protocol: string, parts: Protoc
   return [...(part?.ignores ?? []).filter((word) => said.has(word)), ...new Set(commands)];
 }
 
-/** Names of fields at the top, of servers, of timing and network, kinds of steps, and `observer` where one is. */
+/** Collects all field and step names that the scenario uses, plus `observer` if it has an observer. */
 function wordsOf(data: unknown): Set<string> {
   if (!isMapping(data)) return new Set();
   const servers = mappings(data.servers);

@@ -1,10 +1,13 @@
-/** Zxids in hexadecimal, as ZooKeeper names its files with them, that lack the prefix by which they would be read so. */
+/** Detects hexadecimal zxids without the `0x` prefix, as they appear in ZooKeeper's file names. */
 import { isMapping } from "../../parsers/plain-data.ts";
 
-/** An epoch, and a counter of eight digits that begins with 0: as a decimal number that is a hundred million writes. */
+/**
+ * Matches an epoch followed by an eight-digit counter that starts with 0. In decimal, this would be over 100 million
+ * writes.
+ */
 const looksHexadecimal = /^[1-9]\d?0\d{7}$/;
 
-/** The first number among the zxids of a description that looks so. */
+/** Returns the first numeric zxid in a scenario that was probably meant as hexadecimal. */
 export function findMissingHexPrefix(data: unknown): string | undefined {
   const servers = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"] : [];
   const zxids = servers.map((server: unknown) => (isMapping(server) ? server["zxid"] : undefined));

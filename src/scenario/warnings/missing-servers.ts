@@ -1,14 +1,19 @@
-/** Tables of the servers that are up: articles leave out those that have failed, and still count them. */
+/**
+ * Detects tables that list only the running servers. Articles omit crashed servers, which still count for the quorum.
+ */
 import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
 
-/** The servers of a table, and how many there may be with those that it leaves out. */
+/** The sids in a table, and the likely size (`of`) of the whole ensemble. */
 export interface MissingServers {
   readonly sids: readonly number[];
   readonly of: number;
 }
 
-/** Undefined where the table tells of servers that are down, or where no sid is missing up to an odd number of servers. */
+/**
+ * Detects gaps in a table's sids, assuming an odd ensemble size. Returns undefined if there are none, or if the table
+ * already has a leader or servers that are down.
+ */
 export function findMissingServers(
   { isTable }: Description,
   { servers, leader, steps }: Cluster,
@@ -19,6 +24,6 @@ export function findMissingServers(
   if (!isTable || leader !== null || !isWhole || sids.length < 2) return undefined;
   const [least = 0, most = 0] = [sids[0], sids.at(-1)];
   const of = most % 2 === 0 ? most + 1 : most;
-  // Sids that are no count of the servers say nothing of others; and of too few nobody would tell an election.
+  // Warn only if the sids count from 1 and the listed servers would be a majority of the larger ensemble.
   return least > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

@@ -1,15 +1,15 @@
-/** Zxids such as `3:9` that may have been meant as a server and its zxid, as articles write them. */
+/** Detects zxids such as `3:9` that were probably meant as sid:zxid rather than epoch:counter. */
 import { isMapping } from "../../parsers/plain-data.ts";
 
-/** What a description says under which every server would have its own sid as the epoch of its last zxid. */
+/** The zxids of a scenario in which every server's zxid has its own sid as the epoch. */
 export interface SidsAsEpochs {
-  /** The first of them as it is written, with its two halves. */
+  /** The first server's zxid as written, and its two parts. */
   readonly first: { readonly text: string; readonly sid: string; readonly counter: string };
-  /** The second halves, in the order of the servers. */
+  /** The part after the colon in each server's zxid. */
   readonly counters: readonly string[];
 }
 
-/** Undefined unless all servers, of which there are several, have such a zxid: no ensemble comes to that. */
+/** Returns a result if there are several servers and each one's zxid starts with its own sid, which is unrealistic. */
 export function detectSidsAsEpochs(data: unknown): SidsAsEpochs | undefined {
   const servers = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"] : [];
   const pairs = servers.flatMap((server: unknown) => {

@@ -1,4 +1,4 @@
-/** A cluster with changes. */
+/** Applies `--what-if` changes to a cluster. */
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import type { Path } from "../../errors/path.ts";
 import { summarizeSids } from "../../errors/quote.ts";
@@ -11,11 +11,10 @@ import { applyChangesToSteps } from "./change-steps.ts";
 import { whatIfFlag } from "./parse-changes.ts";
 
 /**
- * The cluster with these changes. What it was expected to come to, its title and its source are left out: they speak
- * of another scenario.
+ * Returns the cluster with the changes applied. Drops `expect`, `title` and `source`, which describe the original.
  *
- * @param parts what the cluster may say to single protocols
- * @throws {InputError} when there is no such cluster, with every reason
+ * @param parts the extensions of the protocols that the cluster may use
+ * @throws {InputError} listing every problem if the changed cluster is invalid
  */
 export function applyChanges(cluster: Cluster, changes: readonly Change[], parts: ProtocolExtensions): Cluster {
   const { title, source, expect, ...rest } = cluster;
@@ -42,13 +41,16 @@ function checkServers({ servers }: Cluster, changes: readonly Change[]): void {
 function changeServer(server: Server, changes: readonly Change[]): Server {
   const own = changes.filter((change) => change.field !== "start" && change.sid === server.sid);
   const becomes = own.some((change) => change.field === "role" && change.value === "observer");
-  // An observer counts in no group.
+  // An observer has no weight or group.
   const { weight, group, ...bare } = server;
   const values = own.flatMap((change) => ("value" in change ? [[change.field, change.value] as const] : []));
   return withHistory({ ...(becomes ? bare : server), ...Object.fromEntries(values) }, server);
 }
 
-/** Another zxid is another history; an accepted epoch that was the epoch still is, and is never below it. */
+/**
+ * Keeps a changed server consistent. A new zxid drops `log` and `snapshot`. `acceptedEpoch` follows `epoch` if they
+ * were equal, and is never lower.
+ */
 function withHistory(changed: Server, before: Server): Server {
   const { log, snapshot, ...others } = changed;
   const acceptedEpoch =
@@ -56,7 +58,7 @@ function withHistory(changed: Server, before: Server): Server {
   return { ...(changed.zxid === before.zxid ? changed : others), acceptedEpoch };
 }
 
-/** The change that put there what is at `path`. */
+/** Returns the change that set the server field at the given path, formatted as an error location. */
 function changedAt(
   [list, index, field]: Path,
   servers: readonly Server[],

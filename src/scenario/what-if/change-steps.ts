@@ -1,12 +1,13 @@
-/** Steps in another order of starting, and without the failure, or the start, of single servers. */
+/** Applies the `--what-if` changes that affect steps: the start order, `up` and `down`. */
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster, Step } from "../model/cluster.ts";
 import type { Change } from "../model/what-if-change.ts";
 import { whatIfFlag } from "./parse-changes.ts";
 
 /**
- * The steps of the cluster with these changes.
- * @throws {InputError} when there is nobody to start
+ * Returns the cluster's steps with the changes applied.
+ *
+ * @throws {InputError} if no server would start, or if there is no start step to reorder
  */
 export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]): Step[] {
   const { leader } = cluster;
@@ -21,11 +22,11 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   if (leader === null && !steps.some(({ action }) => action.kind === "start")) {
     throw new InputError([{ path: whatIfFlag, fault: ["nobodyToStart"] }]);
   }
-  // Who is named in no start step is up when there is a leader.
+  // With an initial leader, a server without a start step is running, so it has to be crashed explicitly.
   return leader === null || down.length === 0 ? steps : [{ action: { kind: "fail", sids: down } }, ...steps];
 }
 
-/** Each `start` step starts the next of the new order; those left over follow the last of them. */
+/** Assigns the groups of `order` to the existing `start` steps in turn. Extra groups are added after the last one. */
 function reorder(steps: readonly Step[], order: readonly (readonly number[])[], leader: number | null): Step[] {
   const last = steps.findLastIndex(({ action }) => action.kind === "start");
   if (last < 0) {
@@ -40,7 +41,10 @@ function reorder(steps: readonly Step[], order: readonly (readonly number[])[], 
   });
 }
 
-/** Nothing fails the server, so nothing restarts it; with a leader at the start it is up before the first step. */
+/**
+ * Removes the server's crash, restart and wipe steps, and makes sure that it runs. With an initial leader, it runs from
+ * the beginning.
+ */
 function putUp(steps: readonly Step[], sid: number, leader: number | null): Step[] {
   if (leader !== null) return without(steps, sid, ["start", "fail", "restart", "wipe"]);
   const kept = without(steps, sid, ["fail", "restart", "wipe"]);
@@ -55,7 +59,7 @@ function putUp(steps: readonly Step[], sid: number, leader: number | null): Step
 
 type Kind = Extract<Step["action"], { sids: number[] }>["kind"];
 
-/** The steps without what those of these kinds do to the server. */
+/** Removes the server from all steps of the given kinds. */
 function without(steps: readonly Step[], sid: number, kinds: readonly Kind[]): Step[] {
   return steps.flatMap((step, index) => {
     const { action } = step;
@@ -65,7 +69,10 @@ function without(steps: readonly Step[], sid: number, kinds: readonly Kind[]): S
   });
 }
 
-/** A step that does nothing any more still takes its time, and lets the one before it come to an end. */
+/**
+ * Replaces a step that has no servers left. A wait remains if needed to keep its duration or let the previous step
+ * settle.
+ */
 function emptied({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];
   return previous?.forMs === undefined ? [] : [{ action: { kind: "wait", ms: 0 } }];

@@ -1,4 +1,4 @@
-/** Reads the text of `--what-if`. */
+/** Parses the value of `--what-if`. */
 
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
@@ -10,23 +10,22 @@ import { replaceNamesWithSids } from "../model/server-names.ts";
 import { type Change, numberFields, targetOf } from "../model/what-if-change.ts";
 import { invalidZxidErrorCode } from "../schema/zxid-errors.ts";
 
-/** Where problems with a change are. */
+/** The flag's name, used as the location in errors about a change. */
 export const whatIfFlag = "--what-if";
 
 const fields = ["zxid", ...numberFields, "role", "up", "down"] as const;
 type Field = (typeof fields)[number];
 
-/** Between changes: `;`, or a blank or a comma before what begins like a change, so that `start=1,2` stays whole. */
+/** Separates changes: `;`, or a space or comma that is followed by the start of a change. `start=1,2` is not split. */
 const between = /\s*;\s*|(?:\s*,\s*|\s+)(?=\d+\.|[a-z])/i;
-/** Before a field, and in an order of starting. */
+/** Matches the places where server names may appear: before `.field`, and after `start=`. */
 const namesOfServers = /[\p{L}\p{N}_-]+(?=\.[a-z])|(?<=\bstart=)[\p{L}\p{N}+,_-]+/giu;
 const example = "4.zxid=9";
 
 /**
- * The changes that a text such as `4.zxid=9 5.up` names, in its order. Whether a cluster can be changed so shows when
- * it is.
+ * Parses a list of changes such as `4.zxid=9 5.up`. Only the syntax is checked; `applyChanges` validates the result.
  *
- * @throws {InputError} with everything that is wrong with the text
+ * @throws {InputError} listing every problem in the text
  */
 export function parseChanges(text: string): Change[] {
   const faults: LocatedError[] = [];

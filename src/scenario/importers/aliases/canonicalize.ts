@@ -1,4 +1,4 @@
-/** Descriptions as people write them, brought into the form that the schema has. */
+/** Converts the accepted shorthand forms of a scenario to the form that the schema defines. */
 
 import type { Path } from "../../../errors/path.ts";
 import { isMapping } from "../../../parsers/plain-data.ts";
@@ -15,9 +15,9 @@ import { buildSetupSteps, canonicalizeSteps, findTopLevelStep } from "./step-ali
 type Data = Record<string, unknown>;
 
 /**
- * The same description with its servers as a list of objects: they may be all there is, sids alone, or stand each under its
- * sid, and their fields may have the names of columns. Numbers may be texts that name a server or a unit. What is in no such form
- * stays as it is, for the schema to turn away.
+ * Rewrites shorthand in a scenario to the canonical form. Servers may be the whole input, a list of sids, or a map
+ * keyed by sid. Their fields may use table column names, and numbers may be written as server names or with units.
+ * Unrecognized values are left unchanged for the schema to reject.
  */
 export function canonicalize(as: Description): Description {
   if (!isMapping(as.data) || !hasTooManySteps(as.data)) return canonicalizeAll(as);

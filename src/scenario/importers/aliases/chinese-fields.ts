@@ -1,11 +1,11 @@
-/** Fields and steps of a description by their Chinese names; those of a server are called as in tables. */
+/** Translates Chinese field and step names. The fields of a server use the table column aliases instead. */
 
 import { isMapping } from "../../../parsers/plain-data.ts";
 import type { Description } from "../../model/description.ts";
 
 type Data = Readonly<Record<string, unknown>>;
 
-/** What may be meant by two is not here, as 恢复. */
+/** The Chinese aliases of each field. Ambiguous words such as 恢复 (restart, resume or heal) are left out. */
 const names: Readonly<Record<string, string>> = {
   title: "标题 標題",
   servers: "服务器 伺服器 服务器列表 节点 節點 节点列表",
@@ -29,15 +29,15 @@ const meant = new Map(
   Object.entries(names).flatMap(([name, all]) => all.split(" ").map((one) => [one, name] as const)),
 );
 
-/** All of them, by which a text is known to be a description. */
+/** All Chinese field names, used to detect that an input is a scenario. */
 export const chineseFieldNames: readonly string[] = [...meant.keys()];
 
-/** The name of the schema; any other name as it is. */
+/** Returns the schema's name for a Chinese alias, and any other name unchanged. */
 function nameMeant(name: string): string {
   return meant.get(name) ?? name;
 }
 
-/** The same description with the names of the schema; the places in it stay those that were written. */
+/** Renames Chinese fields to the schema's names. Error locations still point to the names that the user wrote. */
 export function translateChineseFields(description: Description): Description {
   const { data: written } = description;
   if (!isMapping(written)) return description;
@@ -66,7 +66,7 @@ export function translateChineseFields(description: Description): Description {
   };
 }
 
-/** `宕机 3,5`, as a flag with what it is given. */
+/** Translates the leading word of a step that is written as a string, such as `宕机 3,5`. */
 function inWords(step: unknown): unknown {
   return typeof step === "string" ? step.replace(/^\s*\p{Script=Han}+/u, (word) => nameMeant(word.trim())) : step;
 }
@@ -75,7 +75,7 @@ function renamed(object: Data): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(object).map(([name, value]) => {
       const other = nameMeant(name);
-      // Beside the name itself it is one too many.
+      // If the English name is also present, keep the alias, so that it is reported as an unknown field.
       return [other !== name && Object.hasOwn(object, other) ? name : other, value];
     }),
   );

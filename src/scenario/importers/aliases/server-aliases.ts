@@ -1,4 +1,4 @@
-/** Servers as people write them: by their sids or names, and with fields that are called as in tables. */
+/** Converts shorthand for servers: bare sids, server names, and table column names used as field names. */
 import type { Path } from "../../../errors/path.ts";
 import { isMapping } from "../../../parsers/plain-data.ts";
 import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/notice.ts";
@@ -16,16 +16,16 @@ type Data = Readonly<Record<string, unknown>>;
 
 interface Servers {
   readonly servers?: unknown;
-  /** Where the servers say who leads, and the description does not. */
+  /** The initial leader, if a server's role or state names it. */
   readonly leader?: unknown;
-  /** Where the servers say who is down, or looks for the leader. */
+  /** Setup steps for the servers that are marked as down or LOOKING. */
   readonly steps?: readonly object[];
   readonly notices?: readonly ImportNotice[];
-  /** The path, within what is written as `servers`, of what is at `rest` of one of them. */
+  /** Maps a path in the canonical server at `index` to the path within `servers` that the user wrote. */
   readonly pathOf: (index: number, rest: Path) => Path;
 }
 
-/** The servers of a description as a list of objects, where they are in a usual form. */
+/** Converts a scenario's `servers` field from any accepted shorthand to a list of objects. */
 export function canonicalizeServers(data: Data): Servers {
   const written = data["servers"];
   const asWritten = (index: number, rest: Path) => [index, ...rest];
@@ -57,7 +57,7 @@ export function canonicalizeServers(data: Data): Servers {
   };
 }
 
-/** Whether it has a sid; where that is called otherwise, something else of a server as well. */
+/** Returns true if the value has a `sid` field, or an alias of `sid` and at least one other server field. */
 export function looksLikeServer(value: unknown): boolean {
   if (!isMapping(value)) return false;
   const known = Object.keys(value).flatMap((name) => matchColumnName(name)?.column ?? []);
@@ -70,7 +70,7 @@ interface Listed extends Pick<Servers, "pathOf"> {
 
 function listOf(written: readonly unknown[]): Listed {
   const sids = written.map(sidOf);
-  // A single number may be meant as how many.
+  // A list with a single number is ambiguous: it may be meant as the number of servers.
   const isBare = sids.length > 1 && !sids.includes(undefined);
   if (isBare) return { servers: sids.map((sid) => ({ sid })), pathOf: (index) => [index] };
   // `- zk1: { zxid: 8 }`
@@ -94,20 +94,20 @@ function listOf(written: readonly unknown[]): Listed {
 }
 
 /**
- * Each under its sid, with nothing, with its zxid, or with all that there is to say.
+ * Converts servers that are keyed by sid. Each value is null, a zxid, or an object with the server's fields.
  *
- * @param places of the objects that hold one of them each; none where one object holds all
+ * @param places the list index of each entry if each is in its own object; empty if one object holds all entries
  */
 function bySid(entries: readonly [string, unknown][], places: readonly number[]): Listed | undefined {
   const isBySid = entries.every(
     ([key, server]) => sidOf(key) !== undefined && !Array.isArray(server) && !(isMapping(server) && "sid" in server),
   );
-  // `{5}` may be meant as how many.
+  // `{5}` is ambiguous: it may be meant as the number of servers.
   const isCount = entries.length === 1 && entries[0]?.[1] === null;
-  // `{zk1: 1, zk2: 2}` may name their ids.
+  // In `{zk1: 1, zk2: 2}` the values are probably ids, not zxids.
   const isIds = entries.every(([key, server]) => sidOf(key) === server);
   if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
-  // Beside zxids, nothing is one that is missing.
+  // If other servers have a zxid, null means that this server's zxid is missing.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
   const isAlone = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {
@@ -122,16 +122,19 @@ function bySid(entries: readonly [string, unknown][], places: readonly number[])
   };
 }
 
-/** The sid that a number, or a name, stands for. */
+/** Returns the sid that a number or a server name refers to. */
 function sidOf(written: unknown): number | undefined {
   const sid = typeof written === "string" ? parseCellValue("sid", written) : written;
   return typeof sid === "number" ? sid : undefined;
 }
 
-/** By these an answer to ZooKeeper's `zabstate` is known. What else it has differs by version, and says nothing that the zxid does not. */
+/**
+ * Field names that identify the output of ZooKeeper's `zabstate` admin command. Its other fields vary by version and
+ * add nothing to the zxid, so they are ignored.
+ */
 const ofZabState = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|client)_address|command|error)$/;
 
-/** A server with the names of the schema for its fields, and under each of these the name that was written. */
+/** Renames a server's fields to the schema's names. The returned `names` maps each schema name to the user's. */
 function usual(server: Data, { leader }: Data) {
   const names = new Map<string, string>();
   const said: ServerField[] = [];
@@ -148,7 +151,7 @@ function usual(server: Data, { leader }: Data) {
       names.set(column, name);
       said.push({ column, name, value });
     } else if (isAnswer) {
-      // Nothing is lost.
+      // Extra `zabstate` fields carry no information, so they are dropped without a notice.
     } else if (ignoredColumnPattern.test(name) || (column === "sid" && !isBest && typeof value === "string"))
       unread.push(name);
     else others[name] = value;
@@ -157,7 +160,8 @@ function usual(server: Data, { leader }: Data) {
   const isSaidElsewhere = standing.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = said.find(({ column }) => column === "sid")?.value;
   if (!isSaidElsewhere) return { told: { server: { ...others, ...plain }, standing }, names, unread, name };
-  // What the description says itself cannot be said otherwise here.
+  // This server's role contradicts the scenario's `leader`. Keep the fields as written, so that validation rejects
+  // them.
   const standings = said.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(standings.map(({ name, value }) => [name, value]));
   const told = { server: { ...others, ...plain, ...asWritten }, standing: {} };

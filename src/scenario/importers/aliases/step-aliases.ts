@@ -1,32 +1,32 @@
-/** Steps as people write them, who know the flags. */
+/** Converts steps that are written in the syntax of the command-line flags. */
 
 import { isMapping } from "../../../parsers/plain-data.ts";
 import { parseStepFlag, type StepFlag, stepFlags } from "../../flags/parse-flags.ts";
 
-/** One step may stand alone, and each may be a flag with what it is given: `fail 3,5`, or `fail: S3`. */
+/** Converts step shorthand: a single step without a list, and flag syntax such as `fail 3,5` or `fail: S3`. */
 export function canonicalizeSteps(steps: unknown): unknown {
   const list = isMapping(steps) ? [steps] : steps;
   return Array.isArray(list) ? list.map(usualStep) : list;
 }
 
-/** The only step where a description has no others: it stands beside the servers. */
+/** Returns the name of a step that is written as a top-level field, if there is exactly one and no `steps` field. */
 export function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepFlag["flag"] | undefined {
   const [name, ...more] = "steps" in data ? [] : stepFlags.filter((flag) => Object.hasOwn(data, flag));
   return more.length === 0 ? name : undefined;
 }
 
 /**
- * What puts the servers into the state that is said of them, before the steps of the description: without those that its own
- * steps start.
+ * Returns the setup steps to run before the scenario's own steps, so that the servers are in their stated states.
+ * Servers that the scenario's own steps start are left out.
  *
- * @param standing steps that would do it where there are no others
+ * @param standing the setup steps that would be used if the scenario had no steps
  */
 export function buildSetupSteps(steps: unknown, standing: readonly object[] = []): readonly object[] {
   if (!Array.isArray(steps)) return [];
   const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
   return standing.flatMap((step) =>
     Object.entries(step).flatMap(([name, sids]) => {
-      // Who is named in no start stays down, where there is one.
+      // If the scenario has a start step, the servers that it does not name stay down anyway.
       const others = (sids as readonly unknown[]).filter((sid) => !started.includes(sid));
       return others.length === 0 || (name === "start" && started.length > 0) ? [] : [{ [name]: others }];
     }),
@@ -44,13 +44,13 @@ function usualStep(step: unknown): unknown {
 }
 
 function usualValue(name: string, value: unknown): unknown {
-  // Nothing else can be said of it.
+  // `heal` takes no argument, so an empty value means true.
   if (name === "heal" && value === null) return true;
   const isText = typeof value === "string" || (typeof value === "number" && name !== "write");
   return (isText ? givenTo(name, String(value)) : undefined) ?? value;
 }
 
-/** What the flag of that name makes of a text, where it makes one step of it. */
+/** Parses `text` as the value of the step flag `name`. Returns undefined unless it yields exactly one step. */
 function givenTo(name: string, text: string): unknown {
   const flag = stepFlags.find((one): one is StepFlag["flag"] => one === name);
   const given = flag && parseStepFlag(flag, text);

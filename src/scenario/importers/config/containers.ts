@@ -1,4 +1,4 @@
-/** The ensemble that containers are set up as: by a docker-compose file, or by Kubernetes manifests. */
+/** Reads an ensemble from a Docker Compose file or from Kubernetes manifests. */
 
 import { looksLikeCompose, readCompose } from "../../../deployment/compose.ts";
 import { buildContainerServer } from "../../../deployment/image-entrypoints.ts";
@@ -25,13 +25,13 @@ import {
 } from "./match-containers.ts";
 import { looksLikeZooCfg, propertiesToDescription } from "./zoo-cfg.ts";
 
-/** Undefined where the text is neither, or has no ZooKeeper in it. */
+/** Reads a Compose file or Kubernetes manifests. Returns undefined for other input, or if it has no ZooKeeper. */
 export async function readContainers(text: string, file: string): Promise<Description | undefined> {
   if (looksLikeCompose(text)) {
     const servers = await readCompose(text);
     if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
     const settings = servers.map((server) => server.settings);
-    // One that names no servers stands alone.
+    // A container without `server.N` lines runs standalone, so prefer one that has them.
     const described = settings.find(hasServerLines) ?? settings[0] ?? [];
     return servers.length > 0
       ? startedAs(matchContainers(servers, file), propertiesToDescription(described, file))
@@ -55,9 +55,9 @@ function looksLikeManifest(text: string): boolean {
 
 async function readManifests(text: string, file: string): Promise<Description | undefined> {
   const objects = await parseKubernetesObjects(text);
-  // The pods of a set get their ids and each other's names from their number.
+  // The pods of a StatefulSet derive their ids and host names from their ordinals.
   const sets = objects.flatMap((object) => podsOf(object) ?? []);
-  // That of Kafka has ZooKeeper's name in its settings.
+  // Kafka's StatefulSet also mentions ZooKeeper in its settings, so prefer a set that is named after ZooKeeper.
   const set = sets.find(({ name }) => /zoo|zk/i.test(name)) ?? sets[0];
   const listed = objects
     .flatMap((object) => {
@@ -84,7 +84,7 @@ async function readManifests(text: string, file: string): Promise<Description | 
   return applyPodOrder(set.order, { data, faults: [], place: (path) => ({ ...place, ...pathToLocation(path) }) });
 }
 
-/** The same ensemble, with what its containers say of who is up. */
+/** Adds to the scenario what the containers show: which servers are not started, the start order, and any errors. */
 function startedAs(
   { faults, off, elsewhere }: ContainerEnsemble,
   description: Description,
@@ -101,7 +101,7 @@ function startedAs(
   return applyPodOrder(order, { ...told, ...(off.length > 0 && { off }), notices });
 }
 
-/** How many servers an object starts, and in which order; undefined for one that starts none. */
+/** Returns the replica count and start order of a Kubernetes object, or undefined if it runs no ZooKeeper pods. */
 function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
   const { kind, metadata } = fields;
   const spec = fieldsOf(fields["spec"]);
@@ -110,7 +110,8 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
     const order = podOrderOf(spec);
     return { ...own, replicas: spec["replicas"], ...(order && { order }) };
   }
-  // The operators of Strimzi and of Pravega make sets of these; the latter has each server added by those that run.
+  // The Strimzi and Pravega operators create StatefulSets from these kinds. Pravega adds servers one by one to the
+  // running ensemble.
   if (kind === "Kafka" && "zookeeper" in spec) {
     const line = lineOf(["spec", "zookeeper"], "replicas");
     return { ...own, replicas: fieldsOf(spec["zookeeper"])["replicas"], line };
@@ -125,7 +126,7 @@ interface Pods {
   readonly order?: PodOrder;
 }
 
-/** The servers of a list that are pods of a set, which numbers them from 0, against those that it has. */
+/** Compares the pods named in the `server.N` lines (ordinals start at 0) with the StatefulSet's replica count. */
 function podsAgainst({ name, replicas, line }: Pods, settings: readonly Property[], file: string): ContainerEnsemble {
   const count = typeof replicas === "number" ? replicas : 1;
   const pods = settings.flatMap(({ key, value }) => {

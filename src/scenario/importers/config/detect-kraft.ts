@@ -1,30 +1,33 @@
-/** Kafka without ZooKeeper, by its settings: its controllers elect by Raft, which is simulated, too. */
+/**
+ * Detects configurations of Kafka KRaft and ClickHouse Keeper. Both elect with Raft, so the error suggests simulating
+ * that.
+ */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 
-/** In server.properties, in variables of containers, and in the manifests and charts that set them. */
+/** Patterns for KRaft settings in server.properties, container variables, manifests and Helm charts. */
 const signs = [
   /\b(?:process[._]roles|controller[._]quorum[._](?:voters|bootstrap[._]servers))["']?\s*[:=]/i,
   /\bKAFKA_(?:CFG_)?(?:PROCESS_ROLES|CONTROLLER_QUORUM_\w+)\b/,
   /strimzi\.io\/kraft["']?\s*:\s*["']?enabled|^[^\S\n]*kind\s*:\s*KafkaNodePool\b/m,
   /^[^\S\n]*kraft\s*:\s*(?:#[^\n]*)?\n\s+enabled\s*:\s*true/m,
 ];
-/** `1@kafka-1:9093`, one for each controller. */
+/** Matches one controller in a voter list: `1@kafka-1:9093`. */
 const voter = /\b(\d{1,9})@[\w.${}-]+:\d+/g;
 
-/** ClickHouse Keeper, in XML or YAML. */
+/** Matches a ClickHouse Keeper configuration in XML or YAML. */
 const keeper = /<keeper_server\b|^[^\S\n]*keeper_server\s*:/m;
 const member = /<server>|^[^\S\n]*(?:-[^\S\n]*)?hostname\s*:/gm;
 
-/** What is said of its settings; undefined for any other text. */
+/** Returns an error that suggests `--protocol raft` if the text is a ClickHouse Keeper configuration. */
 export function detectKeeperConfig(text: string): ErrorCode | undefined {
   if (!keeper.test(text)) return undefined;
   const count = text.match(member)?.length ?? 3;
   return ["isKeeper", `zk-elect simulate --servers ${count} --protocol raft`];
 }
 
-/** What is said of a text that has such settings; undefined for any other. */
+/** Returns an error that suggests `--protocol raft` if the text is a Kafka KRaft configuration. */
 export function detectKraftConfig(text: string): ErrorCode | undefined {
-  // A description may speak of it.
+  // Ignore comments, because a scenario may mention KRaft in one.
   const said = text.replace(/^[^\S\n]*#.*/gm, "");
   if (!signs.some((sign) => sign.test(said)) || /^(?:[^\S\r\n]|\{)*["']?servers["']?\s*:/m.test(said)) return undefined;
   const sids = new Set([...text.matchAll(voter)].map(([, sid]) => sid));

@@ -1,4 +1,4 @@
-/** Holds the containers of a file against the list of servers that they have: who is who, and who is missing. */
+/** Matches the containers of a deployment file to the `server.N` lines in their settings, and reports mismatches. */
 
 import type { ComposeServer } from "../../../deployment/compose.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
@@ -6,19 +6,23 @@ import { quote } from "../../../errors/quote.ts";
 import type { Property } from "../../../parsers/properties.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 
-/** A container that is told of an ensemble. */
+/** A container with its ZooKeeper settings and server id. */
 export type ConfiguredContainer = Pick<ComposeServer, "name" | "settings" | "myid" | "copies" | "setup">;
 
 export interface ContainerEnsemble {
-  /** What keeps it from being the ensemble that its list describes. */
+  /** Mismatches between the containers and the server list, such as duplicate ids. */
   readonly faults: readonly LocatedError[];
-  /** Servers of the list that the file does not start: it says so itself. */
+  /** The sids of listed servers that the file explicitly does not start. */
   readonly off: readonly number[];
-  /** Servers of the list that no container is, where all say who they are. */
+  /** The sids of listed servers that have no container. Empty unless the id of every container is known. */
   readonly elsewhere: readonly number[];
 }
 
-/** @param all of a file, of which the first that has a list says which ensemble is meant */
+/**
+ * Checks the containers against their server lists.
+ *
+ * @param all all containers of the file; the first one that has a server list selects the ensemble
+ */
 export function matchContainers(all: readonly ConfiguredContainer[], file: string): ContainerEnsemble {
   const members = membersWith(all.find(isListed), all.filter(isListed));
   const [first] = members;
@@ -42,7 +46,10 @@ export function hasServerLines(settings: readonly Property[]): boolean {
   return settings.some(({ key }) => key.startsWith("server."));
 }
 
-/** Those whose lists name the same hosts as that of the first, or as each other's: a file may have several ensembles. */
+/**
+ * Returns the containers in the same ensemble as `first`, that is, linked to it by shared host names. A file may define
+ * several ensembles.
+ */
 function membersWith(
   first: ConfiguredContainer | undefined,
   all: readonly ConfiguredContainer[],
@@ -65,13 +72,13 @@ function membersWith(
   }
 }
 
-/** 0.0.0.0 is each to itself. */
+/** Returns the container's name and the hosts in its server list, except 0.0.0.0, which only means "this host". */
 function hostsOf({ name, settings }: ConfiguredContainer): string[] {
   const named = settings.flatMap(({ key, value }) => (key.startsWith("server.") ? value.replace(/:.*$/s, "") : []));
   return [name, ...named.filter((host) => host !== "0.0.0.0")];
 }
 
-/** Sids of the list, each with its role. */
+/** Maps each sid in the container's server list to "observer", or to "" for a voter. */
 function rolesIn({ settings }: ConfiguredContainer): Map<number, string> {
   const lines = settings.filter(({ key }) => key.startsWith("server."));
   return new Map(
@@ -106,7 +113,7 @@ function unlistedIds(members: readonly ConfiguredContainer[]): LocatedError[] {
   return members.flatMap((one): LocatedError[] => {
     const { name, myid, setup } = one;
     const sids = [...rolesIn(one).keys()];
-    // Where nothing gives it, the file may be an excerpt.
+    // If the id is not set, the file may be an excerpt, so report nothing.
     if (!myid || setup?.isIdSet === false || sids.includes(Number(myid.text))) return [];
     const id = /^\d+$/.test(myid.text) ? myid.text : quote(myid.text);
     return [{ line: myid.line, fault: ["idNotListed", name, id, sids] }];

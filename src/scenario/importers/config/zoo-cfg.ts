@@ -1,6 +1,6 @@
 /**
- * Reads the ensemble out of a zoo.cfg, or the file that its dynamicConfigFile names (QuorumPeerConfig.parseProperties,
- * QuorumHierarchical.parse). Whatever says nothing about the ensemble is passed over.
+ * Reads the ensemble from a zoo.cfg or a dynamic configuration file (QuorumPeerConfig.parseProperties,
+ * QuorumHierarchical.parse). Settings that do not affect the ensemble are ignored.
  */
 
 import { parseServerRole, serverAddressForm } from "../../../deployment/server-address.ts";
@@ -15,18 +15,18 @@ import { maxSid } from "../../model/limits.ts";
 type ServerField = "sid" | "role" | "group" | "weight";
 type ServerData = { sid: number; role?: string; group?: number; weight?: number | string };
 
-/** What a server takes where its zoo.cfg says nothing, in ms (ZooKeeperServer.DEFAULT_TICK_TIME). */
+/** The tickTime that ZooKeeper uses if zoo.cfg has none, in ms (ZooKeeperServer.DEFAULT_TICK_TIME). */
 const defaultTickTime = 3000;
 
 const timings: readonly string[] = ["tickTime", "initLimit", "syncLimit"];
 
-/** What changes who can lead, or who is asked, and is not simulated. */
+/** Settings that can affect the election but are not simulated. The user gets a notice about them. */
 const unsimulated = ["oraclePath", "reconfigEnabled", "observerMasterPort"];
 
-/** Fields of a description that may have come to stand in a zoo.cfg. */
+/** Scenario fields that a user might put into a zoo.cfg by mistake. */
 const ofDescriptions = ["leader", "epoch", "zxid", "steps", "network", "expect", "protocol", "committed"];
 
-/** Whether the text is one, by its `server.N` lines or, failing those, by the file's name. */
+/** Detects a zoo.cfg by its `server.N` or `group.N` lines, or by the file extension. */
 export function looksLikeZooCfg(text: string, file: string): boolean {
   if (/^[^\S\n]*servers["']?\s*[:=]/m.test(text)) return false;
   return (
@@ -36,7 +36,7 @@ export function looksLikeZooCfg(text: string, file: string): boolean {
   );
 }
 
-/** Whether a file is one by its name, and no part of one that somebody has copied. */
+/** Returns true if the file has a configuration extension, and so is a complete file rather than a pasted excerpt. */
 function isWhole(file: string): boolean {
   return /\.(?:cfg|conf|properties|dynamic)$/i.test(file);
 }
@@ -45,13 +45,13 @@ export function readZooCfg(text: string, file: string): Description {
   return propertiesToDescription(readProperties(text), file);
 }
 
-/** The ensemble that the lines of a zoo.cfg mean, wherever they come from. */
+/** Builds a scenario from zoo.cfg properties, which may also come from container variables. */
 export function propertiesToDescription(written: readonly Property[], file: string): Description {
   const grouped = isWhole(file) ? [] : written.filter(({ key }) => key.startsWith("group."));
   const hasServers = written.some(({ key }) => key.startsWith("server."));
   if (!hasServers && grouped.length === 0) throw new InputError([noServers(written, file)]);
   const reader = new Reader(file);
-  // Documents print the groups alone.
+  // Examples in documentation often show only the `group.N` lines.
   if (!hasServers) for (const property of grouped) reader.members(property);
   const properties = written.map((property) => reader.withoutComment(property));
   for (const prefix of ["server", "group", "weight"] as const) {
@@ -67,13 +67,15 @@ export function propertiesToDescription(written: readonly Property[], file: stri
   return { ...reader.description(), notices: names.length > 0 ? [{ kind: "unsimulated-settings", names }] : [] };
 }
 
-/** Whether the property is given, and not as `false`: that is what a server takes without it. */
+/** Returns true if the property is set to anything other than `false`, which is ZooKeeper's default. */
 function isOn(name: string, properties: readonly Property[]): boolean {
   const value = properties.findLast(({ key }) => key === name)?.value.trim() ?? "";
   return value !== "" && value.toLowerCase() !== "false";
 }
 
-/** What a server is called where its line is misspelt, which real servers pass over; undefined for any other property. */
+/**
+ * Returns the intended key if the property is a misspelt `server.N` or timing key, which ZooKeeper silently ignores.
+ */
 function misspelt({ key, value }: Property): string | undefined {
   const [, id] = /^(?!(?:server|group|weight)\.)\w+\.(\d+)$/.exec(key) ?? [];
   if (id !== undefined && parseServerRole(value)) return `server.${id}`;
@@ -92,7 +94,7 @@ function noServers(properties: readonly Property[], file: string): LocatedError 
   return { file, line, column, path, fault: ["serversElsewhere", quote(value)] };
 }
 
-/** Gathers servers and timing, and which property said what. */
+/** Collects the servers and timing from zoo.cfg properties, and remembers the source line of each value. */
 class Reader {
   private readonly file: string;
   private readonly servers = new Map<number, ServerData>();
@@ -105,7 +107,10 @@ class Reader {
     this.file = file;
   }
 
-  /** The property as it is meant; that a server reads the comment, too, is reported where the value matters here. */
+  /**
+   * Strips a trailing comment from a server, group, weight or timing property, and reports it as an error. ZooKeeper
+   * would read the comment as part of the value.
+   */
   withoutComment(property: Property): Property {
     const [comment] = /(?<!\s)\s+[#!](?:\s.*)?$/.exec(property.value) ?? [];
     const matters = /^(?:(?:server|group|weight)\..*|tickTime|initLimit|syncLimit)$/.test(property.key);
@@ -115,12 +120,12 @@ class Reader {
   }
 
   server(property: Property, id: string): void {
-    // A server takes them for parts of a name.
+    // ZooKeeper does not treat full-width punctuation as separators.
     const [sign] = /[＝：；．]/.exec(id + property.value) ?? [];
     if (sign !== undefined) {
       this.report(property, ["fullWidthSign", sign, sign.normalize("NFKC")]);
       const meant = Number.parseInt(id, 10);
-      // Others may speak of it.
+      // Register the server anyway, so that group and weight lines that refer to it cause no further errors.
       if (!Number.isNaN(meant)) this.servers.set(meant, { sid: meant, role: "participant" });
       return;
     }
@@ -141,7 +146,7 @@ class Reader {
     this.remember(sid, "role", property);
   }
 
-  /** Takes for servers who is in a group. */
+  /** Adds the members of a `group.N` line as servers. Used when the input has no `server.N` lines. */
   members(property: Property): void {
     for (const id of property.value.split(":")) {
       const sid = readId(id.trim());
@@ -188,12 +193,12 @@ class Reader {
 
   timing(property: Property): void {
     if (!timings.includes(property.key)) return;
-    // As in Java, where the last one counts.
+    // If a key is repeated, the last value wins, as in java.util.Properties.
     this.timings[property.key] = readNumber(property.value);
     this.written.set(formatPath(["timing", property.key]), property);
   }
 
-  /** What is for a description to say would be passed over, as a server does. */
+  /** Reports scenario fields and misspelt keys, which ZooKeeper would silently ignore. */
   others(property: Property): void {
     if (ofDescriptions.includes(property.key)) this.report(property, ["notInZooCfg"]);
     const meant = misspelt(property);
@@ -219,7 +224,7 @@ class Reader {
     return { data: { servers, timing }, faults: this.faults, place, implied };
   }
 
-  /** The server whose sid this is; a sid that is malformed or of no server is reported. */
+  /** Looks up a server by the sid in `id`. Reports an error if the sid is malformed or unknown. */
   private known(property: Property, id: string): ServerData | undefined {
     const sid = readId(id);
     const server = sid === undefined ? undefined : this.servers.get(sid);
@@ -248,7 +253,7 @@ function readId(text: string): number | undefined {
   return Number.isSafeInteger(id) ? id : undefined;
 }
 
-/** A number where the text is one; other text is left for the schema to turn away. */
+/** Parses an integer. Any other string is returned unchanged for the schema to reject. */
 function readNumber(text: string): number | string {
   return /^-?\d+$/.test(text) ? Number(text) : text;
 }

@@ -1,15 +1,18 @@
-/** One server told in words: `SID=1 ZXID=8 Leader`, `服务器1，zxid=8，宕机`, `Server A (1, 8)`, `zk3: 0x8 (leader, down)`. */
+/**
+ * Parses one entry of a server list: `SID=1 ZXID=8 Leader`, `服务器1，zxid=8，宕机`, `Server A (1, 8)`, `zk3: 0x8 (leader,
+ * down)`.
+ */
 import { sidFromName } from "../../model/server-names.ts";
 import { markFormerLeaderDown, parseStatusCell, parseStatusWords, statusColumns } from "../../model/server-states.ts";
 import { columnFields, matchColumnName } from "../../values/field-names.ts";
 import { voteNumberPattern } from "../../values/vote-tuples.ts";
 
 export interface ServerEntry {
-  /** By the names of columns. */
+  /** The values found in the entry, keyed by column name, such as "sid" or "zxid". */
   readonly said: ReadonlyMap<string, string>;
-  /** Those that stand in brackets without names, as a vote does. */
+  /** The unlabelled numbers in brackets, as in the vote `(1, 8)`. */
   readonly numbers: readonly string[];
-  /** The first words that mean nothing here, and where they begin. */
+  /** The first words that could not be parsed, and their offset in the entry. */
   readonly unknown?: { readonly text: string; readonly at: number };
 }
 
@@ -22,24 +25,27 @@ const brackets = new RegExp(
   String.raw`\(\s*(${voteNumberPattern}(?:\s*,\s*${voteNumberPattern}){1,2})\s*(?=[,;)])`,
   "iu",
 );
-/** What a server has may stand right behind its name; what follows a colon at once is a port. */
+/** Matches an unlabelled zxid directly after a server name. `name:2181` does not match, because that is a port. */
 const alone = new RegExp(
   String.raw`^(?:\s*(?:=|:\s|->?|→|,)?\s*(0x[\da-f]+)|\s*(?:=|:\s|->|→)\s*(${voteNumberPattern}))(?![\w:]|\.\S)`,
   "iu",
 );
-/** Ports that a colon stands before. */
+/** Matches numbers that are probably ports when they follow a colon. */
 const port = /^(?:[1-9]\d{3,4})$/;
 const counter = /^:(\d+)(?![\w:]|\.\S)/;
 const answers = /(\p{L}+)\s*[=:]\s*(\p{L}+)/gu;
-/** What joins the parts of a phrase, and those of a list. */
+/** Matches the punctuation and conjunctions that separate the parts of an entry. */
 const joints = /[,;:=()、。>→]|\s-(?=\s)|(?<!\S)(?:的|and|has|had|with|its|和|以及)(?!\S)|\.(?=\s|$)|^\s*[*•-]+/giu;
 
-/** What is said of one server is shorter; each way to read more takes longer than its length. */
+/** Maximum length of one entry. The patterns take more than linear time, so longer input is not parsed. */
 const longest = 500;
 
 const blank = (text: string) => " ".repeat(text.length);
 
-/** Undefined where no server is named. What is understood is blanked, so that the rest keeps its place. */
+/**
+ * Parses one entry of a server list, or returns undefined if it names no server. Each parsed part is replaced with
+ * spaces, so the offsets of the rest stay valid.
+ */
 export function parseServerEntry(text: string): ServerEntry | undefined {
   if (text.length > longest) return undefined;
   const said = new Map<string, string>();
@@ -60,7 +66,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   rest = rest.replace(pairs, (all: string, title: string, given: string) => {
     const own = ownTitle(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
-    // An id goes before a name.
+    // An explicit id overrides the sid derived from the server's name.
     if (own === undefined || column === undefined || (said.has(column) && !(column === "sid" && isNamed))) return all;
     if (column === "sid") isNamed = false;
     said.set(column, given);
@@ -68,7 +74,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     return all.slice(0, before) + blank(all.slice(before));
   });
   const [zxid = "", hex, given] = alone.exec(rest.slice(end)) ?? counterBehind(name, rest.slice(end)) ?? [];
-  // `a: 8` may be any setting of another program.
+  // Require a digit in the name: `a: 8` could be a setting of some other program.
   if (zxid !== "" && /\d/.test(name ?? "") && !said.has("zxid") && numbers.length === 0) {
     said.set("zxid", hex ?? given ?? "");
     rest = rest.slice(0, end) + blank(zxid) + rest.slice(end + zxid.length);
@@ -93,23 +99,23 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") said.set("state", all);
-  // A word may need others beside it: `was leader, crashed`.
+  // Some status words are valid only in combination: `was leader, crashed`.
   return { said, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 
-/** `S1:8`, where that is no port */
+/** Matches the zxid in `S1:8`, unless the number looks like a port. The result is shaped like a regex match. */
 function counterBehind(name = "", text: string): readonly (string | undefined)[] | undefined {
   const [all, digits = ""] = counter.exec(text) ?? [];
   return all !== undefined && /^s\d+$/i.test(name) && !port.test(digits) ? [all, undefined, digits] : undefined;
 }
 
-/** The end of some words that is the name of a column: what stands before it says something else. */
+/** Returns the longest run of words at the end of `title` that is a column name. */
 function ownTitle(title: string): string | undefined {
   const starts = [0, ...[...title.matchAll(/\s+|^的/g)].map(({ 0: blanks, index }) => index + blanks.length)];
   return starts.map((at) => title.slice(at)).find((part) => matchColumnName(part));
 }
 
-/** What the phrase begins with, where that names a server: `S1`, `Server A`. */
+/** Returns the server name at the start of the text, such as `S1` or `Server A`, if there is one. */
 function nameBefore(text: string): string | undefined {
   const found = [/^[^\s,;:=(的]+(?=的)/, /^[^\s,;:=(]+\s[^\s,;:=(]+/, /^[^\s,;:=(]+/].flatMap(
     (form) => form.exec(text)?.[0] ?? [],

@@ -1,4 +1,7 @@
-/** Servers told in words, each in a line of its own or all in one: `S1 (1, 8), S2 (2, 8) leader`, `myid=1 zxid=8; myid=2 zxid=8 down`. */
+/**
+ * Reads a plain-text list of servers, on one line or several: `S1 (1, 8), S2 (2, 8) leader`, `myid=1 zxid=8; myid=2
+ * zxid=8 down`.
+ */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
@@ -11,11 +14,11 @@ import { detectTupleOrder, recordAssumedOrder, tupleOrderErrorCode } from "../..
 import { tableToDescription } from "../table/rows-to-servers.ts";
 import { parseServerEntry, type ServerEntry } from "./server-entry.ts";
 
-/** What is a description already, or longer than such texts are. */
+/** Matches input that looks like a JSON or YAML scenario, and so is not a plain list. */
 const described = /[{}[\]]|^[^\S\n]*servers["']?\s*[:=]/m;
 export const maxLength = 100_000;
 
-/** What may stand between two servers, the surest first. */
+/** The possible separators between servers, most reliable first. */
 const signs = [/\n/, /[\n;]/, /[\n;。]|\.(?=\s|$)/, /[\n;,、]|\s(?:and|和|以及)\s/] as const;
 
 interface Part {
@@ -28,9 +31,9 @@ interface Told extends Part {
 }
 
 /**
- * The servers of a text that has nothing else, but for a title; undefined for any other.
+ * Reads input that consists of a list of servers and an optional title. Returns undefined for any other input.
  *
- * @throws {InputError} where it is such a text, and something in it is not understood
+ * @throws {InputError} if the input is such a list but part of it cannot be parsed
  */
 export function readServerList(text: string, file: string): Description | undefined {
   if (text.length > maxLength) return undefined;
@@ -68,7 +71,7 @@ export function readServerList(text: string, file: string): Description | undefi
   return recordAssumedOrder(description, voting[0]?.numbers ?? [], order);
 }
 
-/** What stands between such signs, those in brackets left alone. */
+/** Splits the text at a separator, ignoring separators inside parentheses. */
 function partsOf(text: string, sign: RegExp): readonly Part[] {
   const parts: Part[] = [];
   let begin = 0;
@@ -80,24 +83,30 @@ function partsOf(text: string, sign: RegExp): readonly Part[] {
   return [...parts, { text: text.slice(begin), at: begin }];
 }
 
-/** What names the first server, up to its number or letter: `sid=`, `服务器 `, or nothing. */
+/** Finds the first server name and captures the word before its number, such as `sid` or `服务器`. */
 const firstName = /^(?:[^\n\d:]*[:\n])?\W*?(?:(\p{L}{1,20})[\s_=:#-]*\d|[a-j](?=\s*[(:=]))/iu;
 
-/** From each server to the next, where the signs between them stand within them as well: `sid=1, zxid=8, sid=2, zxid=8`. */
+/**
+ * Splits the text before each server name. Needed if the same separator also occurs within entries: `sid=1, zxid=8,
+ * sid=2, zxid=8`.
+ */
 function partsByName(text: string): readonly Part[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
-  // Behind a sign, a word before a name may be said of either.
+  // If the list has punctuation, a word before a name could belong to either entry, so split only after a separator.
   const isSigned = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
   const before = isSigned ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
-  // Looking back from every blank takes long where there are many.
+  // The lookahead comes first for speed: running the lookbehind at every space is slow.
   const begins = [...text.matchAll(new RegExp(`(?=${name})${before}${name}`, "giu"))].map(({ index }) => index);
   const ends = [0, ...begins.slice(1), text.length];
   return begins.map((_, index) => ({ text: text.slice(ends[index], ends[index + 1]), at: ends[index] ?? 0 }));
 }
 
-/** The servers of these parts; undefined where they are none, or not seen to be: what is said of most of them must be understood. */
+/**
+ * Parses each part as a server entry. Returns undefined unless there are at least two entries, and at least half of
+ * them are fully parsed and have a zxid or a vote.
+ */
 function toldBy(parts: readonly Part[]): readonly Told[] | undefined {
   const all = parts.flatMap(({ text, at }): readonly Part[] => {
     const blanks = text.length - text.trimStart().length;
@@ -107,7 +116,7 @@ function toldBy(parts: readonly Part[]): readonly Told[] | undefined {
   const told: (Part & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
     const phrase = parseServerEntry(part.text);
-    // Only the first can be a title.
+    // Only the first part can be a title.
     if (!phrase && told.length > 0) return undefined;
     told.push({ ...part, phrase });
   }
@@ -120,7 +129,7 @@ function toldBy(parts: readonly Part[]): readonly Told[] | undefined {
   return isList ? servers : undefined;
 }
 
-/** The first part without the title before it, which may be all of it. */
+/** Parses the first part again without its leading title. Returns no entry if the whole part is a title. */
 function withoutTitle(part: Part): readonly (Part & { readonly phrase: ServerEntry | undefined })[] {
   if (!/\d/.test(part.text)) return [];
   const [title = ""] = /^[^\d:]*:\s*/.exec(part.text) ?? [];

@@ -1,8 +1,10 @@
-/** What sentences say of an ensemble: a reader that leaves some of it unread would answer another question. */
+/** Detects words that could affect the election. An importer that ignored them would simulate the wrong scenario. */
 
 const counts = ["一二三四五六七八九", "one two three four five six seven eight nine ten".split(" ")] as const;
 
-/** With plain signs, and how many servers there are in digits: `五台`, `three ZooKeeper servers`. */
+/**
+ * Converts spelled-out server counts to digits (`五台`, `three ZooKeeper servers`), and full-width characters to ASCII.
+ */
 export function countWordsToDigits(text: string): string {
   return text
     .normalize("NFKC")
@@ -14,7 +16,7 @@ export function countWordsToDigits(text: string): string {
     });
 }
 
-/** Who is what, what happens to servers and the network, and what decides an election; by how the words begin. */
+/** Prefixes of English words for roles, server and network events, and the values that decide an election. */
 const beginnings =
   `lead follow observ learner non-?vot fail crash down dead dies? dying kill stop shut paus froz freez hang hung lost lose
   losing miss leav unreach isolat partition split link network connect cut switch restart recover return rejoin start boot join
@@ -26,7 +28,7 @@ const weight = new RegExp(String.raw`\b(?:${beginnings.join("|")}|(?:${words.rep
 const weightInChinese =
   /[领領]导|[领領]導|主节点|主節點|leader|follower|observer|learner|epoch|zxid|[跟追][随隨]|[观觀]察|故障|宕|[当當]机|挂|掛|崩|死|停|[断斷]|失|[离離]|分[区區]|[网網]|机房|機房|重[启啟]|恢[复復]|[启啟][动動]|加入|新|旧|移除|[权權]重|分[组組]|[纪紀]元|任期|事[务務]|[写寫]|落后|落後|其[他它余餘]|[都均各每除不没沒未]/i;
 
-/** Whether a text has a number, or a word of weight. */
+/** Returns true if the text contains a digit or a word that could affect the election. */
 export function hasSignificantWords(text: string): boolean {
   return /\d/.test(text) || weight.test(text) || weightInChinese.test(text);
 }

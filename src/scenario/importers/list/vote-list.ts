@@ -1,4 +1,4 @@
-/** A text whose servers are told by their votes alone, whatever stands between these: `(1,8,1) (1,8,2)`, or a row of them in a table. */
+/** Reads servers from a list of votes, such as `(1,8,1) (1,8,2)`, with any separators between them. */
 import { InputError } from "../../../errors/input-error.ts";
 import { rowFromCells } from "../../../parsers/table-rows.ts";
 import { positionAt } from "../../../text/lines.ts";
@@ -16,13 +16,14 @@ import {
 import { tableToDescription } from "../table/rows-to-servers.ts";
 import { countWordsToDigits, hasSignificantWords } from "./significant-words.ts";
 
-/** Articles have no more to say in one place. */
+/** Maximum length of a vote list, in characters. The examples in articles are much shorter. */
 export const maxLength = 10_000;
 
 /**
- * The servers that the votes propose; undefined where there are none, or where the words around them say more than who they are.
+ * Returns a scenario with one server for each distinct vote. Returns undefined if there are fewer than two votes, or if
+ * the surrounding words could change the scenario.
  *
- * @throws {InputError} where the text has votes alone, and nothing says which of their numbers are the sids
+ * @throws {InputError} if the input has only votes, and it is unclear which number in them is the sid
  */
 export function readVoteList(text: string, file: string): Description | undefined {
   if (text.length > maxLength) return undefined;
@@ -31,7 +32,7 @@ export function readVoteList(text: string, file: string): Description | undefine
     numbers: parseVoteTuple(vote) ?? [],
     at: index,
   }));
-  // Later rounds repeat them.
+  // Remove duplicates, because later rounds repeat the same votes.
   const votes = written.filter(
     ({ numbers }, at) => written.findIndex((other) => other.numbers.join() === numbers.join()) === at,
   );
@@ -56,18 +57,18 @@ export function readVoteList(text: string, file: string): Description | undefine
   return heading ? description : recordAssumedOrder(description, first.numbers, order);
 }
 
-/** How the election ended, as figures mark it. */
+/** Matches the outcome labels used in diagrams, such as `(elected)`. */
 const outcome =
   /[[(]\s*(?:(?:not |un)?elected|(?:new |the )?leader|winner|wins|loses|lost|[未没]?(?:被?选中|当选)(?:为?新?的?\s*(?:leader|领导者))?|落选|胜出)\s*[\])]/giu;
 
-/** What may stand between votes beside names of servers: what stands behind one may say more of its server. */
+/** Matches harmless words between votes. Any other word after a vote could be a statement about that server. */
 const between =
   /(?:server|node|zk|sid|myid|votes?|voted|for|and|or|round|服务器|伺服器|节点|節點|机器|機器|投票|投给|选票|選票|第?[一二三四]?[次轮輪]|还是|[和与或])/gi;
 
 const voter =
   /(?<![\p{L}\d])(?:server|node|s|服务器|节点)\s*(\d+)(?=\s*(?:votes?|voted|的?投票|投给?)(?![\p{L}\d]))/giu;
 
-/** Whether there is anything but a title, names of these servers, and how many they are. */
+/** Returns true if the text around the votes contains more than a title, the servers' names and their count. */
 function saysMore(around: string, sids: readonly string[]): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
   // `Server 1 votes (1, 8)`
@@ -76,7 +77,7 @@ function saysMore(around: string, sids: readonly string[]): boolean {
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const behind = others.slice(others.indexOf("\0")).replace(between, " ");
-  // `A (7, 1)` may be a server and its epoch.
+  // In `A (7, 1)`, the numbers may not be a vote: the letter names the server, and 7 may be its epoch.
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(behind) ||

@@ -1,4 +1,7 @@
-/** Elections that articles tell step by step: `Server 1 starts and votes for itself. Server 2 starts, …`. How each step ends follows by itself. */
+/**
+ * Handles step-by-step narratives: `Server 1 starts and votes for itself. Server 2 starts, …`. The simulation computes
+ * the outcome of each step, so stated outcomes are dropped.
+ */
 
 import type { Fact } from "./facts.ts";
 import type { ParsedSentence } from "./parse-sentence.ts";
@@ -7,7 +10,7 @@ interface Read {
   readonly said: ParsedSentence;
 }
 
-/** What happens in a step beside its start. */
+/** The kinds of fact, other than starts, that are kept in a step-by-step narrative. */
 const happens: ReadonlySet<Fact["says"]> = new Set(["event", "split", "heal", "absent", "observers", "zxid", "epoch"]);
 
 function startOf({ said }: Read): Fact | undefined {
@@ -15,7 +18,10 @@ function startOf({ said }: Read): Fact | undefined {
   return first?.says === "start" && !first.inOrder && first.who.sids.length > 0 ? first : undefined;
 }
 
-/** The same sentences; of those that tell of single starts, and of votes, only who starts, and what else happens. */
+/**
+ * If at least two sentences start named servers, keeps only their starts and other events and drops stated outcomes.
+ * Otherwise returns the sentences unchanged.
+ */
 export function dropOutcomes<Sentence extends Read>(sentences: readonly Sentence[]): readonly Sentence[] {
   const begin = sentences.findIndex(startOf);
   if (sentences.filter(startOf).length < 2) return sentences;

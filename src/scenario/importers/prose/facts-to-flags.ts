@@ -1,4 +1,4 @@
-/** What sentences say of an ensemble, as flags that make it or change it. */
+/** Converts the facts parsed from sentences to scenario flags. */
 import { InputError } from "../../../errors/input-error.ts";
 import { positionAt } from "../../../text/lines.ts";
 import type { ScenarioFlags, StepFlag } from "../../flags/parse-flags.ts";
@@ -7,13 +7,13 @@ import type { Fact } from "./facts.ts";
 import type { ServerReference } from "./parse-server-reference.ts";
 import type { Sentence } from "./split-sentences.ts";
 
-/** What is known of the ensemble beside the sentences. */
+/** The servers already read from a list or table that accompanies the sentences. */
 export interface KnownServers {
   readonly sids: readonly number[];
   readonly leader?: number | undefined;
-  /** Who is down already. */
+  /** The sids of the servers that the list marks as down. */
   readonly down: readonly number[];
-  /** Of each server, as it is written. */
+  /** The unparsed zxid of each server, in the order of `sids`. */
   readonly zxids: readonly unknown[];
   readonly hasEpochs: boolean;
 }
@@ -26,12 +26,12 @@ export interface FlagConversion {
 
 type Of<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
 
-/** Most ensembles have fewer. */
+/** Maximum number of servers in a scenario that is described in sentences. */
 export const maxProseServers = 99;
 
 const isStep = ({ says }: Fact) => says === "event" || says === "split" || says === "heal";
 
-/** Gathers what one fact after another says. */
+/** Processes facts in text order and builds the scenario flags from them. */
 class Teller {
   private readonly unused: Fact[] = [];
   private readonly steps: StepFlag[] = [];
@@ -39,10 +39,10 @@ class Teller {
   private readonly known: KnownServers | undefined;
   private readonly sids: readonly number[];
   private leader: number | undefined;
-  /** Who was named last, for whom "it" stands. */
+  /** The most recently mentioned servers, which a following "it" refers to. */
   private last: readonly number[] = [];
   private readonly down: Set<number>;
-  /** Who was down before anybody led. */
+  /** The servers that are down from the beginning and never start. */
   private readonly absent = new Set<number>();
   private hasStarted = false;
   /** Whether a step may have replaced the first leader, so that "the leader" may be another server. */
@@ -64,7 +64,7 @@ class Teller {
     this.unused.push(fact);
   }
 
-  /** Who there is, as far as the sentences alone tell. */
+  /** Infers the sids of the ensemble from the sentences. */
   private members(): readonly number[] {
     const [members] = this.all("members");
     if (members) return members.sids;
@@ -82,13 +82,13 @@ class Teller {
     return Array.from({ length: Math.min(size, maxProseServers) }, (_, at) => at + 1);
   }
 
-  /** Undefined where it is not clear who that is. */
+  /** Resolves a reference such as "the leader" or "the others" to sids. Returns undefined if it is ambiguous. */
   private whom({ sids, meant, any }: ServerReference): readonly number[] | undefined {
     const { leader } = this;
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
     if (any !== undefined) {
-      // Where all are alike it does not matter which.
+      // "Any two servers" can be resolved only if all servers are interchangeable.
       const isAlike = !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
       return any === up.length ? up : isAlike && any < up.length ? up.slice(-any) : undefined;
     }
@@ -145,7 +145,9 @@ class Teller {
     };
   }
 
-  /** Who leads at first. Where the servers start, and behind a failure, it is said how the election ended. */
+  /**
+   * Determines the initial leader. A leader mentioned after a start or a crash is an outcome, not the initial state.
+   */
   private findLeader(isStory: boolean): void {
     if (isStory) {
       // A leader that is named before the first start is not an outcome of the starts.
@@ -216,7 +218,7 @@ class Teller {
     this.last = who;
     if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= who.includes(this.leader ?? -1);
     if (event === "fail") {
-      // `After it crashes` tells again what has happened.
+      // A clause like `After it crashes` repeats an earlier event, so skip servers that are already down.
       const sids = who.filter((sid) => !isDown(sid));
       if (sids.length === 0) {
         if (fact.isFurther) this.leave(fact);
@@ -263,7 +265,10 @@ class Teller {
     return !(isOldLeader && (event === "restart" || isBackReference)) && event !== "resume";
   }
 
-  /** `The whole cluster restarts`: who is up goes down first. Where nothing was told before, all start together. */
+  /**
+   * Handles `The whole cluster restarts`: crashes the running servers, then restarts all. With no leader and no earlier
+   * step, it adds nothing, because all servers start together by default.
+   */
   private restartAll(sids: readonly number[]): void {
     const up = sids.filter((sid) => !this.down.has(sid));
     if (this.leader === undefined && this.steps.length === 0) return;
@@ -272,7 +277,7 @@ class Teller {
     this.down.clear();
   }
 
-  /** `Servers 1 and 2 are left`: whoever else was there must have failed before. */
+  /** Checks a statement like `Servers 1 and 2 are left`: all other servers must already have crashed. */
   private stay(fact: Of<"up">): void {
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const { any, sids, meant } = fact.who;
@@ -284,7 +289,10 @@ class Teller {
     if (!isSame || (!isAll && meant === undefined)) this.leave(fact);
   }
 
-  /** Whether who fails has no part in the election that is asked about: nobody leads yet, and the servers differ. */
+  /**
+   * Returns true if a crashed server should be treated as never started. That is the case if there is no leader yet,
+   * nothing has happened, and the servers have their own zxids or epochs.
+   */
   private isUnled(): boolean {
     const differ = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
     return this.leader === undefined && differ && this.steps.length === 0 && !this.hasStarted;
@@ -308,7 +316,7 @@ class Teller {
     else this.leave(fact);
   }
 
-  /** The starts that are told one by one, or in an order. */
+  /** Returns the start facts if they define a start order, and undefined otherwise. */
   private startOrder(): readonly Of<"start">[] | undefined {
     const starts = this.all("start").filter(
       ({ who, inOrder }) => inOrder || who.sids.length > 0 || who.meant === "others",
@@ -360,11 +368,11 @@ class Teller {
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
     );
-    // Beside a leader all others are up.
+    // With an initial leader, the other servers are already running, so only late starts remain.
     return (this.leader === undefined ? groups : after).join(",") || undefined;
   }
 
-  /** A value for each server, or one for all. */
+  /** Returns the value for `--zxid` or `--epoch`: one number per server, or one for all. */
   private values(says: "zxid" | "epoch"): string | undefined {
     const facts = this.all(says);
     if (facts.length === 0) return undefined;
@@ -386,7 +394,7 @@ class Teller {
       else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
     }
     if (this.known) {
-      // What the list has it may say again.
+      // The sentences may repeat the list's values, but must not contradict them.
       const given = this.known.zxids;
       const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
       const isOther = this.sids.some(
@@ -410,18 +418,22 @@ class Teller {
 }
 
 /**
- * Undefined where nothing says which servers there are.
+ * Converts facts to flags. Returns undefined if it is unknown which servers exist.
  *
- * @param known of a list beside the sentences
+ * @param known the servers from an accompanying list or table
  */
 function flagsTold(facts: readonly Fact[], known?: KnownServers): FlagConversion | undefined {
   return new Teller(facts, known).told();
 }
 
-/** No text says more. */
+/** Maximum number of facts in one input. */
 export const mostFacts = 200;
 
-/** @throws {InputError} where there are too many: who leaves some of them out answers another question */
+/**
+ * Returns the facts of all sentences.
+ *
+ * @throws {InputError} if there are too many, because dropping some would simulate the wrong scenario
+ */
 export function collectFacts(sentences: readonly Sentence[], text: string, file: string): readonly Fact[] {
   const facts: Fact[] = [];
   for (const { said, at, text: found } of sentences) {
@@ -432,7 +444,10 @@ export function collectFacts(sentences: readonly Sentence[], text: string, file:
   return facts;
 }
 
-/** What is said as flags. Where it is asked who follows the leader, and nothing has happened, a rule tells what is meant to. */
+/**
+ * Converts the facts to flags. If the text asks a question, names a leader and has no event, then a general statement
+ * such as "if the leader fails" supplies the event.
+ */
 export function factsToFlags(
   sentences: readonly Sentence[],
   facts: readonly Fact[],

@@ -15,7 +15,7 @@ export type Fact = Placed &
     | { readonly says: "members"; readonly sids: readonly number[] }
     | { readonly says: "zxid"; readonly of: readonly number[]; readonly values: readonly number[] }
     | { readonly says: "epoch"; readonly of: readonly number[]; readonly values: readonly number[] }
-    /** `isOutcome`: it is how the election ended, as far as the text tells. */
+    /** Names a leader. `isOutcome`: the text presents it as the result of the election, not as the initial leader. */
     | { readonly says: "leader"; readonly sid: number; readonly isOutcome?: true }
     | { readonly says: "observers"; readonly sids: readonly number[] }
     | {
@@ -30,7 +30,10 @@ export type Fact = Placed &
         /** Described as the first or the last event. */
         readonly when?: "first" | "last";
       }
-    /** `when`: before or after all others; `inOrder`: each in turn. "later" is after some others, not necessarily all. */
+    /**
+     * Servers start. `when` is their position among all starts; "later" means after some others, not necessarily all.
+     * `inOrder` means that they start one at a time.
+     */
     | {
         readonly says: "start";
         readonly who: ServerReference;
@@ -40,11 +43,14 @@ export type Fact = Placed &
         readonly inOrder?: true;
       }
     | { readonly says: "absent"; readonly who: ServerReference }
-    /** These are up, and no others. */
+    /** Only these servers are running. */
     | { readonly says: "up"; readonly who: ServerReference }
-    /** Whose data is newer, without a number. */
+    /** A statement about which server has newer data, without any numbers. */
     | { readonly says: "data"; readonly isEqual?: boolean }
-    /** No second side: all others. `isLink`: only these two do not reach each other. */
+    /**
+     * A partition. If only one side is given, all other servers form the second. `isLink`: only the connection between
+     * the two sides is cut.
+     */
     | {
         readonly says: "split";
         readonly sides: readonly (readonly number[])[];

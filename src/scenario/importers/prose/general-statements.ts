@@ -1,34 +1,36 @@
-/** Sentences that tell how elections go, and nothing of this one: `If the leader fails, the others elect a new one`. */
+/**
+ * Detects sentences about elections in general, which add no facts: `If the leader fails, the others elect a new one`.
+ */
 import { isServerNameToken } from "./parse-sentence.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
 
-/** Words that would change an election, if it happened. */
+/** The token kinds for events and settings that could change an election. */
 const eventful: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "observer", "cut", "split", "heal"] as const),
   ...(["network", "weight", "start", "inTurn", "last"] as const),
 ]);
 
-/** What stands before something that may happen, and what stands behind it: `当 Leader 宕机后`. */
+/** Matches words that introduce a hypothetical event, such as "if" or the 当 in `当 Leader 宕机后`. */
 const condition =
   /\b(?:if|when(?:ever)?|once|unless|until|while|in case|as soon as|(?:every|each) time|after|before)\b|如果|假如|要是|若|一旦|每当|当(?![前选])|只要|只有/;
 const passing = /\b(?:after|before) (?:a while|some time|this|that|the election)\b/g;
 const moment = /时|[之以]?[后後]|期间|的话|前/;
 
-/** What can be, must be, or is so each time. */
+/** Matches words that mark a general rule: possibility, necessity or habit. */
 const rule =
   /\b(?:can|could|may|might|must|should|would|always|usually|normally|typically|often|needs?|needed|requires?|required|enough|allows?|allowed|tolerates?|tolerated|survives?|withstands?|prevents?|avoids?|at most|odd number|recommended)\b|可以|可能|必须|只能|只会|就会|将会|最多|需要|需|允许|容忍|能够|不能|通常|一般|总是|避免|防止|适合|才能|建议|最好|推荐|奇数/;
 
-/** `A server that restarts`; `crashed servers`; `重启的服务器`. */
+/** Matches a generic subject with a relative clause: `A server that restarts`. */
 const relative = /^\s*(?:an?|any|every|each|servers|nodes|followers|observers|leaders)\b.*\b(?:that|which|who|with)\b/;
-/** `It will rejoin when it comes back` */
+/** Matches a conditional prediction: `It will rejoin when it comes back`. */
 const foretold = /\b(?:will|would|can)\b.*\b(?:if|when|once|after)\b/;
 const attribute = /^(?:的|后的|的时候)/;
 
-/** What is explained, and not told. */
+/** Matches words that are typical of explanations rather than of events, such as "protocol" or "phase". */
 const explained =
   /\b(?:modes|protocols?|mechanisms?|phases?|algorithms?|(?:two|three|four|following) (?:cases|situations|states)|roles?|types|called|means?|refers?|concepts?)\b|模式|协议|機制|机制|阶段|算法|[种類类]情况|角色|状态有|类型|[两三四二]种|称为|叫做|[指是]指|概念|原理/;
 
-/** A list of what there is: `OBSERVING: the state of an observer` */
+/** Matches a glossary entry about observers: `OBSERVING: the state of an observer`. */
 const entry = /^[\s*-]*(?:observing|observers?|观察者)\s*[:(](?=\s*\S)/;
 
 interface Clause {
@@ -48,7 +50,7 @@ function clausesOf(text: string, words: readonly Token[]): readonly Clause[] {
 const isCount = (words: readonly Token[], at: number) =>
   words[at]?.kind === "number" && /^(?:kind|unit|follower|observer)$/.test(words[at + 1]?.kind ?? "");
 
-/** Whether all that a sentence says to happen is said of elections in general. Of one that names a server it is not. */
+/** Returns true if every event in the sentence is hypothetical or general. A sentence that names a server never is. */
 export function isGeneralStatement(text: string, words: readonly Token[]): boolean {
   const lower = text.toLowerCase();
   if (words.some(isServerNameToken)) return false;
@@ -68,7 +70,7 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     isEventful = true;
     const before = clause.text.slice(0, first.at - clause.at).replace(passing, "");
     const behind = clause.text.slice(last.at + last.text.length - clause.at);
-    // The words of events have some of these in them: `cannot reach`.
+    // Remove the event words first, because some of them (`cannot reach`) would match the rule pattern.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (moment.test(behind) && /\p{Script=Han}/u.test(behind));
     // `an odd number of servers, for example 3`
@@ -80,7 +82,7 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
       relative.test(before) ||
       foretold.test(clause.text) ||
       attribute.test(behind);
-    // What a condition leads to is supposed, too.
+    // The consequences of a condition are hypothetical too.
     const isRule = isOwn || isSupposed || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
     isSupposed ||= isCondition && events.some(({ kind }) => kind !== "start");
     isOfObservers ||= saysOfObservers(clause);
@@ -89,12 +91,12 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
   return isEventful && isMeant;
 }
 
-/** The roles that servers have, or their states. */
+/** Returns true if the clause lists all three roles: leader, follower and observer. */
 function isListed({ words }: Clause): boolean {
   return ["leader", "follower", "observer"].every((role) => words.some(({ kind }) => kind === role));
 }
 
-/** `Observers do not vote` */
+/** Returns true for a general statement about observers, such as `Observers do not vote`. */
 function saysOfObservers({ words }: Clause): boolean {
   const [first, next] = words.filter(({ kind }) => kind !== "fill");
   return first?.kind === "observer" && next !== undefined && !/^(?:is|sign|number|and)$/.test(next.kind);

@@ -1,4 +1,4 @@
-/** What a sentence says of an ensemble: who leads, what happens to whom, in which order; and what it asks. */
+/** Parses one sentence into facts (the leader, events and their order), and detects whether it asks a question. */
 import { clauseAround, findGaps, type Gap, isInRemark, isOpaque } from "./accounting.ts";
 import type { Fact, Placed, ServerEventKind } from "./facts.ts";
 import { parseNumberList, parseServerReference, type ServerReference } from "./parse-server-reference.ts";
@@ -7,21 +7,21 @@ import type { Token, TokenKind } from "./tokenize.ts";
 export interface ParsedSentence {
   readonly facts: readonly Fact[];
   readonly isAsked: boolean;
-  /** Whether it has no facts, although it has a word that could change the election. */
+  /** True if the sentence produced no facts although it contains a word that could change the election. */
   readonly hasUnreadEvent: boolean;
   /** The words that no fact accounts for. */
   readonly gaps: readonly Gap[];
-  /** Whether nothing in it is understood, so that it may describe an event in unknown words. */
+  /** True if nothing in the sentence was understood, so it may describe an event in unknown words. */
   readonly isOpaque: boolean;
-  /** Whether it has numbers of which it is not known what they count. */
+  /** True if the sentence contains numbers whose meaning is unknown. */
   readonly hasNumbers: boolean;
-  /** The servers that are named. */
+  /** The sids of the servers that the sentence names. */
   readonly names: readonly number[];
-  /** Whether it tells of votes, or of states that follow from them. */
+  /** True if the sentence mentions votes or the roles that result from them. */
   readonly hasTalk: boolean;
 }
 
-/** Words that change an election. */
+/** The token kinds that can change an election's outcome. */
 const changing: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "back", "pause", "wipe", "observer", "cut", "split", "network", "weight"] as const),
 ]);
@@ -38,21 +38,21 @@ type Content<One = Fact> = One extends Placed ? Omit<One, "at" | "end"> : never;
 
 const isTalk = ({ kind }: Token) => kind === "talk" || kind === "elected" || kind === "follower" || kind === "leader";
 
-/** Whether a word is the name of a server. */
+/** Returns true if the token names a server, such as `S3` or `A`. */
 export const isServerNameToken = ({ kind, value }: Token) =>
   value !== undefined && (kind === "name" || kind === "letter");
 
-/** Whether it is one server, or some, of whom something can be said that changes the election. */
+/** Returns true if the reference is to specific servers: by sid, as "the leader", or as "it". */
 const isOne = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.meant === "leader" || who.meant === "it");
 
-/** All servers, and not only all of those that were just spoken of. */
+/** Matches the nouns that make "all" mean the whole ensemble, not just the servers mentioned last. */
 const wholeOf = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
 
 const isNamed = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.meant === "leader");
 
-/** Whether something happens that no word here tells: `S3 is the leader and explodes`, `服务器3是leader，炸了`. */
+/** Detects a later clause whose verb is not in the lexicon: `S3 is the leader and explodes`, `服务器3是leader，炸了`. */
 function hasStray(words: readonly Token[]): boolean {
   const isEnd = ({ kind, text }: Token) =>
     kind === "and" || kind === "joint" || (kind === "sign" && /[,;:]/.test(text));
@@ -70,24 +70,24 @@ function hasStray(words: readonly Token[]): boolean {
   return false;
 }
 
-/** Reads the words of one sentence from left to right. */
+/** Reads the tokens of one sentence from left to right and collects facts. */
 class Reader {
   readonly facts: Fact[] = [];
   isAsked = false;
   hasNumbers = false;
   private subject: ServerReference | undefined;
-  /** Whether something has been said of the subject, so that the next one named is another. */
+  /** True once the current subject has a predicate, so the next server name starts a new subject. */
   private isToldOf = false;
   private isNot = false;
-  /** What the next servers named are. */
+  /** The meaning of the next list of servers: the observers, or the start order. */
   private awaits: "observers" | "order" | undefined;
   private asksHere = false;
   private hasTalk = false;
-  /** `then`, and nothing has happened since. */
+  /** True if "then" was read and no event has followed it yet. */
   private isThen = false;
-  /** `too`: what was said last is said of the next one named. */
+  /** True if "too" or "also" was read, so the previous event also applies to the current subject. */
   private isAlso = false;
-  /** What was told of others. */
+  /** The field that was mentioned last. A later bare number is a value of the same field. */
   private lastField: "zxid" | "epoch" | undefined;
   private subjectFrom = 0;
   private unknownFrom: number | undefined;
@@ -109,7 +109,7 @@ class Reader {
   }
 
   read(text: string): ParsedSentence {
-    // `Is S3 the leader?`
+    // A yes/no question: `Is S3 the leader?`
     if (this.isQuestion && /^(?:is|are)$/.test(this.words[0]?.text ?? "")) this.ask();
     while (this.at < this.words.length) this.word();
     this.leave();
@@ -143,7 +143,9 @@ class Reader {
     this.handlers[word.kind]?.(word);
   }
 
-  /** Servers that are named here; a number alone is one where something is said of it. */
+  /**
+   * Parses a server reference at the current token. A bare number counts only if the context shows that it is a server.
+   */
   private whoHere() {
     const found = parseServerReference(this.words, this.at);
     const word = this.words[this.at];
@@ -182,7 +184,7 @@ class Reader {
     const before = this.words[this.at - 1];
     const isJoined = before?.kind === "and" || (before?.kind === "sign" && before.text === ",");
     this.at = next;
-    // `the rack of server 3`, where others may stand as well
+    // In `the rack of server 3`, the subject remains the rack, which may hold other servers too.
     if (this.subject?.meant === "network" && !this.isToldOf && before?.text === "of") return;
     if (this.subject?.meant === "newLeader" && !this.isToldOf && !this.asksHere && who.sids.length === 1) {
       // `The winner is S3`
@@ -199,7 +201,8 @@ class Reader {
       this.awaits = undefined;
     } else if (this.subject?.meant === "leader" && !this.isToldOf && before?.kind !== "and" && who.sids.length > 0) {
       const [sid = 0] = who.sids;
-      // Others may be named with it: `leader S3 and S1 crash`, `the leader is S3 and S1 crashes`.
+      // Take only the first sid, because more servers may follow: `leader S3 and S1 crash`, `the leader is S3 and S1
+      // crashes`.
       this.at = from + 1;
       if (!this.asksHere) this.add({ says: "leader", sid });
       if (before?.kind === "is") this.isToldOf = true;
@@ -225,12 +228,12 @@ class Reader {
     this.subject = who;
   }
 
-  /** Whether a list that ends there is an order: `3、1、2 的顺序`. */
+  /** Returns true if the list that ends before token `next` is marked as an order, as in `3、1、2 的顺序`. */
   private isOrderAt(next: number): boolean {
     return this.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
   }
 
-  /** Before something else is spoken of. */
+  /** Finishes the current subject before the next one begins, and records any fact that is only implied for it. */
   private leave(): void {
     const { subject } = this;
     if (subject?.any !== undefined && !subject.isPart && !this.isToldOf)
@@ -264,7 +267,7 @@ class Reader {
       !this.facts.some((fact) => fact.end > this.subjectFrom)
     )
       this.addAboutSubject({ says: "up", who: subject });
-    // What stands before a server may be said of it: `a fire destroys S3`.
+    // Without a subject, keep the unknown words: they may apply to the next server, as in `a fire destroys S3`.
     if (subject !== undefined) this.unknownFrom = undefined;
     this.subject = undefined;
     this.subjectWords = [];
@@ -273,7 +276,7 @@ class Reader {
     this.isAlso = false;
   }
 
-  /** Whether what is said of the subject has begun with words that are not known. */
+  /** Returns true if the subject is followed by unknown words instead of a known predicate. */
   private isUnclear(): boolean {
     const isUnknown = this.unknownFrom !== undefined && this.unknownFrom > this.subjectFrom;
     return isUnknown && isOne(this.subject) && !this.isToldOf && !this.hasTalk && !this.asksHere;
@@ -341,7 +344,7 @@ class Reader {
     return before.some((word) => !connecting.has(word.kind) && !this.actions.includes(words.indexOf(word)));
   }
 
-  /** Says it of the subject; how many there are is said with it. */
+  /** Adds a fact about the subject. If the subject is a count ("five servers"), adds that count as a fact too. */
   private tell(content: Content): void {
     if (this.subject?.any !== undefined && !this.subject.isPart && !this.isToldOf)
       this.add({ says: "count", count: this.subject.any });
@@ -362,7 +365,9 @@ class Reader {
     this.subjectFrom = this.words[this.at - 1]?.at ?? 0;
   }
 
-  /** What happens to the subject, or to whom is named behind it: `S3 crashes`, `挂了2台`, `the loss of S3`. */
+  /**
+   * Records an event for the subject, or for the servers named after the verb: `S3 crashes`, `挂了2台`, `the loss of S3`.
+   */
   private happen(event: ServerEventKind): void {
     const order = this.orderOfEvent();
     this.isThen = false;
@@ -396,7 +401,7 @@ class Reader {
       }
     }
     if ((!who && this.asksHere) || (who === subject && this.hasUnparsedSubject())) this.refuse();
-    // `S3, down`: a word alone belongs to the list.
+    // A single word, such as "down" in `S3, down`, is part of a server list and not an event.
     else if (who || this.words.length > 1) {
       const inTurn = this.isNear("inTurn") ? (who?.sids ?? []) : [];
       const each: readonly ServerReference[] =
@@ -421,7 +426,7 @@ class Reader {
     };
   }
 
-  /** Whether there is such a word up to the next comma, here or before. */
+  /** Returns true if a token of this kind is in the same clause and within six tokens of the current position. */
   private isNear(kind: TokenKind): boolean {
     const isEnd = ({ kind: other, text }: Token) => other === "joint" || (other === "sign" && /[,:]/.test(text));
     const behind = this.words.slice(this.at);
@@ -477,7 +482,7 @@ class Reader {
     this.tell(says === "sid" ? { says: "members", sids: values } : { says, of, values });
   }
 
-  /** What each kind of word does; those without a line do nothing. */
+  /** The handler for each token kind. Kinds without a handler are skipped. */
   private readonly handlers: { readonly [kind in TokenKind]?: (word: Token) => void } = {
     leader: () => {
       const before = this.words[this.at - 2];
@@ -638,7 +643,7 @@ class Reader {
     },
     joint: () => {
       if (this.isUnclear()) this.refuseUnknown();
-      // Who is spoken of stays the same until another is named.
+      // The subject carries over to the next clause until another server is named.
       this.asksHere = false;
       this.isNot = false;
       const isNext =
@@ -711,7 +716,7 @@ class Reader {
       (subject?.meant === "it" && this.isNear("inTurn")) ||
       this.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
     ) {
-      // The order is told beside it.
+      // The start order is stated elsewhere in the sentence.
       this.consume();
     } else {
       const isLate =
@@ -800,7 +805,7 @@ class Reader {
     this.isToldOf = true;
   }
 
-  /** `starts last`: of whom it was said just before. */
+  /** Adds "first", "later" or "last" to the preceding start fact, as in `S3 starts last`. */
   private patch(when: "first" | "later" | "last"): void {
     const last = this.facts.at(-1);
     const isNext = this.words[this.at - 2]?.text === ",";

@@ -1,29 +1,29 @@
-/** Who is meant by some words of a sentence: `servers 2, 3 and 5`, `3号和5号`, `S1 to S4`, `2 of them`. */
+/** Parses references to servers in a sentence: `servers 2, 3 and 5`, `3号和5号`, `S1 to S4`, `2 of them`. */
 import type { Token } from "./tokenize.ts";
 
-/** Those of whom something is said. */
+/** The servers that a phrase refers to: by sid, by role or pronoun, or only by their number. */
 export interface ServerReference {
   readonly sids: readonly number[];
-  /** Who is meant beside them, without a number. */
+  /** A reference by role or pronoun, in addition to `sids`. */
   readonly meant?: "leader" | "newLeader" | "followers" | "it" | "others" | "all" | "network";
-  /** So many, whichever they are. */
+  /** The number of servers, if the phrase does not say which ones: `2 servers`. */
   readonly any?: number;
-  /** These are not all that there are: `2 followers`. */
+  /** True if `any` counts only part of the ensemble: `2 followers`. */
   readonly isPart?: boolean;
-  /** How the list can be divided: how many stand before its last "and". */
+  /** The number of sids before the last "and". It divides `1, 2 and 3, 4, 5` into the two sides of a partition. */
   readonly before?: number;
 }
 
 interface Found<What> {
   readonly found: What;
-  /** The first word behind it. */
+  /** The index of the first token after the match. */
   readonly next: number;
 }
 
 const isComma = (word: Token | undefined) => word?.kind === "sign" && word.text === ",";
 const isRange = (word: Token | undefined) => word?.kind === "from" || (word?.kind === "sign" && /[-~]/.test(word.text));
 
-/** Numbers one after another, with ranges written out: `8, 8 and 7`, `1 to 5`. */
+/** Parses a list of numbers and expands ranges: `8, 8 and 7`, `1 to 5`. */
 export function parseNumberList(
   words: readonly Token[],
   from: number,
@@ -52,15 +52,15 @@ export function parseNumberList(
   return { found, next, ...(before !== undefined && before < found.length && { before }) };
 }
 
-/** `3、5 号`: the last of a list says what all are. */
+/** Detects a list such as `3、5 号`, where the final 号 marks all the numbers as server ids. */
 const isNumbered = (words: readonly Token[], at: number) =>
   words[at - 1]?.kind === "and" && /^\d+ ?号$/.test(words[at]?.text ?? "");
 
 const mostInRange = 100;
 
-/** Whether the number there says how many: `2 servers`, `2台`. */
+/** Returns true if the number at `at` is a count rather than a sid: `2 servers`, `2台`. */
 function isCounted(words: readonly Token[], at: number): boolean {
-  // `3和5服务器`
+  // In `3和5服务器`, the numbers are sids.
   const isListed = words[at - 1]?.kind === "and" && words[at - 2]?.kind === "number";
   if (isListed && /^\p{Script=Han}/u.test(words[at + 1]?.text ?? "") && words[at + 1]?.kind === "kind") return false;
   const behind = words[at + 1]?.text === "-" ? words[at + 2] : words[at + 1];
@@ -69,7 +69,7 @@ function isCounted(words: readonly Token[], at: number): boolean {
   );
 }
 
-/** The servers whom the words from there on name; undefined where they name none. */
+/** Parses a server reference that starts at token `from`. Returns undefined if there is none. */
 export function parseServerReference(words: readonly Token[], from: number): Found<ServerReference> | undefined {
   const first = words[from];
   if (first?.value === undefined) return undefined;
@@ -80,7 +80,7 @@ export function parseServerReference(words: readonly Token[], from: number): Fou
     return { found: { sids: [], any: first.value, ...(isPart && { isPart }) }, next };
   }
   const { found: sids, next, before } = parseNumberList(words, from);
-  // `SID为3的服务器`, `3和5所在的机器`
+  // Include a trailing noun in the reference: `SID为3的服务器`, `3和5所在的机器`.
   const end = words.slice(next, next + 4).findIndex(({ kind }) => kind === "kind");
   const isAttached = end !== -1 && words.slice(next, next + end).every(({ text }) => /^(?:的|所在|id)$/.test(text));
   return { found: { sids, ...(before !== undefined && { before }) }, next: isAttached ? next + end + 1 : next };

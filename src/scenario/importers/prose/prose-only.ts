@@ -1,4 +1,4 @@
-/** A question in words, in place of a description. */
+/** Reads a scenario that is described only in sentences, such as an exercise or an interview question. */
 
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";

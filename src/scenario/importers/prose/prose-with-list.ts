@@ -1,4 +1,6 @@
-/** A list of servers with sentences around it: "S1 (1, 8), S2 (2, 9). S2 is the leader and crashes. Who is next?" */
+/**
+ * Reads a list of servers with sentences around it: "S1 (1, 8), S2 (2, 9). S2 is the leader and crashes. Who is next?"
+ */
 
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
@@ -26,10 +28,10 @@ import {
   type TextFragment,
 } from "./split-sentences.ts";
 
-/** What is a description already. */
+/** Matches input that is a YAML or JSON scenario rather than prose. */
 const described = /^[^\S\n]*(?:- )?["']?(?:servers|steps|服务器|步骤)["']?[^\S\n]*[:=：]|^[^\S\n]*[{[]\s*["{\w]/m;
 
-/** The text with blanks in place of these parts. */
+/** Replaces the given fragments with spaces, so that the remaining text keeps its offsets. */
 function without(text: string, parts: readonly TextFragment[]): string {
   const pieces: string[] = [];
   let begin = 0;
@@ -40,13 +42,13 @@ function without(text: string, parts: readonly TextFragment[]): string {
   return (pieces.join("") + text.slice(begin)).trimEnd();
 }
 
-/** What finds a list of servers. */
+/** A function that parses a list of servers, or returns undefined if the text is not one. */
 type ReadList = (list: string) => Description | undefined;
 
 /**
- * Reads a list of servers, and the sentences around it; undefined where the text is no list.
+ * Reads a list of servers and the sentences around it. Returns undefined if the text contains no list.
  *
- * @throws {InputError} where a sentence says what cannot be taken over
+ * @throws {InputError} if a sentence is not understood or cannot be applied to the list
  */
 export function readProseWithList(text: string, file: string, readList: ReadList): Description | undefined {
   const plain = text.normalize("NFKC");
@@ -65,15 +67,19 @@ export function readProseWithList(text: string, file: string, readList: ReadList
   return undefined;
 }
 
-/** The list without these sentences; undefined where the rest is none. */
+/** Removes the sentences from the text and parses the rest as a list. Returns undefined if it is not a list. */
 function listAmong(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
-  // `Votes are written (sid, zxid)` may be needed to read them.
+  // Try keeping headings such as `Votes are written (sid, zxid)` first, because the list may depend on them.
   const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
   const headed = others.length < sentences.length ? listIn(without(plain, others), readList) : undefined;
   return headed?.faults.length === 0 ? headed : listIn(without(plain, sentences), readList);
 }
 
-/** @throws {InputError} for the first sentence without which the rest is a list */
+/**
+ * Rejects the input if it would be a valid list without the sentences that are not understood.
+ *
+ * @throws {InputError} quoting the first such sentence
+ */
 function refuseOdd(text: string, file: string, sentences: readonly TextFragment[], readList: ReadList): void {
   const isOdd = ({ text: one, said }: Sentence) =>
     isProse(one) && one.search(votePattern) === -1 && !said.facts.some(({ says }) => listFactKinds.has(says));
@@ -111,7 +117,7 @@ function listIn(text: string, readList: ReadList): Description | undefined {
   }
 }
 
-/** The list with what the sentences say of its servers. */
+/** Applies the facts from the sentences to the scenario that was read from the list. */
 function withSentences(list: Description, sentences: readonly Sentence[], text: string, file: string): Description {
   const facts = collectFacts(sentences, text, file);
   const whole = withOthers(list, facts);
@@ -143,7 +149,7 @@ function refuseIncomplete(
   if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
 }
 
-/** @throws {InputError} for talk of a server that is nowhere described */
+/** Throws an InputError if a sentence that produced no facts names a server that is not in the list. */
 function refuseStrangers(sentences: readonly Sentence[], sids: readonly number[], text: string, file: string): void {
   const odd = sentences.find(
     ({ said }) => said.facts.length === 0 && !said.isAsked && said.names.some((sid) => !sids.includes(sid)),
@@ -152,7 +158,7 @@ function refuseStrangers(sentences: readonly Sentence[], sids: readonly number[]
   throw notUnderstood(odd, text, file);
 }
 
-/** What the list says already, as far as sentences may build on it. */
+/** Extracts the servers, leader and crashed servers from a parsed list, as the context for the sentences. */
 function knownIn({ data }: Description): KnownServers {
   const { servers, leader, steps } = isMapping(data) ? data : {};
   const all = Array.isArray(servers) ? servers.filter(isMapping) : [];
@@ -171,7 +177,9 @@ function knownIn({ data }: Description): KnownServers {
   };
 }
 
-/** The list with the servers that only the sentences know: who is down is often left out, and counts all the same. */
+/**
+ * Adds the servers that only the sentences mention. Lists often omit crashed servers, which still count for the quorum.
+ */
 function withOthers(list: Description, facts: readonly Fact[]): Description {
   const { data } = list;
   const { sids, leader, down } = knownIn(list);
@@ -188,7 +196,7 @@ function withOthers(list: Description, facts: readonly Fact[]): Description {
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // Who leads at first, or fails under a leader, is up until then.
+  // An added server starts as running if it is the initial leader, or if it crashes while there is a leader.
   const isLed = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(isLed && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

@@ -1,4 +1,4 @@
-/** Which sentences of a text belong to no list of servers, but stand around it. */
+/** Separates the sentences in a text from the list of servers that they surround. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
@@ -22,18 +22,18 @@ import { tokenize } from "./tokenize.ts";
 
 export const listFactKinds: ReadonlySet<Fact["says"]> = new Set(["zxid", "epoch", "members"]);
 
-/** Whether it has the length of a sentence, or is a title, and gives nothing a value. */
+/** Returns true if the text is long enough for a sentence or looks like a title, and has no `=`, `|` or tab. */
 export function isProse(text: string): boolean {
   if (/[=|\t]/.test(text)) return false;
   const words = text.trim().split(/\s+/).length;
   const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
-  // `LOOKING: seeks a leader`
+  // A glossary entry: `LOOKING: seeks a leader`
   const isEntry = /:\s*\S/.test(text) && !/\d/.test(text);
   const least = isEntry || /[.!?。;:]$/.test(text.trimEnd()) ? 3 : 5;
   return words >= least || characters >= least || /^\s*[A-Z][a-z]+ [A-Za-z ]+$/.test(text);
 }
 
-/** Whether it is no part of a list: it asks, or tells what a list does not, or nothing of these servers. */
+/** Returns true if the sentence is not part of the server list: it is a question, an event, or unrelated prose. */
 function isBeside({ text, said, general }: Sentence, isBesideVotes = false): boolean {
   const { facts, isAsked, hasUnreadEvent, hasNumbers, hasTalk, names } = said;
   // `S1 votes for S2`
@@ -52,7 +52,7 @@ function isBeside({ text, said, general }: Sentence, isBesideVotes = false): boo
 const separators = [/[,;]/, /\s+/] as const;
 const number = /^(?:0x[\da-f]+|\d+(?:[:.-]\d+)?)$/i;
 
-/** Whether a line is a row of a table, or the names of its columns: its cells are names, numbers and states. */
+/** Returns true if the line is a table header, or a table row whose cells are names, numbers and states. */
 export function isTableRow(written: string): boolean {
   const line = written.trim();
   if (/[\t|│┃]/.test(written)) return true;
@@ -69,7 +69,7 @@ export function isTableRow(written: string): boolean {
   });
 }
 
-/** Whether a part lies in a line of cells with semicolons between them. */
+/** Returns a test for whether a fragment of `text` is part of a semicolon-separated table row. */
 function rowsOf(text: string): (part: TextFragment) => boolean {
   let line = { from: 0, to: -1, isRow: false };
   return ({ text: part, at }) => {
@@ -84,7 +84,9 @@ function rowsOf(text: string): (part: TextFragment) => boolean {
   };
 }
 
-/** The sentences that belong to no list; of others the clauses at the end, up to the first that does. */
+/**
+ * Returns the sentences that are not part of the server list. If a sentence mixes both, returns only its prose clauses.
+ */
 export function splitProseFromList(text: string): readonly Sentence[] {
   const isInRow = rowsOf(text);
   const isBesideVotes = text.search(votePattern) !== -1;
@@ -102,7 +104,7 @@ export function splitProseFromList(text: string): readonly Sentence[] {
     });
     const from = clauses.lastIndexOf(undefined) + 1;
     const [first] = clauses.slice(from);
-    // Together they may say more.
+    // Parse the trailing clauses together, because one may depend on another.
     const trailing = first
       ? [
           (whole?.said.names.length ? readSpecific : readSentence)({
@@ -126,7 +128,10 @@ function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   return isEvent && !facts.some(({ says }) => listFactKinds.has(says)) ? [sentence] : [];
 }
 
-/** What begins with a name of its own behind the votes of a sentence, or asks for one of them; and what leads to them before. */
+/**
+ * Returns the prose around the votes in a sentence: an introduction before them, and a question or a statement about a
+ * named server after them.
+ */
 function aroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const votes = [...text.matchAll(votePattern)];
   const [first, last] = [votes[0], votes.at(-1)];
@@ -144,10 +149,10 @@ function aroundVotes({ text, at }: TextFragment): readonly Sentence[] {
 }
 
 /**
- * Sees that nothing but a table, and titles without weight, is in a text.
+ * Checks that the lines around a table are only titles or other text that cannot affect the scenario.
  *
- * @param lines those of the table
- * @throws {InputError} for a sentence that may say more of its servers
+ * @param lines the table's line numbers, starting at 1
+ * @throws {InputError} if a sentence outside the table could change the scenario
  */
 export function rejectUnparsedProse(text: string, file: string, lines: ReadonlySet<number> = new Set()): void {
   for (const [index, line] of text.normalize("NFKC").split("\n").entries()) {

@@ -1,4 +1,4 @@
-/** A text as sentences, each with what it says. */
+/** Splits a text into sentences and parses each one. */
 
 import type { Fact } from "./facts.ts";
 import { isGeneralStatement } from "./general-statements.ts";
@@ -13,23 +13,25 @@ export interface TextFragment {
 
 export interface Sentence extends TextFragment {
   readonly said: ParsedSentence;
-  /** What it says of elections in general. */
+  /** The facts of a sentence about elections in general. They are kept apart from the facts about this ensemble. */
   readonly general?: readonly Fact[];
 }
 
-/** What ends a sentence, and what begins another part of it; what stands in brackets belongs to a server. */
+/** The patterns that end a sentence and a clause. The dot of a list number such as "1." does not end a sentence. */
 export const boundaryPatterns = {
   sentence: /[?!。;\n]|(?<!(?:^|[\n。;]|\p{L}:)\s?\d{1,2})\.(?=\s|$)/u,
   clause: /,|:(?=\s)|(?=\s(?:if|when|after|once)\s)/,
 } as const;
 
-/** No sentence is longer, in UTF-16 units. */
+/** Maximum length of a sentence, in UTF-16 code units. */
 export const maxSentenceLength = 1000;
 
-/** No article is longer, and each sentence is read in several ways. */
+/**
+ * Maximum length of prose input, in UTF-16 code units. It limits run time, as each sentence is parsed several times.
+ */
 export const maxProseLength = 100_000;
 
-/** Each with the sign behind it. */
+/** Splits the text after each match of `end` outside parentheses. `from` is added to the fragments' offsets. */
 export function splitAtBoundaries(text: string, from: number, end: RegExp): readonly TextFragment[] {
   const parts: TextFragment[] = [];
   let begin = 0;
@@ -70,7 +72,7 @@ export function readSentence({ text, at }: TextFragment): Sentence {
   };
 }
 
-/** Whether it is said of servers that are named. */
+/** Returns true if the fact is about specific servers of this ensemble, and so cannot be a general statement. */
 function isOfServers(fact: Fact): boolean {
   if (fact.says === "event" || fact.says === "start" || fact.says === "absent") return fact.who.sids.length > 0;
   if (fact.says === "split") return fact.who === undefined;

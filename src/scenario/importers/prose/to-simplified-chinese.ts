@@ -1,4 +1,4 @@
-/** The characters of exercises that are written otherwise in traditional Chinese, and what they are in simplified. */
+/** The traditional Chinese characters that occur in exercises, and their simplified forms at the same positions. */
 const characters = {
   traditional:
     "務啟啓動節點機選舉領導觀從隨當潰斷網開關號臺個為爲與這誰麼麽後於們結獲勝發較續狀態還會時現員復連線離電壞掛數據權組寫餘順編紀輪過沒無請問幾樣給將讓並併達贊處協運轉進間隻兩叢報義總屬邏輯應變嗎誤殺陸舊檢測廣確該題僅場區損鏈層檔擔認設試響訊優級別來",
@@ -9,7 +9,7 @@ const characters = {
 const simple = new Map([...characters.traditional].map((one, at) => [one, [...characters.simplified][at] ?? one]));
 const known = new RegExp(`[${characters.traditional}]`, "gu");
 
-/** As long as before, so that places in it stay what they are. */
+/** Converts known traditional characters to simplified ones. The length does not change, so offsets stay valid. */
 export function toSimplifiedChinese(text: string): string {
   return text.replace(known, (one) => simple.get(one) ?? one);
 }

@@ -1,15 +1,15 @@
-/** The words with which exercises tell of an ensemble, in English and in Chinese: a text becomes a list of them. */
+/** Splits an English or Chinese sentence into tokens, using a lexicon of the words found in election exercises. */
 
-/** Parts of speech, as far as they matter here. */
+/** The category of a token: a lexicon entry, or a letter, number, punctuation mark ("sign") or unknown word. */
 export type TokenKind = keyof typeof lexicon | "letter" | "number" | "sign" | "word";
 
 export interface Token {
   readonly kind: TokenKind;
-  /** In lower case. */
+  /** The matched text, in lower case. */
   readonly text: string;
-  /** Where it begins. */
+  /** The offset of the token in the sentence. */
   readonly at: number;
-  /** Of a number, or of a server that has one. */
+  /** The value of a number, or the sid of a server name. */
   readonly value?: number;
 }
 
@@ -17,48 +17,48 @@ const servers = "(?:(?:zookeeper|zk) )?(?:server|node|machine|member|host|peer|i
 const serversInChinese = "(?:服务器|伺服器|节点|机器|主机|服务(?= ?\\d))";
 
 /**
- * For each kind what English and Chinese have, the longer before the shorter. What comes first here wins, so that `cut off` is found before
- * `off`. English words end where they end.
+ * An English and a Chinese pattern for each token kind. Earlier entries take precedence, so `cut off` is matched before
+ * `off`. English patterns match whole words only.
  */
 const lexicon = {
-  /** Until then all has settled. */
+  /** Durations and version numbers. Durations are ignored, because each step runs until the cluster settles. */
   time: [
     String.raw`(?:zookeeper|version|release|v) ?\d+\.\d+(?:\.\d+)*|(?:after |in )?\d+(?:\.\d+)? ?(?:ms|s|secs?|seconds?|mins?|minutes?|hours?)(?: later)?`,
     String.raw`\d+ ?(?:毫秒|秒钟?|分钟|小时)(?:[之以]?后)?`,
   ],
-  /** Numbers of no server: `Table 1`, `64 bits`. */
+  /** Numbers that do not refer to servers: `Table 1`, `64 bits`. */
   label: [
     String.raw`(?:table|figure|fig\.|example|exercise|chapter|section|step|case|part|port|question|rule|page|version) ?\d+(?:\.\d+)*|\d+[- ]?bits?|(?:\d+|two|three|four|five) (?:cases|situations|scenarios|modes|phases|steps|rules|kinds|types|states|roles|ways|reasons|conditions|things)|by (?:one|1)|one side|(?:\d*n|\d+)(?:[+-]\d+| ?/ ?\d+(?: ?\+ ?\d+)?)`,
     String.raw`[表图例题] ?\d+|第 ?\d+ ?[章节步题次轮]|步骤 ?\d+|[高低前后] ?\d+ ?位|\d+ ?位(?:整数|数字)?|端口 ?\d+|[加增] ?1|(?<![^\n:;。])\(?\d{1,2}[.、)](?= ?\p{L})|[一两二三四五] ?[种个](?=情况|阶段|角色|状态|步骤|条件|模式|规则)`,
   ],
-  /** Who is up: the others are not. */
+  /** States which servers are running, and so implies that the others are down. */
   up: [
     "(?:still |only )*(?:alive|available|up(?! to)|running|left|online)|remains?|(?:takes? part|participates?)(?: in the (?:election|vote))?",
     "(?:参与|参加)(?:了)?(?:本次|这次)?(?:投票|选举)|(?:还|仍然?|都|均)?(?:存活|活着|在线|可用|正常(?:运行|工作)?|在运行)|[还只]?剩(?:下|余)?(?= ?(?:\\d|[一两二三四五六]))",
   ],
-  /** Whose data is newer follows from the zxids. */
+  /** Comparisons of how recent the servers' data is. The zxids decide this. */
   data: [
     "(?:(?:the |its |their )?(?:data|logs?) )?(?:(?:is|are|lags?|lagging|falls?) )?(?:a bit |far |much )?behind|(?:has |have )?(?:the )?(?:older|newer|latest|newest|oldest|same) (?:data|logs?)",
     "的?(?:数据|日志)(?:更|较|最|比较)?[新旧](?:一?些)?|落后于?|数据一样新",
   ],
-  /** A number that says who, not how many. */
+  /** A server name with a number, such as `server 3`, as opposed to a count. */
   name: [
     String.raw`(?:(?<!\d[ -])${servers}(?: (?:id|no\.?|number))?|(?:my|s)?ids?|zk|zoo|s)(?:[ _#-]|[=:] ?| is ){0,2}\d+`,
     String.raw`(?:${serversInChinese} ?(?:id|编号|myid|sid)?|(?:my|s)?id|编号) ?[为是=:]? ?\d+(?! ?[台个秒分])|第?\d+ ?号`,
   ],
-  /** Talk of votes, which follows by itself. */
+  /** Descriptions of the voting. They add no facts, because the simulation computes the votes. */
   talk: [
     `(?:go(?:es)?|went|changes?|changed|switch(?:es|ed)?|turns?|turned|enters?|entered) (?:back )?(?:(?:in)?to )?(?:the |its |their )?(?:looking|state)|(?:(?:is|are) )?(?:shown |listed |given )?(?:below|as follows|in the (?:following )?table(?: below)?)|(?:no |without an? )(?:new )?leader(?: any ?more| any longer| left| yet)?|(?:odd|even) numbers?(?: of ${servers}(?:: ?\\d+(?:(?:,| or| and)+ ?\\d+)*)?)?|(?:begins?|starts?|started|triggers?|holds?|needs?) (?:a |an |the |its )?(?:new |leader |re-?)*(?:elections?|votings?|votes?)|(?:re-?)?elections?|vot(?:es?|ed|ing)|ballots?|notifications?|receives?|sends?|compares?|exchanges?|(?:majority|quorum)(?: of (?:\\d+|two|three|four|five)(?: (?:votes|${servers}))?)?|half|los(?:es|t) the (?:vote|election)|states?|looking|rounds?|itself|themselves|proposals?|equal|larg(?:er|est)|bigg?(?:er|est)|high(?:er|est)|new(?:er|est)|(?:leader )?election (?:starts|begins)`,
     "(?:的?(?:数据|情况|信息))?(?:如下[表图]?(?:所示)?|见下[表图])|[没无]有?了?leader了?|重新选举(?:新的?)?(?:leader)?|选举 ?leader(?:的?(?:规则|流程|过程|算法|机制|原则))?|开始(?:进行)?(?:新的?)?(?:一[次轮])?(?:leader)?选举|选举(?:失败|过程|结果|算法|轮次)?|投票|投给|选票|改投|收到|接收|发送|广播|交换|比较|过半|半数|多数|状态|自己|统计|更新|一致|票|最大|较大|更大|轮",
   ],
-  /** All but these. */
+  /** Exclusions: "all except S3". */
   except: [`except(?: for)?|but(?= (?:not )?(?:${servers}|s|zk) ?\\d)|apart from|other than`, "除了?|除去|除开"],
-  /** What servers do all the time. */
+  /** Routine server activity, which does not affect the election. */
   work: [
     "handles?|process(?:es)|serves?|accepts?|coordinates?|replicates?|forwards?|answers?|syncs?|synchroni[sz]es?|notices?|noticed|detects?|detected|knows?|waits?|stays?|keeps?|runs?|running|decides?|continues?",
     "处理|负责|提供|转发|同步|协调|发现|检测到?|保持|认为|等待|运行|对外服务|感知",
   ],
-  /** What was said last is said of another. */
+  /** Words that apply the previous event to another server: "S5 crashes, and so does S3". */
   also: [
     "followed by|(?:as|so) (?:do|does|did)|(?:(?:shortly|soon|right) )?after(?:wards?| that| this)|as well(?! as)|too|also",
     "也是|也(?:一样|如此)|同样|紧?接着|紧随其后|其次|也",
@@ -76,7 +76,7 @@ const lexicon = {
     "观察者|不(?:能|可以|会)?(?:参与|参加)?(?:投票|选举)|[没无]有?(?:投票|选举)权",
   ],
   follower: ["followers?|following|follows?", "跟随者|追随者|从节点|小弟|从服务器"],
-  /** What it is called when it happens: titles have it without saying that it does. */
+  /** Nouns for failures. Titles use them without meaning that a failure happens. */
   failure: [
     "(?:the|a|every|each) (?:crash|failure|outage)|failures?|failover|crash recovery|outages?|crashing|recovery",
     "崩溃恢复|故障(?:恢复|转移)",
@@ -135,7 +135,7 @@ const lexicon = {
   sid: ["(?:server |my|s)?ids?(?: numbered)?|numbered|numbers?", "(?:服务器)?(?:my|s)?ids?|编号"],
   weight: ["weights?|groups?", "权重|分组"],
   write: ["writ(?:es?|ten)|wrote|commits?|committed|proposes?|proposed", "写入|提交"],
-  /** Whoever is meant, not by a number. */
+  /** References to the remaining servers, without their sids. */
   others: [
     `(?:all )?(?:the )?(?:others?|rest|remaining|surviving|survivors)(?: (?:${servers}|of them|ones))?|everybody else`,
     `(?:所有)?(?:其[他它余]|剩[下余]的?|另外的?)(?:几[台个])?的?${serversInChinese}?`,
@@ -152,7 +152,7 @@ const lexicon = {
     `(?:who(?:m|se)?|which|what)(?: (?:one|${servers}|of (?:them|these|the ${servers})))?|how|why|where`,
     `谁|哪(?:一?[台个])?${serversInChinese}?|什么|怎么?样?|如何|请问|几[台个]|多少`,
   ],
-  /** What makes a question of a statement. */
+  /** Auxiliary verbs and particles that can form a yes/no question. */
   whether: ["will|would|can|could|does|do|did|may|might|shall", "吗|能否|是否|能不能|会不会|可否|还?能|可以|会|将"],
   joint: [
     "if|when|after|once|while|because|since|until|before|but|so|then|now|suppose|assume|consider|imagine|take|say|given|suddenly|next",
@@ -174,7 +174,7 @@ const digits = {
   zh: "零一二三四五六七八九十",
 } as const;
 
-/** Each kind with what it matches, in the order in which they are tried. */
+/** The pattern for each token kind, in order of precedence. */
 const forms: readonly (readonly [kind: TokenKind, form: string])[] = [
   ...Object.entries(lexicon).map(
     ([kind, [english, chinese]]) => [kind as TokenKind, `(?<![a-z\\d])(?:${english})(?![a-z\\d])|${chinese}`] as const,
@@ -188,14 +188,16 @@ const forms: readonly (readonly [kind: TokenKind, form: string])[] = [
   ["sign", String.raw`[^\s\p{L}\p{N}]`],
 ];
 
-/** Its groups have no names: objects with as many of these take most of the time. */
+/** All token patterns in one expression. The groups are unnamed, because building the `groups` object is slow. */
 const pattern = new RegExp(forms.map(([, form]) => `(${form})`).join("|"), "gu");
 
-/** Before a noun: what `A` does ends otherwise. */
+/**
+ * Matches a capital `A` that is an article before a noun. If A is a server, a verb follows, usually ending in s or d.
+ */
 const article =
   /^A (?!(?:is|was|has|had|and|or|then|now|also|goes|went|comes|came|down|up|lost|led|cannot|can|will|to|from)\b)[A-Za-z-]*(?:[^sd\W]|ss)\b/;
 
-/** As `matchAll`, which makes a copy of so long an expression each time. */
+/** Returns all token matches. Faster than `matchAll`, which would copy the very long expression on every call. */
 function matchesIn(text: string): readonly RegExpExecArray[] {
   const matches: RegExpExecArray[] = [];
   pattern.lastIndex = 0;
@@ -203,14 +205,18 @@ function matchesIn(text: string): readonly RegExpExecArray[] {
   return matches;
 }
 
-/** @param text with plain signs, as NFKC has them, and simplified characters */
+/**
+ * Splits a sentence into tokens.
+ *
+ * @param text NFKC-normalized text in English or simplified Chinese
+ */
 export function tokenize(text: string): readonly Token[] {
   return matchesIn(text.toLowerCase()).map((match): Token => {
     const { 0: found, index } = match;
     const [kind] = forms[match.indexOf(found, 1) - 1] ?? ["word"];
     const word = { kind, text: found, at: index };
     if (kind === "letter") {
-      // `a` is no server, nor is that of `A leader is needed`.
+      // A lower-case letter is not a server name, and neither is the article in `A leader is needed`.
       const isName = text[index] !== found && !(found === "a" && article.test(text.slice(index, index + 30)));
       return isName ? { ...word, value: found.charCodeAt(0) - 96 } : { ...word, kind: "fill" };
     }

@@ -1,4 +1,4 @@
-/** Finds a table of servers in a text: CSV, what is copied from a spreadsheet, Markdown, or columns between blanks. */
+/** Finds a table of servers in a text: CSV, cells pasted from a spreadsheet, Markdown, or space-separated columns. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote.ts";
@@ -7,13 +7,14 @@ import type { Description } from "../../model/description.ts";
 import { matchColumnName, parseCellValue } from "../../values/field-names.ts";
 import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
 
-/** Titles may stand above the names of the columns: so many lines that are not empty are looked at. */
+/** The header must be among this many non-empty lines at the start. The lines above it are titles. */
 const mostTitles = 20;
 
 /**
- * The servers of a table that names its columns, or its rows, one of them for sids; undefined where the text is none.
+ * Reads a table with one server per row or per column. Its header must include a sid field. Returns undefined if the
+ * text has no such table.
  *
- * @throws {InputError} where it is one of numbers alone
+ * @throws {InputError} if the text is a table of numbers without a header
  */
 export function readTable(text: string, file: string): Description | undefined {
   if (/^[^\S\n]*servers["']?[^\S\n]*[:：=]/m.test(text)) return undefined;
@@ -22,7 +23,7 @@ export function readTable(text: string, file: string): Description | undefined {
   for (const separator of separators) {
     const rowAt = (line: string, at: number) => parseRow(line, at + 1, separator);
     const below = (line: number) => withoutComments(lines, line).map((one, at) => rowAt(one, line + at));
-    // Their names may stand in a comment.
+    // The header may be written as a comment.
     const head = begin.map((at) => rowAt((lines[at] ?? "").replace(/^\s*#+/, blanked), at));
     const header = head.find(isHeader);
     const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
@@ -76,7 +77,10 @@ function findUnclearComments(
   });
 }
 
-/** The lines from one on, those empty that are taken out by a sign before them; where all have it, it belongs to a name. */
+/**
+ * Returns the lines from index `from`, with comment lines blanked. If all start with `#`, it is part of the server
+ * names.
+ */
 function withoutComments(lines: readonly string[], from: number): readonly string[] {
   const below = lines.slice(from);
   const isComment = (line: string) => /^\s*(?:#|\/\/)/.test(line) && !spreadsheetError.test(line);
@@ -84,7 +88,7 @@ function withoutComments(lines: readonly string[], from: number): readonly strin
   return below.map((line) => (isComment(line) ? "" : line));
 }
 
-/** Whether these are names of columns, most of them of a server's fields. */
+/** Returns true if the row is a header: it has a sid column, and at least half of its cells are known column names. */
 function isHeader({ cells }: Row): boolean {
   if (cells.length < 2 || !cells.every(({ text }) => /^(?:$|[(（]?\p{L}[^:={}[\]]*$)/u.test(text))) return false;
   const known = cells.flatMap(({ text }) => matchColumnName(text)?.column ?? []);
@@ -95,13 +99,15 @@ function isSid(table: Table): boolean {
   return typeof parseCellValue("sid", table.rows[0]?.cells[findSidColumn(table.header)]?.text ?? "") === "number";
 }
 
-/** Whether these are sids behind nothing, or behind a name for them: the first row where a column is a server. */
+/** Returns true if the row heads a table with one server per column: an empty cell or a sid label, followed by sids. */
 function areSids({ cells: [first, ...others] }: Row): boolean {
   const isName = first?.text === "" || matchColumnName(first?.text ?? "")?.column === "sid";
   return isName && others.length > 1 && others.every(({ text }) => typeof parseCellValue("sid", text) === "number");
 }
 
-/** Sids between blanks alone, with the empty cell before them that blanks do not show. */
+/**
+ * Adds the empty corner cell to a space-separated row that starts with a sid, since spaces cannot show an empty cell.
+ */
 function cornered(row: Row): Row {
   const { cells, line } = row;
   const [first] = cells;
@@ -109,13 +115,15 @@ function cornered(row: Row): Row {
   return isSidAlone ? { ...row, cells: [{ text: "", line, column: 1 }, ...cells] } : row;
 }
 
-/** Whether every row names a field of a server, and has as many cells: between blanks, a sentence has cells, too. */
+/**
+ * Returns true if every row starts with a field name and has `length` cells. This rules out sentences split at spaces.
+ */
 function areFields(rows: readonly Row[], length: number): boolean {
   const written = rows.filter(({ cells }) => cells.length > 0);
   return written.every(({ cells }) => cells.length === length && matchColumnName(cells[0]?.text ?? "") !== undefined);
 }
 
-/** The same table with a row for each server; undefined where the rows have no names of fields. */
+/** Transposes a table with one server per column. Returns undefined if no row starts with a field name. */
 function turnedRound(rows: readonly Row[]): Table | undefined {
   const named = rows.filter(({ cells, isSeparated }) => isSeparated && cells.length > 0);
   if (!named.slice(1).some(({ cells }) => matchColumnName(cells[0]?.text ?? ""))) return undefined;
@@ -133,10 +141,10 @@ function turnedRound(rows: readonly Row[]): Table | undefined {
   };
 }
 
-/** More columns are no table of servers. */
+/** Maximum number of columns tried for a table that has one cell per line. */
 const mostColumns = 9;
 
-/** A table of a web page as some programs copy it, a cell a line: the names of the columns first. */
+/** Reads a table with one cell per line, header first. Some programs copy tables from web pages this way. */
 function cellsBelowEachOther(lines: readonly string[]): Table | undefined {
   const cells = lines.flatMap((line, at): Cell[] =>
     line.trim() === "" ? [] : [{ text: line.trim(), line: at + 1, column: 1 }],
@@ -148,7 +156,7 @@ function cellsBelowEachOther(lines: readonly string[]): Table | undefined {
       return { cells: own, line: own[0]?.line ?? 1, isSeparated: true };
     });
     const [header, ...servers] = rows;
-    // Names that follow belong to them.
+    // If the next cell is also a column name, the header is longer than `count`.
     if (matchColumnName(cells[count]?.text ?? "")) continue;
     const isServer = (row: Row) => header && isSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };
@@ -156,7 +164,7 @@ function cellsBelowEachOther(lines: readonly string[]): Table | undefined {
   return undefined;
 }
 
-/** @throws {InputError} for rows of numbers whose columns have no names */
+/** Throws an InputError if the input is only rows of numbers, without a header that names the columns. */
 function checkNames(lines: readonly string[], file: string): void {
   for (const separator of separators) {
     const isNumbers = ({ cells }: Row) =>

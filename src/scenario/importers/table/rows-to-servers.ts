@@ -1,4 +1,4 @@
-/** What a table says of servers: a row is one of them, and a column a field, or an answer to a question. */
+/** Converts a table to a scenario. Each row is a server, and each column is a server field or a yes/no status. */
 
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
@@ -22,13 +22,15 @@ import { buildServerFromFields, isStatusColumn, serversToDescription } from "../
 import { expandVoteColumns, parseVoteTuple } from "../../values/vote-tuples.ts";
 
 export interface Table {
-  /** The names of the columns. */
+  /** The row with the column names. */
   readonly header: Row;
-  /** None of them empty. */
+  /** The non-empty rows below the header. */
   readonly rows: readonly Row[];
 }
 
-/** What each column is for; undefined where that is nothing, or another column says it better. */
+/**
+ * The meaning of each column. Undefined if the column is unknown, or if another one is a better match for its field.
+ */
 type Columns = readonly (Column | undefined)[];
 
 function columnsOf({ cells }: Row): Columns {
@@ -40,7 +42,7 @@ function columnsOf({ cells }: Row): Columns {
   });
 }
 
-/** Which column has the sids. */
+/** Returns the index of the sid column, or -1. */
 export function findSidColumn(header: Row): number {
   return columnsOf(header).indexOf("sid");
 }
@@ -56,7 +58,7 @@ export function tableToDescription(written: Table, file: string): Description {
     const isAgain = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
     if (isAgain) report(cell, ["givenTwice", quote(cell.text)]);
     const known = matchColumnName(cell.text)?.column;
-    // Another column may say the same better.
+    // Skip a known column without a notice if a better-matching column supplies the same field.
     if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
     const fault = known ? undefined : unknownNameErrorCode("field", cell.text, columnFields);
     if (fault?.[0] === "unknownNear") report(cell, fault);
@@ -67,14 +69,14 @@ export function tableToDescription(written: Table, file: string): Description {
   const rows = serverRows(table, columns, report).flatMap((row) => forEach(row, columns.indexOf("sid")));
   const isUsed = columns.map((_, at) => rows.some(({ cells }) => (cells[at]?.text ?? "") !== ""));
   const told = rows.map(({ cells }) => {
-    // The first column may only count the rows.
+    // An unnamed first column is allowed, because it may hold row numbers.
     const spare = cells.find(({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "");
     if (spare) report(spare, other(spare));
     return buildServerFromFields(
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
         if (!column || (text === "" && !mustHave(column, isUsed[at]))) return [];
-        // What has no number may have lost it to a cell above that was merged with it.
+        // An empty epoch cell may come from merged cells. Pass null so that it is reported rather than defaulted.
         return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
       }),
     );
@@ -98,21 +100,23 @@ export function tableToDescription(written: Table, file: string): Description {
       const cell = (row ?? header).cells[at] ?? (row ?? header).cells[0];
       const place = { file, line: cell?.line ?? header.line, column: cell?.column ?? 1 };
       if (!row) return { ...place, ...pathToLocation(path) };
-      // Of a cell people know the column; what is wrong with a sid says so itself.
+      // Name the column in the error. Errors about a sid already mention the sid.
       const { text = "" } = header.cells[at] ?? {};
       return text === "" || columns[at] === "sid" ? place : { ...place, path: text };
     },
   };
 }
 
-/** Whether a column that has another name has nothing but numbers, or votes, and may so hold what decides the election. */
+/** Returns true if an unrecognized column contains only numbers or votes, and so might hold the zxids. */
 function mayBeZxids({ header, rows }: Table, at: number): boolean {
   const given = rows.flatMap(({ cells }) => cells[at]?.text || []);
   const isNumber = (text: string) => /^(?:0x[\da-f]+|[\d.,: -]+)$/i.test(text) || parseVoteTuple(text) !== undefined;
   return given.length > 0 && given.every(isNumber) && !ignoredColumnPattern.test(header.cells[at]?.text ?? "");
 }
 
-/** The servers that a column beside the one with the sids calls by names of other numbers, or of letters; undefined where none does. */
+/**
+ * Returns the servers whose name in a second identifier column suggests a different sid. Undefined if there are none.
+ */
 function otherNames(header: Row, rows: readonly Row[], sidAt: number): NamedServer[] | undefined {
   const at = header.cells.findIndex(({ text }, index) => index !== sidAt && matchColumnName(text)?.column === "sid");
   const named = rows.flatMap(({ cells }) => {
@@ -124,7 +128,7 @@ function otherNames(header: Row, rows: readonly Row[], sidAt: number): NamedServ
   return named.length > 0 ? named : undefined;
 }
 
-/** A row for each of the servers that one is for: `S1-S3`, `1、2`. */
+/** Expands a row whose sid cell lists several servers (`S1-S3`, `1、2`) into one row per server. */
 function forEach(row: Row, at: number): readonly Row[] {
   const { text = "" } = row.cells[at] ?? {};
   const [sids] = typeof parseCellValue("sid", text) === "number" ? [] : (parseStepFlag("fail", text) ?? []);
@@ -134,29 +138,31 @@ function forEach(row: Row, at: number): readonly Row[] {
   return sids.map((sid) => ({ ...row, cells: ofOne(sid) }));
 }
 
-/** An empty cell says nothing, but for the numbers that decide an election. */
+/** Returns true if an empty cell in this column must still be parsed, because the value affects the election. */
 function mustHave(column: Column, isUsed: boolean | undefined): boolean {
   return column === "zxid" || (isUsed === true && ["epoch", "counter", "isUp"].includes(column));
 }
 
-/** The columns without those that answer their question otherwise than by yes and no, and a counter that stands alone. */
+/**
+ * Drops status columns whose cells cannot all be parsed, and a counter column that cannot form a zxid with an epoch.
+ */
 function usable(columns: Columns, { rows }: Table): Columns {
   const isHalf = columns.includes("epoch") && !columns.includes("zxid");
   return columns.map((column, at) => {
     if (column === "counter") return isHalf ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
-    // Where others say no, an empty cell may mean anything.
+    // If other cells explicitly say no, an empty cell is ambiguous.
     const isOpen =
       column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
     return !isOpen && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
   });
 }
 
-/** What spreadsheets call the row below all others. */
+/** Matches the labels of a spreadsheet's summary row. */
 const summary = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總計|合計|小计|平均)[:：]?$/i;
 
-/** The rows that are servers; what else was to be read is reported. */
+/** Returns the rows that describe servers. Reports a second table, and settings written below the table. */
 function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, fault: ErrorCode) => void): readonly Row[] {
   const sid = columns.indexOf("sid");
   const second = rows.findIndex(({ cells }) => matchColumnName(cells[sid]?.text ?? "")?.column === "sid");
@@ -165,7 +171,7 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
   return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
     if (row.cells.some(({ text }) => summary.test(text))) return false;
     if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
-    // A sentence below the table, or something that was to be read.
+    // Skip prose below the table, but report a line like `leader: 3`, which the user expects to take effect.
     const [first] = row.cells;
     if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, other(first));
     return false;
