@@ -1,5 +1,5 @@
-// The built-in scenarios are YAML files in fixtures/scenarios. They are parsed when the program is built, so that
-// running one costs no YAML parser; the text is kept too, for `zk-elect scenarios NAME`.
+// Provides the built-in scenarios (fixtures/scenarios/*.yaml) as a virtual module. They are parsed at build time, so
+// running one needs no YAML parser. The YAML text is kept for `zk-elect scenarios NAME`.
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parse } from "yaml";
@@ -7,10 +7,10 @@ import { traditional } from "./traditional.mjs";
 
 const folder = fileURLToPath(new URL("../../fixtures/scenarios/", import.meta.url));
 
-/** The module name under which `src/scenario/importers/builtins.ts` imports them. */
+/** The name under which `src/scenario/importers/builtins.ts` imports the scenarios. */
 const moduleName = "virtual:builtin-scenarios";
 
-/** Source of a module whose default export is [{ name, text, description }], in name order. */
+/** Returns the source of a module whose default export is [{ name, text, description }], sorted by name. */
 function moduleSource() {
   const scenarios = readdirSync(folder)
     .filter((file) => file.endsWith(".yaml"))
@@ -23,13 +23,13 @@ function moduleSource() {
   return `export default ${JSON.stringify(scenarios)};`;
 }
 
-/** A scenario with its title in traditional Chinese too, after the simplified one, unless it says that itself. */
+/** Adds a zh-TW title, converted from the zh-CN one, to a scenario's YAML unless it already has one. */
 function withTraditionalTitle(text) {
   if (/^ {2}zh-TW:/m.test(text)) return text;
   return text.replace(/^ {2}zh-CN: (.*)$/m, (line, title) => `${line}\n  zh-TW: ${traditional(title)}`);
 }
 
-/** For esbuild. */
+/** The esbuild plugin that provides the built-in scenarios module. */
 export const esbuildPlugin = {
   name: moduleName,
   setup(build) {
@@ -38,7 +38,7 @@ export const esbuildPlugin = {
   },
 };
 
-/** For Vitest. */
+/** The Vitest plugin that provides the built-in scenarios module. */
 export const vitePlugin = {
   name: moduleName,
   resolveId: (id) => (id === moduleName ? `\0${moduleName}` : undefined),

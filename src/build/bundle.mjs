@@ -1,4 +1,4 @@
-// Makes dist/: the command-line program in dist/cli, and the library as ES modules.
+// Builds dist/: the command-line program in dist/cli, and the library as ES modules.
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -49,7 +49,7 @@ function withLazyTopics(source, suffix) {
   return result;
 }
 
-/** For esbuild. */
+/** The esbuild plugin that rewrites imports of message files so that they load on first use. */
 export const lazyMessagesPlugin = {
   name: "lazy-messages",
   setup({ onLoad }) {

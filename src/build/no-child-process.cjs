@@ -1,3 +1,3 @@
-// Commander can run commands that are programs of their own. Ours are not, and node's module for it takes as long to
-// load as Commander itself.
+// An empty replacement for node:child_process, which is slow to load. Commander needs it only for subcommands that are
+// separate executables, and zk-elect has none.
 module.exports = {};

@@ -1,2 +1,2 @@
-// Stands for a package that is loaded and not used.
+// An empty replacement for @colors/colors, which cli-table3 imports but zk-elect never uses.
 module.exports = {};

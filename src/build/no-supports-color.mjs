@@ -1,2 +1,2 @@
-// Chalk looks at the terminal when it is loaded. The program decides about colour itself, and need not load what that takes.
+// Replaces Chalk's terminal detection, which runs at load time. zk-elect decides for itself whether to use colour.
 export default { stdout: false, stderr: false };

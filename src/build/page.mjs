@@ -1,16 +1,16 @@
-// The page that plays: its scripts and its style, bundled for a browser, as the texts of a module.
+// Bundles the scripts and stylesheet of the interactive HTML page, and provides them as strings in a virtual module.
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { esbuildPlugin as builtinsPlugin } from "./builtins.mjs";
 import { esbuildPlugin as traditionalPlugin } from "./traditional.mjs";
 
-/** The module name under which `src/app/run/page-files.ts` imports them. */
+/** The name under which `src/app/run/page-files.ts` imports the bundled page files. */
 const moduleName = "virtual:page";
 const folder = fileURLToPath(new URL("../page/", import.meta.url));
 
 let made;
 
-/** Source of a module that exports `player`, `engine` and `style`. Made once. */
+/** Returns the source of a module that exports `player`, `engine` and `style`. The result is cached. */
 function moduleSource() {
   made ??= Promise.all(["player.tsx", "engine.ts", "page.css"].map(bundled)).then(
     ([player, engine, style]) =>
@@ -36,7 +36,7 @@ async function bundled(file) {
   return outputFiles[0].text.trim();
 }
 
-/** For esbuild. */
+/** The esbuild plugin that provides the page module. */
 export const esbuildPlugin = {
   name: moduleName,
   setup({ onResolve, onLoad }) {
@@ -45,7 +45,7 @@ export const esbuildPlugin = {
   },
 };
 
-/** For Vitest. */
+/** The Vitest plugin that provides the page module. */
 export const vitePlugin = {
   name: moduleName,
   resolveId: (id) => (id === moduleName ? `\0${moduleName}` : undefined),

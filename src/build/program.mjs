@@ -12,7 +12,10 @@ import { lazyMessagesPlugin, otherLanguages } from "./languages.mjs";
 
 const entryPoint = "src/cli/entry.ts";
 
-/** What `simulate`, `explain`, `table` and `scenarios` need for a built-in scenario, flags or a trace. */
+/**
+ * The files of the "quick" bundle: all that `simulate`, `explain`, `table` and `scenarios` need for a built-in
+ * scenario, flags or a trace.
+ */
 const quick = [
   /^src\/cli\/(entry|commands\/(simulate|explain|table|scenarios))\.ts$/,
   /^src\/(locales\/en|zookeeper\/service|trace\/read)\//,

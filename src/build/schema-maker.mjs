@@ -1,12 +1,12 @@
-// JSON Schema of what the program prints, made from the types that `src/app/json-documents.ts` names. Their comments become
-// descriptions. What is a bigint in memory is a zxid in JSON.
+// Generates the JSON Schemas of the program's output from the types in `src/app/json-documents.ts`. Doc comments become
+// descriptions, and a bigint becomes a hexadecimal zxid string.
 import ts from "typescript";
 
 const documents = "src/app/json-documents.ts";
 
 const zxid = { type: "string", pattern: "^0x[0-9a-f]{1,16}$", description: "zxid, 64 bits, unsigned" };
 
-/** Types as schemas; those that have a name are written once, in `defs`. */
+/** Converts TypeScript types to JSON Schema. Named types are written once, under `$defs`. */
 class SchemaMaker {
   #checker;
   #names = new Map();
@@ -16,7 +16,7 @@ class SchemaMaker {
     this.#checker = checker;
   }
 
-  /** The schema of a whole document. */
+  /** Returns the schema of a whole document, including its `$defs`. */
   document(type) {
     this.#names.clear();
     this.#defs = {};
@@ -36,7 +36,9 @@ class SchemaMaker {
     return { $ref: `#/$defs/${this.#names.get(type)}` };
   }
 
-  /** Of an interface, or of a union of objects that has a name. */
+  /**
+   * Returns the `$defs` name of one of our own object types or unions of objects, or undefined if the type is inlined.
+   */
   #nameOf(type) {
     const symbol = type.aliasSymbol ?? type.symbol;
     const isObject = type.isUnion() ? type.types.some((one) => one.flags & ts.TypeFlags.Object) : isShape(type);
@@ -117,7 +119,7 @@ const mayBeUndefined = (type) =>
 const isOwn = (symbol) => symbol.declarations?.some((node) => !node.getSourceFile().fileName.includes("node_modules"));
 const isOfLibrary = ({ symbol }) => symbol && !symbol.name.startsWith("__") && symbol.declarations && !isOwn(symbol);
 
-/** The comment that stands before one of several shapes: `/** … *\/ | { readonly kind: … }`. */
+/** Returns the doc comment before a member of a union type: `/** … *\/ | { readonly kind: … }`. */
 function describes(type) {
   for (const one of type.types ?? [type]) {
     let node = one.symbol?.declarations?.[0];
@@ -136,7 +138,7 @@ function describes(type) {
   return undefined;
 }
 
-/** What `types.mjs` compiles, in which the documents are, too. */
+/** Creates the TypeScript program that `types.mjs` compiles. It includes the JSON document types. */
 export function builtProgram() {
   const { fileNames, options } = ts.getParsedCommandLineOfConfigFile("src/build/tsconfig.json", undefined, {
     ...ts.sys,
@@ -155,7 +157,7 @@ export function fail(diagnostics) {
   );
 }
 
-/** By its name, the schema of each document that `Documents` has. */
+/** Returns the schema of each member of the `Documents` type, keyed by name. */
 export function documentSchemas(program = builtProgram()) {
   const checker = program.getTypeChecker();
   const module = checker.getSymbolAtLocation(program.getSourceFile(documents));

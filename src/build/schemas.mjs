@@ -1,10 +1,10 @@
-// JSON Schemas of what the program prints, as a module.
+// Provides the JSON Schemas of the program's output as a virtual module.
 
-/** The module name under which `src/cli/commands/schema.ts` imports them, and where the built program has them. */
+/** The name under which `src/cli/commands/schema.ts` imports the schemas. */
 const moduleName = "virtual:document-schemas";
 export const schemasFile = "dist/schemas.json";
 
-/** For esbuild: the program reads them where `types.mjs` puts them. */
+/** The esbuild plugin. It resolves the module to dist/schemas.json, which `types.mjs` writes. */
 export const esbuildPlugin = {
   name: moduleName,
   setup({ onResolve }) {
@@ -12,7 +12,7 @@ export const esbuildPlugin = {
   },
 };
 
-/** For Vitest, which has them made when they are asked for. */
+/** The Vitest plugin. It generates the schemas when a test imports them. */
 export const vitePlugin = {
   name: moduleName,
   resolveId: (id) => (id === moduleName ? `\0${moduleName}` : undefined),

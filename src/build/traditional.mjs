@@ -1,5 +1,5 @@
-// Traditional Chinese is not written by hand: it is made here from the simplified texts, when the program is built and
-// when it is tested. `import … from "./zh-CN/index.ts" with { script: "traditional" }` gives such a module.
+// Generates traditional Chinese from the simplified messages, at build and test time. To get a converted module, write
+// `import … from "./zh-CN/index.ts" with { script: "traditional" }`.
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import OpenCC from "opencc-js/cn2t";
@@ -8,7 +8,7 @@ import { parse } from "yaml";
 const { ConverterFactory, Locale } = OpenCC;
 const terms = Object.entries(parse(readFileSync(new URL("../locales/zh-TW.yaml", import.meta.url), "utf8")));
 
-/** Stands for a term while OpenCC converts what is around it, which would change the term again. */
+/** Returns a private-use placeholder that protects a glossary term from being converted again by OpenCC. */
 const mark = (at) => String.fromCharCode(0xe000 + at);
 const convert = ConverterFactory(
   [terms.map(([simplified], at) => [simplified, mark(at)])],
@@ -17,11 +17,11 @@ const convert = ConverterFactory(
   [[...terms.map(([, traditional], at) => [mark(at), traditional]), ["臺", "台"]]],
 );
 
-/** Terms that stay in Latin letters are set off from Chinese characters by a blank. */
+/** The glossary terms that stay in Latin letters. They need a space between them and Chinese characters. */
 const latin = terms.flatMap(([, traditional]) => /^[a-z]+/i.exec(traditional) ?? []).join("|");
 const unspaced = new RegExp(`(?<=\\p{Script=Han})(?=(?:${latin})\\b)|(?<=\\b(?:${latin}))(?=\\p{Script=Han})`, "gu");
 
-/** A simplified Chinese text in traditional characters, with the words of Taiwan. */
+/** Converts simplified Chinese to traditional characters and Taiwanese vocabulary. */
 export function traditional(text) {
   return convert(text).replace(unspaced, " ");
 }
@@ -40,10 +40,13 @@ export function traditionalModule(source, path) {
   );
 }
 
-/** What a zh-CN module is imported as where there are no attributes: by Vitest, and as an entry point of esbuild. */
+/**
+ * The import suffix that requests the traditional form if import attributes are unavailable: in Vitest, and for esbuild
+ * entry points.
+ */
 const suffix = "?traditional";
 
-/** For esbuild. */
+/** The esbuild plugin that converts zh-CN modules imported as traditional. */
 export const esbuildPlugin = {
   name: "traditional",
   setup({ onLoad }) {
@@ -56,7 +59,7 @@ export const esbuildPlugin = {
   },
 };
 
-/** For Vitest. */
+/** The Vitest plugin that converts zh-CN modules imported as traditional. */
 export const vitePlugin = {
   name: "traditional",
   enforce: "pre",

@@ -1,5 +1,5 @@
-// Makes dist/types: the library's declarations, which are those that src/index.ts reaches and no others. Beside them go the
-// schemas of what the program prints, which are made of types, too.
+// Builds dist/types, with only the declarations reachable from src/index.ts. Also writes dist/schemas.json, because the
+// schemas are generated from the same TypeScript program.
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import ts from "typescript";
@@ -10,7 +10,7 @@ const program = builtProgram();
 
 const languages = "src/locales/languages.ts";
 
-/** Of languages others need only the names, and not the types of all their texts. */
+/** Returns a declaration file with only the `Language` union. Library users do not need the types of all messages. */
 function namesOfLanguages(source) {
   const checker = program.getTypeChecker();
   const names = checker.getExportsOfModule(checker.getSymbolAtLocation(source)).find(({ name }) => name === "Language");
@@ -21,7 +21,7 @@ function namesOfLanguages(source) {
   };
 }
 
-/** The declaration file of a source file: where it goes, and its text. */
+/** Returns the path and text of a source file's declaration file. */
 function declaration(source) {
   if (source.fileName.endsWith(languages)) return namesOfLanguages(source);
   let made;
@@ -30,7 +30,10 @@ function declaration(source) {
   return made;
 }
 
-/** The source file that a declaration imports. Whoever installs zk-elect has no package beside it, nor node's types. */
+/**
+ * Resolves an import in a declaration file. Throws if it refers to another package, which users will not have
+ * installed.
+ */
 function imported(name, source) {
   const found = ts.resolveModuleName(name, source.fileName, program.getCompilerOptions(), ts.sys).resolvedModule;
   if (found && !found.isExternalLibraryImport) return program.getSourceFile(found.resolvedFileName);
@@ -39,7 +42,7 @@ function imported(name, source) {
 
 rmSync("dist/types", { recursive: true, force: true });
 const reached = new Set([program.getSourceFile("src/index.ts")]);
-// The set grows as it is gone through.
+// The loop also visits the files that it adds to the set.
 for (const source of reached) {
   const { path, text } = declaration(source);
   mkdirSync(dirname(path), { recursive: true });

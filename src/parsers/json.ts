@@ -1,6 +1,6 @@
 /**
- * Reads JSON and remembers where everything stands. JSON.parse would neither say where, nor notice a field that is
- * given twice, nor keep an integer that a double cannot hold.
+ * A JSON parser that records the offset of every value. Unlike JSON.parse, it also detects duplicate keys and keeps
+ * large integers exact.
  */
 
 import type { ErrorCode } from "../errors/error-codes.ts";
@@ -9,9 +9,9 @@ import type { Path } from "../errors/path.ts";
 import { quote } from "../errors/quote.ts";
 import { maxDepth } from "../text/json-depth.ts";
 
-/** The places of all values, in the order of the text. Parallel lists take much less memory than an object per value. */
+/** The offsets of all values, in text order. Parallel arrays use much less memory than one object per value. */
 class Places {
-  /** The field name or list index under which its parent has each value. */
+  /** The field name or array index of each value within its parent. */
   readonly #names: (string | number)[] = [];
   readonly #offsets: number[] = [];
   readonly #keyOffsets: (number | undefined)[] = [];
@@ -53,16 +53,20 @@ class Places {
 }
 
 export interface ParsedJson {
-  /** Integers beyond 2^53 are bigints. Objects have no prototype, so that `__proto__` is a field like others. */
+  /**
+   * The parsed value. Integers beyond 2^53 are bigints. Objects have no prototype, so `__proto__` is an ordinary key.
+   */
   data: unknown;
-  /** Offset of a value, or of the field name `key` in it, or of the nearest thing around them. */
+  /**
+   * Returns the offset of the value at `path`, or of its field name `key`. Falls back to the nearest enclosing value.
+   */
   offset(path: Path, key?: string): number;
-  /** Fields that are given again, and bigints. */
+  /** The duplicate keys, each with the offset of its repetition. */
   repeated: { path: Path; key: string; offset: number }[];
   bigints: { path: Path; value: bigint; offset: number }[];
 }
 
-/** The text is not JSON: what is wrong, at which offset. */
+/** A JSON syntax error, with its error code and its offset in the text. */
 export class JsonSyntaxError extends Error {
   readonly fault: ErrorCode;
   readonly offset: number;
@@ -74,14 +78,18 @@ export class JsonSyntaxError extends Error {
   }
 }
 
-/** With comments, as editors allow them. */
+/** Matches whitespace and comments. Comments are accepted because many editors allow them in JSON. */
 const blank = /(?:[ \t\r\n]|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y;
 const stringToken = /"(?:(?:[^"\\\p{Cc}]|[\x7f-\x9f])+|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4})*"/uy;
 const numberToken = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?/y;
 const wordToken = /true|false|null/y;
 const anyToken = /"[^"\n]*"?|[\w.+-]+|\S|$/uy;
 
-/** @throws {JsonSyntaxError} */
+/**
+ * Parses JSON, allowing comments and trailing commas.
+ *
+ * @throws {JsonSyntaxError} if the text is not valid
+ */
 export function readJson(text: string): ParsedJson {
   const reader = new Reader(text);
   const data = reader.document();
@@ -89,7 +97,7 @@ export function readJson(text: string): ParsedJson {
   return { data, repeated, bigints, offset: (path, key) => places.nearestOffset(path, key) };
 }
 
-/** Recursive descent; one object a text, `at` is where it has come to. */
+/** A recursive descent parser for one text. `at` is the current offset. */
 class Reader {
   places = new Places();
   readonly repeated: ParsedJson["repeated"] = [];
@@ -114,7 +122,7 @@ class Reader {
     return isObject && /[{,]/.test(this.text[this.at] ?? "") ? this.objects() : this.fail(["end"]);
   }
 
-  /** Objects one after another, as programs print them: the same as a list of them. */
+  /** Parses a sequence of top-level objects, such as JSON Lines, as an array. */
   private objects(): unknown[] {
     for (const found of [this.repeated, this.bigints]) found.length = 0;
     this.places = new Places();
@@ -178,7 +186,7 @@ class Reader {
     return array.slice();
   }
 
-  /** What stands between an opening bracket, where it is, and `close`, separated by commas. */
+  /** Parses comma-separated items, from the opening bracket at the current offset to the bracket `close`. */
   private items(close: "}" | "]", item: () => void): void {
     this.at += 1;
     this.match(blank);
@@ -192,7 +200,7 @@ class Reader {
       if (this.text[this.at] !== ",") break;
       this.at += 1;
       this.match(blank);
-      // Editors allow a comma behind the last item.
+      // Allow a trailing comma.
       if (this.text[this.at] === close) break;
     }
     if (this.text[this.at] !== close) this.fail(["commaOr", close]);

@@ -1,22 +1,22 @@
-/** Lines of a Java properties file, the format of zoo.cfg (java.util.Properties.load). */
+/** Parses Java properties files, the format of zoo.cfg (java.util.Properties.load). */
 
 import { splitLines } from "../text/lines.ts";
 
 export interface Property {
   key: string;
   value: string;
-  /** Where the key begins, 1-based. */
+  /** The line on which the key starts, counted from 1. */
   line: number;
   column: number;
 }
 
-/** What stands between words: anything blank, or what Java takes for it (of all blanks three). */
+/** The characters that count as whitespace: all Unicode whitespace, or only the three that Java accepts. */
 const blanks = { any: "\\s", java: " \\t\\f" } as const;
 
 /**
- * Every `key=value` in order, comments and blank lines left out; a key may come more than once.
+ * Returns every `key=value` pair in file order, including repeated keys.
  *
- * @param blank "java" where each character must be read as the server reads it
+ * @param blank "java" to treat whitespace exactly as a ZooKeeper server does
  */
 export function readProperties(text: string, blank: keyof typeof blanks = "any"): Property[] {
   const space = blanks[blank];

@@ -1,15 +1,15 @@
-/** The cells of a line, whatever stands between them. */
+/** Splits a line of a text table into cells. */
 import { positionAt } from "../text/lines.ts";
 
 interface Separator {
   readonly pattern: RegExp;
-  /** Whether it may stand around a row as well. */
+  /** True if the separator can also start a row, as `|` does in Markdown. */
   readonly isFrame: boolean;
-  /** Whether it stands in no sentence. */
+  /** Set for punctuation and tabs, which are stronger evidence of a table than spaces. */
   readonly isSure?: true;
 }
 
-/** What stands between cells, the surest first; also as Chinese keyboards write it. */
+/** The possible cell separators, most reliable first, including their full-width forms. */
 export const separators: readonly Separator[] = [
   { pattern: /\t/u, isFrame: false, isSure: true },
   { pattern: /[|│┃｜]/u, isFrame: true, isSure: true },
@@ -21,30 +21,30 @@ export const separators: readonly Separator[] = [
 
 export interface Cell {
   readonly text: string;
-  /** Where it begins, both 1-based. */
+  /** The line on which the cell starts. Both `line` and `column` count from 1. */
   readonly line: number;
   readonly column: number;
 }
 
 export interface Row {
-  /** Without the empty ones at its end; none for a line that only draws. */
+  /** The cells, without trailing empty ones. A border line has no cells. */
   readonly cells: readonly Cell[];
-  /** 1-based. */
+  /** The line number, counted from 1. */
   readonly line: number;
-  /** Whether there is a separator in it. */
+  /** True if the line contains at least one separator. */
   readonly isSeparated: boolean;
 }
 
-/** What a text says in other words than a table, as the row that a table would have. */
+/** Builds a table row from values that were parsed from other text. All cells get the position of offset `at`. */
 export function rowFromCells(text: string, at: number, cells: readonly string[]): Row {
   const place = positionAt(text, at);
   return { cells: cells.map((cell) => ({ text: cell, ...place })), line: place.line, isSeparated: true };
 }
 
-/** Lines that only draw: `| --- | --- |`, `+----+`, `├────┤`. */
+/** Matches border lines: `| --- | --- |`, `+----+`, `├────┤`. */
 const drawing = /^[\s|+:=\-\u2500-\u257f]*$/;
 
-/** The names of columns in a wiki of Jira or Confluence: `||sid||zxid||`. */
+/** Matches a header row in Jira or Confluence markup: `||sid||zxid||`. */
 const doubled = /^\s*\|\|(?:[^|]+\|\|)+\s*$/;
 
 export function parseRow(written: string, number: number, { pattern, isFrame }: Separator): Row {
@@ -70,14 +70,14 @@ export function parseRow(written: string, number: number, { pattern, isFrame }: 
   return { cells, line: number, isSeparated };
 }
 
-/** Without quotes, what Markdown puts around a bold word or code, and the signs by which spreadsheets know a text. */
+/** Strips quotes, Markdown emphasis and code marks, and the `=` or `'` with which spreadsheets mark a cell as text. */
 function plain(cell: string): string {
   return (
     cell
       .replace(/^=?"(.*)"$/su, "$1")
       .replace(/^'(?=\w)/, "")
       .replace(/^[*_`]+|[*_`]+$/g, "")
-      // Of a row that stands in brackets: `(1, 8)`, `| (1, 8) |`.
+      // Strip the brackets around a whole row: `(1, 8)`, `| (1, 8) |`.
       .replace(/^\|?\s*[(（](?=[^)）]*$)/, "")
       .replace(/^([^(（]*)[)）]\s*\|?$/, "$1")
       .trim()

@@ -1,16 +1,16 @@
-/** What people get wrong in YAML, in their terms: the parser speaks of its grammar, often several times of one slip. */
+/** Turns YAML mistakes into clear errors. The parser's own messages use grammar terms, often several for one typo. */
 import type { YAMLError } from "yaml";
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { escapeControlCharacters, quote } from "../errors/quote.ts";
 import { maxDepth } from "../text/json-depth.ts";
 
-/** What is wrong, at an offset of the text. */
+/** An error in a YAML text, with its offset. */
 export interface YamlProblem {
   readonly offset: number;
   readonly fault: ErrorCode;
 }
 
-/** Fields that hold words, in which every sign is one. */
+/** Matches the fields that hold free text, in which any punctuation is allowed. */
 const wordy = /^(?:title|source|en|zh-CN|zh-TW)$/;
 const plainSigns: Readonly<Record<string, string>> = {
   ...{ "：": ": ", "，": ",", "、": ",", "；": ",", "［": "[", "］": "]", "【": "[", "】": "]" },
@@ -18,7 +18,10 @@ const plainSigns: Readonly<Record<string, string>> = {
 };
 const fullWidth = new RegExp(`[${Object.keys(plainSigns).join("")}]`);
 
-/** Signs of a Chinese keyboard, or a colon without a blank behind it: YAML takes both for parts of words. */
+/**
+ * Finds the first punctuation typo that YAML would silently read as text: a full-width character, `=` instead of `:`,
+ * or a missing space after `:` or `-`.
+ */
 export function findPunctuationTypo(text: string, fields: ReadonlySet<string>): YamlProblem | undefined {
   let offset = 0;
   for (const line of text.split("\n")) {
@@ -40,7 +43,7 @@ function slipInLine(line: string, fields: ReadonlySet<string>): YamlProblem | un
   const [head = "", name = "", colon = ""] = /^[\s-]*["']?([\p{L}\w$-]+)["']?\s*([:：]?)/u.exec(line) ?? [];
   if (colon === "：") return { offset: head.length - 1, fault: ["fullWidthSign", "：", ": "] };
   const value = line.slice(head.length);
-  // As in TOML, or in a file of properties.
+  // `key=value`, as in TOML or a properties file.
   if (colon === "" && value.startsWith("=") && fields.has(name))
     return { offset: head.length, fault: ["equalsSign", name] };
   if (colon === ":" && /^\S/.test(value) && fields.has(name)) {
@@ -57,7 +60,7 @@ function slipInLine(line: string, fields: ReadonlySet<string>): YamlProblem | un
   return undefined;
 }
 
-/** What the parser has found wrong first. */
+/** Converts an error of the YAML parser to one of our error codes, with a more precise offset. */
 export function translateYamlError(error: YAMLError, text: string): YamlProblem {
   const [from, to] = error.pos;
   const offset = Math.min(from, to, text.length);
@@ -98,28 +101,30 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
   return { offset, fault: ["yamlUnexpected", found === "" ? ["end"] : ["written", quote(found)]] };
 }
 
-/** A line in which a field was expected. */
+/** Returns the error for a line that should be `field: value` but is not. */
 function noField(offset: number, line: string): YamlProblem {
   return { offset, fault: ["expected", ["field", "leader: 3"], ["written", quote(line.trim())]] };
 }
 
-/** An alias whose anchor is nowhere, which the parser finds when the text has been read: most likely a text. */
+/**
+ * Returns the error for an alias without an anchor. Most likely it is a string that starts with `*` and needs quotes.
+ */
 export function unknownAliasProblem(text: string, name: string): YamlProblem {
   return { offset: Math.max(text.indexOf(`*${name}`), 0), fault: ["yamlSign", "*"] };
 }
 
-/** Where the next field begins, behind something else. */
+/** Returns the offset of the next field name after `offset`. */
 function nextField(text: string, offset: number): number {
   const found = /\s(?=["']?[\w$-]+["']?\s*:)/.exec(text.slice(offset));
   return found ? offset + found.index + 1 : offset;
 }
 
-/** The quotation mark that the text ends without another of. */
+/** Returns the offset of the last quotation mark before `offset`, which is the one that was never closed. */
 function quoteBefore(text: string, offset: number): number {
   return Math.max(text.lastIndexOf('"', offset - 1), text.lastIndexOf("'", offset - 1), 0);
 }
 
-/** Where the next line that is not empty begins. */
+/** Returns the offset of the first character on the next non-empty line. */
 function nextLine(text: string, offset: number): number {
   const found = /\n\s*(?=\S)/.exec(text.slice(offset));
   return found ? offset + found.index + found[0].length : offset;

@@ -1,2 +1,3 @@
-// What is used of the YAML parser. It is CommonJS: bundled, `import("yaml")` itself would have no named exports.
+// Re-exports the parts of the yaml package that we use. It is CommonJS, so a bundled `import("yaml")` would have no
+// named exports.
 export { isAlias, isMap, isNode, isScalar, isSeq, parseDocument } from "yaml";

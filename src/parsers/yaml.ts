@@ -1,4 +1,4 @@
-/** Reads YAML and finds where everything stands. The parser costs more to load than all the rest: only when needed. */
+/** Parses YAML and records the offset of every value. The yaml package is slow to load, so it is imported on demand. */
 import type { Document } from "yaml";
 import type { Path } from "../errors/path.ts";
 import { quote } from "../errors/quote.ts";
@@ -6,18 +6,20 @@ import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";
 import { translateYamlError, unknownAliasProblem, type YamlProblem } from "./yaml-errors.ts";
 
 export interface ParsedYaml {
-  /** Undefined when there are errors. Integers beyond 2^53 are bigints. */
+  /** The parsed value, or undefined if there are errors. Integers beyond 2^53 are bigints. */
   data: unknown;
   errors: readonly YamlProblem[];
-  /** Whether the text does not follow the grammar of YAML: it may not be meant as such. */
+  /** Set if the text is not valid YAML syntax, which may mean that it was never meant as YAML. */
   isBroken?: true;
-  /** Offset of a value, or of the field name `key` in it, or of the nearest thing around them. */
+  /**
+   * Returns the offset of the value at `path`, or of its field name `key`. Falls back to the nearest enclosing value.
+   */
   offset(path: Path, key?: string): number;
 }
 
 type Yaml = typeof import("./yaml-parser.ts");
 
-/** An alias that stands for aliases for aliases can make gigabytes out of a line. */
+/** Limit on alias expansion. Nested aliases can expand one line to gigabytes. */
 export const maxAliases = 1000;
 
 export async function readYaml(text: string): Promise<ParsedYaml> {
@@ -28,7 +30,7 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
     intAsBigInt: true,
     merge: true,
     stringKeys: true,
-    // The parser compares each field with all before it, which takes seconds for some thousands.
+    // The parser's duplicate check is quadratic and takes seconds for a few thousand keys, so we do our own.
     uniqueKeys: false,
     prettyErrors: false,
     logLevel: "error",
@@ -52,7 +54,7 @@ function failed(...errors: YamlProblem[]): ParsedYaml {
   return { data: undefined, errors, offset: () => 0 };
 }
 
-/** Every field that is given twice in an object; `<<` may be. */
+/** Returns an error for every duplicate key. The merge key `<<` may be repeated. */
 function repeatedFields(yaml: Yaml, node: unknown): YamlProblem[] {
   if (yaml.isSeq(node)) return node.items.flatMap((item) => repeatedFields(yaml, item));
   if (!yaml.isMap(node)) return [];
@@ -68,7 +70,7 @@ function repeatedFields(yaml: Yaml, node: unknown): YamlProblem[] {
   });
 }
 
-/** Where brackets, `- - -` or indented lines nest deeper than `maxDepth`, whether or not they stand in quotes. */
+/** Returns the offset at which brackets, `- - -` or indentation nest deeper than `maxDepth`. Quoting is ignored. */
 function tooDeep(text: string): number | undefined {
   const dashes = text.search(new RegExp(`(?:[-?:][ \\t]+){${maxDepth + 1}}`));
   if (dashes !== -1) return dashes;
@@ -84,7 +86,7 @@ function tooDeep(text: string): number | undefined {
   return undefined;
 }
 
-/** Where a line is indented below more than `maxDepth` others, each further than the one above it. */
+/** Returns the offset of the first line that is more than `maxDepth` indentation levels deep. */
 function tooIndented(text: string): number | undefined {
   const above: number[] = [];
   for (const { 0: line, index } of text.matchAll(/^ *(?=\S)/gm)) {
@@ -97,7 +99,9 @@ function tooIndented(text: string): number | undefined {
 
 class AliasInItself extends Error {}
 
-/** Numbers for the integers that a number holds exactly. What aliases share is shared in the copy. */
+/**
+ * Copies parsed data, converting bigints to numbers if they fit exactly. Objects shared through aliases stay shared.
+ */
 function plain(value: unknown, copies = new Map<object, unknown>()): unknown {
   if (typeof value === "bigint") {
     const number = Number(value);
@@ -133,7 +137,7 @@ function start(yaml: Yaml, node: unknown): number | undefined {
   return yaml.isNode(node) ? node.range?.[0] : undefined;
 }
 
-/** The item of a list, or the field of a map, with its name; what an alias stands for is where its anchor is. */
+/** Returns the key and value nodes of a map field, or the node of a list item. An alias is resolved to its anchor. */
 function child(
   yaml: Yaml,
   document: Document,

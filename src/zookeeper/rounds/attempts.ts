@@ -1,27 +1,30 @@
 import type { EpochEvent, PhaseEvent, RefuseEvent } from "../../trace/format/events.ts";
 import type { Section } from "./model.ts";
 
-/** One server's way through the phases of Zab under one leader, as far as it came. */
+/** One server's progress through the Zab phases under one leader. The phases that it did not reach are undefined. */
 export interface AttemptMember {
   readonly sid: number;
   discovery: PhaseEvent | undefined;
-  /** It wrote the new epoch to its acceptedEpoch. */
+  /** The event in which the server wrote the new epoch to acceptedEpoch. */
   accepted: EpochEvent | undefined;
   refused: RefuseEvent | undefined;
   synchronization: PhaseEvent | undefined;
-  /** It wrote the new epoch to its currentEpoch, and thereby acknowledged NEWLEADER. */
+  /** The event in which the server wrote the new epoch to currentEpoch, which acknowledges NEWLEADER. */
   acknowledged: EpochEvent | undefined;
   broadcast: PhaseEvent | undefined;
 }
 
-/** A leader's way to serve, with those who follow it; of a leader that serves already, the followers alone. */
+/**
+ * A leader's attempt to establish its epoch with its followers. If the leader is already serving, only the joining
+ * followers are members.
+ */
 export interface LeaderAttempt {
   readonly leader: number;
-  /** In sid order. */
+  /** The servers that took part, sorted by sid. */
   readonly members: AttemptMember[];
 }
 
-/** What a section shows of discovery, synchronization and broadcast, in the order in which it began. */
+/** Groups a section's discovery, synchronization and broadcast events into leader attempts, in order of their start. */
 export function findLeaderAttempts({ phases, epochs, refusals }: Section): LeaderAttempt[] {
   const attempts: LeaderAttempt[] = [];
   for (const event of phases) {
@@ -39,7 +42,11 @@ export function findLeaderAttempts({ phases, epochs, refusals }: Section): Leade
   return attempts;
 }
 
-/** @param begins whether it enters its first phase: for the second time under a leader, that is another attempt */
+/**
+ * Finds or creates the server's entry in the latest attempt of this leader.
+ *
+ * @param begins true if the server is entering discovery; doing so twice under one leader starts a new attempt
+ */
 function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins: boolean): AttemptMember {
   const known = attempts.findLast((attempt) => attempt.leader === leader && (begins || has(attempt, sid)));
   const latest = known ?? attempts.findLast((attempt) => attempt.leader === leader);
@@ -48,7 +55,7 @@ function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins
   return added(latest && !member ? latest : begun(attempts, leader), sid);
 }
 
-/** The member that it was then. */
+/** Returns the server's entry in the attempt of this leader that was current at time `t`. */
 function memberAt(attempts: LeaderAttempt[], leader: number, sid: number, t: number): AttemptMember {
   const members = attempts
     .filter((attempt) => attempt.leader === leader)

@@ -1,27 +1,32 @@
 import type { CommitEvent, PhaseEvent, ProposeEvent, ZxidRange } from "../../trace/format/events.ts";
 
-/** Transactions that were proposed together, and what has become of them: as many as are treated alike. */
+/** A range of transactions that were proposed together and have had the same outcome so far. */
 export interface Batch {
-  /** Their zxids. */
+  /** The first and last zxid of the batch. */
   readonly range: ZxidRange;
-  /** Undefined where they were there before the first event, or the trace does not show who proposed them. */
+  /**
+   * The proposal event. Undefined if the transactions predate the trace, or if the trace does not show their proposal.
+   */
   readonly proposed: ProposeEvent | undefined;
-  /** Who has them, now, in sid order. */
+  /** The sids of the servers that currently have the batch in their log, in ascending order. */
   readonly servers: readonly number[];
-  /** Who has them in its tree alone: a TRUNC has cut them off its log, but its snapshot had them. */
+  /**
+   * The sids of the servers that have the batch only in their data tree: a TRUNC removed it from the log, but their
+   * snapshot contained it.
+   */
   readonly inTree: readonly number[];
-  /** The synchronizations in which servers dropped them. */
+  /** The synchronization events in which a server discarded the batch. */
   readonly dropped: readonly PhaseEvent[];
-  /** How they were committed: by a quorum that logged them, or as the history with which a leader began to serve. */
+  /** The event that committed the batch: a quorum logged it, or a leader that had it began to serve. */
   readonly committed: CommitEvent | PhaseEvent | undefined;
   /**
-   * A leader of a later epoch began to serve without them: they are never to be committed, or they had been, and are lost
-   * all the same.
+   * The event in which a leader of a later epoch began to serve without the batch. This can also happen to a batch that
+   * was committed.
    */
   readonly lost: PhaseEvent | undefined;
 }
 
-/** What is to become of a batch: `open` as long as a later leader may have it, and commit it. */
+/** Returns a batch's outcome. It is `open` while a later leader could still have the batch and commit it. */
 export function batchOutcomeOf({ committed, lost, servers }: Batch): "committed" | "committed-lost" | "lost" | "open" {
   if (committed) return lost ? "committed-lost" : "committed";
   return lost || servers.length === 0 ? "lost" : "open";

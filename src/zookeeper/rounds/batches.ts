@@ -2,7 +2,7 @@ import type { CommitEvent, PhaseEvent, ProposeEvent, ZxidRange } from "../../tra
 import { epochOf } from "../../zxid.ts";
 import type { Batch } from "./batch.ts";
 
-/** A batch while events go by; who has it is not kept with it. */
+/** The mutable state of a batch while a trace is processed. The servers that have it are computed on demand. */
 interface Entry {
   first: bigint;
   last: bigint;
@@ -14,22 +14,24 @@ interface Entry {
 
 type Holders = (range: ZxidRange) => number[];
 
-/** The batches of a trace in zxid order. One that is treated differently in its parts is cut there. */
+/** The transaction batches of a trace, in zxid order. A batch is split when an event affects only part of it. */
 export class Batches {
   readonly #entries: Entry[] = [];
-  /** Neither committed nor lost: few, however many there are. */
+  /** The batches that are neither committed nor lost. This set stays small even in a long trace. */
   readonly #open = new Set<Entry>();
   #changed = new Set<Entry>();
 
-  /** @param before what was written before the first event, and is not known to be committed */
+  /** @param before the zxid ranges that predate the trace and are not known to be committed */
   constructor(before: readonly ZxidRange[]) {
     for (const range of before) this.propose(range, undefined, undefined);
     this.#changed.clear();
   }
 
   /**
-   * @param logged who has a range in its log
-   * @param inTree who has it in its tree alone
+   * Returns all batches in zxid order.
+   *
+   * @param logged returns the servers that have a range in their log
+   * @param inTree returns the servers that have a range only in their data tree
    */
   all(logged: Holders, inTree: Holders): Batch[] {
     return this.#entries.map((entry) => batchOf(entry, logged, inTree));
@@ -63,14 +65,17 @@ export class Batches {
     for (const entry of this.#within(range)) this.#changed.add(entry);
   }
 
-  /** @returns whether the trace has shown who proposed them */
+  /** Marks a range as committed. Returns false if no known batch overlaps it. */
   commit(range: ZxidRange, event: CommitEvent): boolean {
     const entries = this.#within(range);
     for (const entry of entries) this.#settle(entry, event, undefined);
     return entries.length > 0;
   }
 
-  /** A leader begins to serve: what it has is committed, and what it does not have, of earlier epochs, lost. */
+  /**
+   * Handles a leader that begins to serve. Open batches that it has are committed. Those of earlier epochs that it
+   * lacks are lost.
+   */
   settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (const entry of this.#open) {
       if (has([entry.first, entry.last])) this.#settle(entry, event, undefined);
@@ -79,7 +84,10 @@ export class Batches {
     this.#undo(event, epoch, has);
   }
 
-  /** What was committed all the same, and this leader does not have: if it has the last of that, it has all. */
+  /**
+   * Marks committed batches as lost if the new leader lacks them. Stops at the newest one it has, since it then has all
+   * older ones.
+   */
   #undo(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (let at = this.#entries.length - 1; at >= 0; at--) {
       const entry = this.#entries[at];
@@ -97,7 +105,7 @@ export class Batches {
     this.#changed.add(entry);
   }
 
-  /** The entries of that range, after cutting those that begin before it or end after it. */
+  /** Returns the entries in a range, after splitting any that cross its boundaries. */
   #within([first, last]: ZxidRange): Entry[] {
     this.#cut(first - 1n);
     this.#cut(last);
@@ -111,7 +119,7 @@ export class Batches {
     return found;
   }
 
-  /** Cuts the entry that goes on beyond that zxid. */
+  /** Splits the entry that contains this zxid, so that it ends there. */
   #cut(zxid: bigint): void {
     const at = this.#indexAfter(zxid);
     const entry = this.#entries[at - 1];
@@ -123,7 +131,7 @@ export class Batches {
     if (this.#changed.has(entry)) this.#changed.add(rest);
   }
 
-  /** Where the entries begin whose first zxid is beyond this one. */
+  /** Returns the index of the first entry that starts after this zxid (binary search). */
   #indexAfter(zxid: bigint): number {
     let low = 0;
     let high = this.#entries.length;

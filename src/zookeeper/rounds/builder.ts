@@ -17,19 +17,19 @@ import { type RoundLog, type Section, simultaneousCrashMs } from "./model.ts";
 import { groupIntoRounds } from "./rounds.ts";
 import { type OnDiscard, ServerProgress } from "./server-progress.ts";
 
-/** The section in which something is told, and which one it is, counted from the first. */
+/** The section to which a server's Zab events belong, and that section's sequence number. */
 interface Home {
   readonly section: Section;
   readonly number: number;
 }
 
 /**
- * Takes the lines of a trace one by one and groups them into sections and rounds. Of a large ensemble it keeps what
- * tables show, not the events: what it holds then grows with the number of servers, not with the length of the trace.
+ * Groups the events of a trace into sections and rounds, one event at a time. For a large ensemble it keeps only what
+ * the tables show, so memory grows with the number of servers and not with the length of the trace.
  */
 export class RoundLogBuilder {
   readonly #header: Header;
-  /** With those who are members now. */
+  /** The cluster with its current membership. */
   #cluster: TraceCluster;
   readonly #condensed: boolean;
   readonly #onDiscard: OnDiscard | undefined;
@@ -37,16 +37,16 @@ export class RoundLogBuilder {
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
   /**
-   * Where each server's way through the phases of Zab is told: where it began, also when others look again, but with its
-   * leader, where that begins sooner or later than those who follow it.
+   * The section that receives each server's Zab events. Normally it is the one in which the server entered discovery,
+   * even if a new election has begun since. If its leader entered discovery in another section, it is that one.
    */
   readonly #homes = new Map<number, Home>();
-  /** Leaders that have come to serve. */
+  /** The sids of the leaders that are serving. */
   readonly #served = new Set<number>();
   #opened = 0;
   #section: Section;
 
-  /** @param condenses whether a large ensemble's notifications are summed up instead of kept */
+  /** @param condenses if true, the notifications of a large ensemble are counted instead of kept */
   constructor(header: Header, condenses: boolean, onDiscard?: OnDiscard) {
     this.#onDiscard = onDiscard;
     this.#header = header;
@@ -58,7 +58,7 @@ export class RoundLogBuilder {
     this.#section = this.#newSection(0, undefined);
   }
 
-  /** All transactions that were not known to be committed before the first event, as they are now. */
+  /** The current state of all transactions that were not known to be committed when the trace began. */
   get batches(): readonly Batch[] {
     return this.#history.batches();
   }
@@ -113,19 +113,19 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
-    // After a section has been opened or closed: what an event changes belongs to the one that it stands in.
+    // This must come after any section change, so that the event's effects belong to the section that contains it.
     this.#history.add(line);
   }
 
-  /** Ends the story. */
+  /** Closes the last section and returns the complete round log. */
   finish(result: ResultEvent): RoundLog {
     return { header: this.#header, sections: this.close(result.t), batches: this.batches, result };
   }
 
   /**
-   * Ends the story of a trace that may have been cut short.
+   * Closes the last section and returns all sections. Also works for a trace that has no result event.
    *
-   * @param end when it ends, in ms, where that is later than its last event
+   * @param end the end time in ms, if it is later than the last event
    */
   close(end = 0): Section[] {
     this.#section.end = Math.max(this.#section.end, end);
@@ -150,13 +150,16 @@ export class RoundLogBuilder {
     this.#home(sid).phases.push(event);
   }
 
-  /** A server enters discovery: with a leader that does not serve yet, if there is one. */
+  /**
+   * Assigns a server that enters discovery to its leader's section, or to the current one if the leader is already
+   * serving.
+   */
   #begin(sid: number, leader: number): void {
     const there = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
     this.#homes.set(sid, there ?? { section: this.#section, number: this.#opened });
   }
 
-  /** Its leader may have begun after it. */
+  /** Moves a server to its leader's section if the leader entered discovery in a later one. */
   #follow(sid: number, leader: number): void {
     const [own, there] = [this.#homes.get(sid), this.#homes.get(leader)];
     if (there && own && there.number > own.number) this.#homes.set(sid, there);
@@ -196,18 +199,21 @@ export class RoundLogBuilder {
     };
   }
 
-  /** Whether this section has an election, and it is over. */
+  /** Returns true if the current section has a decision and no server is still LOOKING. */
   #isOver(): boolean {
     return this.#section.decisions.length > 0 && this.#looking().length === 0;
   }
 
-  /** In logs elections overlap: who has decided may give up while others still look, and looks anew. */
+  /**
+   * Returns true if a server that decided in this section is LOOKING again. In real logs, elections can overlap like
+   * this.
+   */
   #looksAgain({ sid }: StateEvent): boolean {
     if (this.#header.source !== "log") return false;
     return this.#section.decisions.some((decision) => decision.sid === sid);
   }
 
-  /** Servers that were gone just before their leader crashed with it. */
+  /** Opens a section for a leader's crash. Servers that went down just before it are treated as crashing with it. */
   #openCrash(event: StateEvent): void {
     const { crashed, decisions } = this.#section;
     const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));
@@ -232,7 +238,7 @@ export class RoundLogBuilder {
     section.proposals = this.#looking().map((server) => server.proposal);
     section.standings = this.#history.standings;
     if (!section.step && section.looking.length === 0) {
-      // It is not told.
+      // Drop a section that has neither a step nor an election.
       for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
       return;
     }
@@ -243,12 +249,12 @@ export class RoundLogBuilder {
   #addState(event: StateEvent): void {
     const server = this.#server(event.sid);
     if (event.to === "LOOKING") {
-      // An election that begins when all had decided is told on its own.
+      // An election that starts after the previous one has ended gets its own section.
       if (this.#isOver() || this.#looksAgain(event)) this.#open(event);
       this.#section.looking.push(event);
     }
     if (event.to === "DOWN") {
-      // In a simulation a step makes servers crash; what logs tell begins with the crash of a leader.
+      // Logs have no step events, so a leader's crash opens the new section.
       if (this.#header.source === "log" && event.from === "LEADING" && this.#isOver()) this.#openCrash(event);
       this.#section.crashed.push(event);
     }
@@ -261,7 +267,7 @@ export class RoundLogBuilder {
   }
 
   #addReceive(event: ReceiveEvent): void {
-    // What came when it had decided, though its log says so only later, made no difference.
+    // Skip the server's own vote, and notifications that arrived after it had decided. They had no effect.
     if (event.from === event.sid || event.claimed || event.by === "decided") return;
     const server = this.#server(event.sid);
     if (server.state !== "LOOKING") return;

@@ -18,40 +18,45 @@ import { Batches } from "./batches.ts";
 import { buildInitialDisks, findInitialCommitPoint, findInitialUncommitted } from "./initial-history.ts";
 import { rangeOf, toValidRanges, ZxidSet } from "./zxid-set.ts";
 
-/** What a server has come to. */
+/** A server's last zxid and its two epochs at some point in a trace. */
 export interface LogPosition {
-  /** The last zxid that it has; of a leader that serves, and of who takes its snapshot, the first of the epoch. */
+  /**
+   * The server's last zxid. For a newly serving leader, or a server that got its snapshot, it is the new epoch with
+   * counter 0.
+   */
   readonly lastZxid: bigint;
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
 }
 
 /**
- * Transactions that were committed, and that a leader does not have when it begins to serve: disks are gone, or, of what
- * was there before the first event, its newer epoch has won.
+ * Committed transactions that a new leader lacks when it begins to serve. Either disks were wiped, or the transactions
+ * predate the trace and the leader won through a higher epoch.
  */
 export interface CommittedLoss {
   readonly event: PhaseEvent;
   readonly range: ZxidRange;
-  /** Who had them on a disk that was replaced by an empty one, in sid order; nobody where the epoch decided. */
+  /**
+   * The sids of the servers that had the transactions before their disk was wiped. Empty if the epoch was the cause.
+   */
   readonly wiped: readonly number[];
 }
 
 /**
- * Follows who has logged what, what is committed and what is dropped, through the events of a trace. What it holds
- * grows with the number of batches, not with that of the transactions or the servers.
+ * Tracks which server has logged which transactions, and which are committed or discarded. Transactions are stored as
+ * zxid ranges, so memory does not grow with their number.
  */
 export class HistoryTracker {
   readonly #disks: Map<number, ZxidSet>;
-  /** What servers have in their trees alone, since a TRUNC has cut it off their logs. */
+  /** For each server, the transactions that a TRUNC removed from its log but that are still in its data tree. */
   readonly #trees = new Map<number, ZxidSet>();
   readonly #standings: Map<number, LogPosition>;
   readonly #batches: Batches;
-  /** Learners that have been told how they are brought up to date, and have not written it yet. */
+  /** The synchronization event of each learner that has not yet written the received data to disk. */
   readonly #pending = new Map<number, PhaseEvent>();
-  /** The leader of the latest epoch, as it began to serve. */
+  /** The event in which the leader with the highest epoch so far began to serve. */
   #latest: PhaseEvent | undefined = undefined;
-  /** Up to which zxid everything is committed, and who had that on a disk that is gone. */
+  /** The zxid up to which all transactions are committed. */
   #committedUpTo: bigint;
   readonly #committedAtFirst: bigint;
   #wiped: number[] = [];
@@ -99,18 +104,18 @@ export class HistoryTracker {
     }
   }
 
-  /** What every server has come to, now. */
+  /** The current last zxid and epochs of each server, by sid. */
   get standings(): ReadonlyMap<number, LogPosition> {
     this.#shown ??= new Map(this.#standings);
     return this.#shown;
   }
 
-  /** What was committed and is lost, in the order of the leaders that began without it. */
+  /** The committed transactions that were lost, in the order in which leaders began to serve without them. */
   get committedLosses(): readonly CommittedLoss[] {
     return this.#losses;
   }
 
-  /** All batches as they are now, in zxid order. */
+  /** Returns the current state of all batches, in zxid order. */
   batches(): Batch[] {
     return this.#batches.all(
       (range) => holders(this.#disks, range),
@@ -118,7 +123,7 @@ export class HistoryTracker {
     );
   }
 
-  /** Those that have been proposed, logged, committed, dropped or lost since this was last asked, as they are now. */
+  /** Returns the batches that were proposed, logged, committed, discarded or lost since the last call. */
   takeChanged(): Batch[] {
     return this.#batches.takeChanged(
       (range) => holders(this.#disks, range),
@@ -138,7 +143,7 @@ export class HistoryTracker {
     this.#shown = undefined;
   }
 
-  /** Its disk is replaced by an empty one. */
+  /** Records that a server's disk was replaced with an empty one. */
   #wipe(sid: number): void {
     const last = this.#committedUpTo;
     if (last > 0n && this.#disk(sid).has([last, last])) this.#wiped.push(sid);
@@ -147,10 +152,10 @@ export class HistoryTracker {
     this.#note(sid, { lastZxid: 0n, acceptedEpoch: 0, currentEpoch: 0 });
   }
 
-  /** What it was about to write is not written. */
+  /** Cancels a server's pending synchronization when it crashes or starts a new election. */
   #left({ sid, to, zxid }: StateEvent): void {
     if (to !== "LOOKING" && to !== "DOWN") return;
-    // It crashed in between: some of that may be written, and some may not that its currentEpoch speaks of.
+    // The server stopped during synchronization, so its disk has the received data only up to this zxid.
     if (zxid !== undefined) {
       this.#brought(sid);
       this.#disks.set(sid, this.#disk(sid).upTo(zxid));
@@ -159,7 +164,7 @@ export class HistoryTracker {
     this.#pending.delete(sid);
   }
 
-  /** Its vote for itself says what it has, whatever the events before have shown of that. */
+  /** Corrects a server's last zxid from its initial vote, which is more reliable than what earlier events implied. */
   #voted({ sid, by, vote: { leader, zxid } }: VoteEvent): void {
     if (by !== "initial" || leader !== sid) return;
     this.#note(sid, { lastZxid: zxid });
@@ -176,7 +181,7 @@ export class HistoryTracker {
     const { sid, phase, detail } = event;
     if (phase === "synchronization" && detail.leader !== sid) {
       this.#pending.set(sid, event);
-      // Truncating is done at once.
+      // TRUNC takes effect immediately.
       if (detail.mode === "TRUNC") this.#truncate(event, event.detail.zxid);
     } else if (phase === "broadcast") {
       const told = this.#pending.get(sid);
@@ -186,7 +191,7 @@ export class HistoryTracker {
     }
   }
 
-  /** What its leader has sent it is on its disk now. */
+  /** Completes a pending synchronization: the data from the leader is now on the server's disk. */
   #brought(sid: number): void {
     const event = this.#pending.get(sid);
     if (!event) return;
@@ -206,7 +211,10 @@ export class HistoryTracker {
     if (zxid !== undefined) this.#note(sid, { lastZxid: zxid });
   }
 
-  /** A log does not say what is discarded, but where the rest ends. */
+  /**
+   * Applies a TRUNC. Traces from real logs give only the zxid to truncate to, so the discarded ranges are computed
+   * here.
+   */
   #truncate(event: PhaseEvent, zxid: bigint | undefined): void {
     const { discarded, inTree } = event.detail;
     this.#drop(event);
@@ -238,7 +246,7 @@ export class HistoryTracker {
     }
   }
 
-  /** It serves in its epoch: as a leader, it has thereby committed all that it has. */
+  /** Records that a server begins to serve. If it is the leader, this commits every transaction that it has. */
   #serves(event: PhaseEvent): void {
     const { sid, detail } = event;
     const { acceptedEpoch = 0, currentEpoch = 0 } = this.#standings.get(sid) ?? {};
@@ -255,7 +263,9 @@ export class HistoryTracker {
     if (epoch >= (this.#latest?.detail.epoch ?? 0)) this.#latest = event;
   }
 
-  /** What the new leader has is committed now; what was, and it does not have, is lost. */
+  /**
+   * Moves the commit point to the new leader's last zxid, and records any committed transactions that the leader lacks.
+   */
   #begins(event: PhaseEvent, disk: ZxidSet): void {
     const last = this.#committedUpTo;
     const own = disk.ranges.at(-1)?.[1] ?? 0n;
@@ -263,7 +273,7 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // What the trace itself has committed is followed by batches.
+      // Batches already track the loss of transactions that were committed during the trace.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;
@@ -276,7 +286,7 @@ export class HistoryTracker {
     this.#disk(event.sid).add(range);
     this.#note(event.sid, { lastZxid: event.zxid });
     const epoch = epochOf(event.zxid);
-    // A leader that has been deposed, and does not know it yet.
+    // A deposed leader may still propose before it notices. Those proposals are lost from the start.
     const lost = epoch < (this.#latest?.detail.epoch ?? 0) ? this.#latest : undefined;
     this.#batches.propose(range, event, lost);
   }
@@ -295,7 +305,7 @@ export class HistoryTracker {
     if (range[0] > range[1]) return;
     const shown = this.#batches.commit(range, event);
     if (shown) return;
-    // The trace does not tell of proposals: these servers have them.
+    // The trace has no proposal for this commit, so create the batch and add it to the servers that the event names.
     this.#batches.propose(range, undefined, undefined);
     this.#batches.commit(range, event);
     for (const sid of event.servers) {

@@ -4,8 +4,8 @@ import { compareZxids, firstOfEpoch } from "../../zxid.ts";
 import { ZxidSet } from "./zxid-set.ts";
 
 /**
- * What every server has on its disk before the first event. Without a log, that is what all share, up to its zxid; with
- * one, its entries, and before them what a snapshot holds.
+ * Returns the zxids on each server's disk when the trace begins. A server without a `log` has everything up to its
+ * zxid. A server with one has those entries and the snapshot before them.
  */
 export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSet> {
   return new Map(servers.map((server) => [server.sid, diskBefore(server)]));
@@ -20,7 +20,7 @@ function diskBefore({ zxid, log, snapshot }: TraceServer): ZxidSet {
   return disk;
 }
 
-/** Consecutive zxids as ranges. */
+/** Merges consecutive zxids into ranges. */
 function runs(zxids: readonly bigint[]): ZxidRange[] {
   const found: [bigint, bigint][] = [];
   for (const zxid of zxids) {
@@ -31,29 +31,30 @@ function runs(zxids: readonly bigint[]): ZxidRange[] {
   return found;
 }
 
-/**
- * What some servers have before the first event, and what is not known to be committed: the later part of their
- * histories, in ranges that the same servers have.
- */
+/** Returns the zxid ranges that some servers have when the trace begins, but that are not known to be committed. */
 export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
   const parts = partsOf(disks);
   const known = findInitialCommitPoint(cluster, disks, parts);
   return parts.filter((part) => part[1] > known && findServersWithRange(disks, part).length > 0);
 }
 
-/** The transactions that there are, in ranges that the same servers have. */
+/** Splits all transactions into ranges, so that each server has either all or none of a range. */
 function partsOf(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
   const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
   const ends = [...new Set(ranges.flatMap(([first, last]) => [first - 1n, last]))].sort(compareZxids);
   return ends.slice(1).flatMap((last, at): ZxidRange[] => {
-    // The first of an epoch is no transaction, and nobody knows how many the epoch before had.
+    // Start no earlier than counter 1 of this epoch: counter 0 is not a transaction, and the previous epoch's length is
+    // unknown.
     const least = firstOfEpoch(last);
     const before = (ends[at] ?? 0n) + 1n;
     return before > last || least > last ? [] : [[before < least ? least : before, last]];
   });
 }
 
-/** Up to which zxid all is committed: with a leader at the start, what a quorum has; else what all have. */
+/**
+ * Returns the last zxid that is committed when the trace begins. Unless the scenario states it, this is the last zxid
+ * on a quorum if there is an initial leader, or else the last one on all voters.
+ */
 export function findInitialCommitPoint(
   cluster: TraceCluster,
   disks: ReadonlyMap<number, ZxidSet>,
@@ -69,13 +70,17 @@ export function findInitialCommitPoint(
 }
 
 /**
- * Why a write that was there before the first event may have been confirmed to a client, though the trace does not know it
- * as committed: a quorum had it; an observer had it, which gets only what is committed; or a quorum of the members that
- * had any data, to which the others may have been added.
+ * The reason why a write that predates the trace may have been confirmed to a client, although it is not known to be
+ * committed.
+ * - `quorum`: a quorum had it
+ * - `observer`: an observer had it, and observers receive only committed writes
+ * - `members`: a quorum of the servers with any data had it; the empty servers may have been added later
  */
 export type PossibleConfirmation = "quorum" | "observer" | "members";
 
-/** @returns undefined where no client can have been told that it succeeded */
+/**
+ * Returns why a write on the servers `had` may have been confirmed to a client, or undefined if it cannot have been.
+ */
 export function findPossibleConfirmation(
   cluster: TraceCluster,
   had: readonly number[],

@@ -20,56 +20,62 @@ import type {
 import type { Batch } from "./batch.ts";
 import type { LogPosition } from "./history-tracker.ts";
 
-/** A notification as a table shows it: who sent what, and the vote it was held against. */
+/** A received notification, and the receiver's vote that it was compared with. */
 export interface ReceivedVote {
   readonly event: ReceiveEvent;
-  /** The receiver's vote at that moment: its initial one when the notification brought a newer election. */
+  /**
+   * The receiver's vote at that moment. If the notification had a newer electionEpoch, this is the receiver's initial
+   * vote.
+   */
   readonly against: Vote | null;
 }
 
 /**
- * What one server did in one round. A server's rows follow each other in time: where the network is slow, a
- * notification of an earlier round stands in the round that its receiver has come to.
+ * What one server did in one round. A server's rows are in time order, so a delayed notification from an earlier round
+ * appears in the round that the receiver has reached.
  */
 export interface Row {
   readonly sid: number;
   readonly round: number;
-  /** Its vote before the round; null when it had none. */
+  /** The server's vote before the round, or null if it had none. */
   held: Vote | null;
-  /** Its vote after the round. */
+  /** The server's vote after the round. */
   holds: Vote | null;
-  /** The vote that it cast in this round last, if it cast one. */
+  /** The last vote that the server cast in this round, if any. */
   cast: VoteEvent | undefined;
-  /** Those it cast before that, in order; not kept of a large ensemble. */
+  /** The server's earlier votes in this round, in order. Empty for a large ensemble. */
   readonly castBefore: VoteEvent[];
-  /** In the order in which they were handled; in a large ensemble only those that mattered. */
+  /**
+   * The notifications in the order in which the server handled them. For a large ensemble, only the last one that it
+   * adopted or joined.
+   */
   readonly heard: ReceivedVote[];
-  /** How many notifications of other servers it handled. */
+  /** The number of notifications from other servers that the server handled. */
   heardCount: number;
-  /** Support of the vote it holds, when the round was over. */
+  /** The tally for the server's vote at the end of the round. */
   tally: TallyEvent | undefined;
-  /** Tallies with which the vote it held came to have a quorum. */
+  /** The tallies at which the server's vote gained a quorum. */
   readonly reached: TallyEvent[];
 }
 
-/** One round of an election, by causal depth. */
+/** One round of an election. Round n+1 contains the votes caused by the votes of round n. */
 export interface Round {
   readonly round: number;
-  /** In sid order. */
+  /** One row per server, sorted by sid. */
   readonly rows: Row[];
-  /** Whether any vote was cast in it; the last round of an election only counts. */
+  /** True if any server cast a vote in this round. In the last round, votes are only counted. */
   readonly casts: boolean;
 }
 
-/** Waits of one server that ended in vain. */
+/** The range of the timeouts that expired while one server waited for notifications. */
 interface Waits {
   readonly sid: number;
-  /** The shortest and the longest, in ms. */
+  /** The shortest timeout, in ms. `most` is the longest. */
   least: number;
   most: number;
 }
 
-/** What a server that is LOOKING has come to. */
+/** The current vote and tally of a server that is LOOKING. */
 export interface Proposal {
   readonly sid: number;
   readonly electionEpoch: number;
@@ -77,50 +83,54 @@ export interface Proposal {
   readonly tally: TallyEvent | undefined;
 }
 
-/** A stretch of a trace that is told together: a step, and the election that it brings about, if it does. */
+/** A part of a trace that is shown as one unit: a step and the election that it causes, if any. */
 export interface Section {
   readonly step: StepEvent | undefined;
-  /** The ensemble with those who are its members in this election. */
+  /** The cluster with the membership that applies to this section's election. */
   cluster: TraceCluster;
   readonly start: number;
-  /** In a trace from logs: the timestamp of its first line, as the log has it. */
+  /** The timestamp of the section's first log line, as written in the log. Only in traces made from logs. */
   at: string | undefined;
   end: number;
-  /** It comes to no end: the same happens again every so many ms. */
+  /** If the section never settles, the period in ms with which its events repeat. */
   repeats?: number;
-  /** Who began to look for a leader, and why, in the order of the events. */
+  /** The events in which servers became LOOKING, in order. */
   readonly looking: StateEvent[];
-  /** Who was looking for one already. */
+  /** The servers that were already LOOKING when the section began. */
   readonly stillLooking: readonly Proposal[];
   readonly crashed: StateEvent[];
   rounds: Round[];
   readonly waits: Waits[];
   readonly decisions: DecideEvent[];
   readonly phases: PhaseEvent[];
-  /** Leaders that begin to serve while it lasts: those phases may belong to a section before. */
+  /**
+   * The events in which a leader began to serve during this section. Its Zab phases may belong to an earlier section.
+   */
   readonly serving: PhaseEvent[];
   readonly epochs: EpochEvent[];
   readonly refusals: RefuseEvent[];
   readonly written: (ProposeEvent | LoggedEvent)[];
   readonly commits: CommitEvent[];
-  /** Transactions of which something became in it (proposed, logged, committed, dropped, lost), as they are at its end. */
+  /**
+   * The batches that were proposed, logged, committed, discarded or lost in this section, in their state at its end.
+   */
   batches: readonly Batch[];
-  /** What every server has come to at its end. */
+  /** Each server's last zxid and epochs at the end of the section. */
   standings: ReadonlyMap<number, LogPosition>;
-  /** State of every server at the end. */
+  /** Each server's state at the end of the section. */
   states: ReadonlyMap<number, ServerState>;
-  /** Who is left LOOKING at the end. */
+  /** The servers that are still LOOKING at the end of the section. */
   proposals: readonly Proposal[];
 }
 
-/** A whole trace, section by section. */
+/** A whole trace, grouped into sections and rounds. */
 export interface RoundLog {
   readonly header: Header;
   readonly sections: Section[];
-  /** All transactions that were not known to be committed before the first event, as they are at the end. */
+  /** The final state of all transactions that were not known to be committed when the trace began. */
   readonly batches: readonly Batch[];
   readonly result: ResultEvent;
 }
 
-/** Servers of a log that are gone within so many ms crashed together: others notice it one after another. */
+/** In logs, crashes within this many ms count as simultaneous, because other servers notice them at different times. */
 export const simultaneousCrashMs = 1000;

@@ -1,6 +1,6 @@
 import type { Round, Row } from "./model.ts";
 
-/** The rows of all servers by round; rounds after the last vote was cast are one, in which votes are only counted. */
+/** Groups the rows of all servers by round. The rounds after the last cast vote are merged into one counting round. */
 export function groupIntoRounds(rows: Row[]): Round[] {
   const lastCast = Math.max(0, ...rows.filter((row) => row.cast).map((row) => row.round));
   const rounds = new Map<number, Row[]>();
@@ -19,7 +19,7 @@ export function groupIntoRounds(rows: Row[]): Round[] {
     }));
 }
 
-/** One row a server, of rows that follow each other in time; these stay as they are. */
+/** Merges time-ordered rows into one row per server. The input rows are not modified. */
 export function mergeRows(rows: readonly Row[]): Row[] {
   const merged: Row[] = [];
   for (const { castBefore, heard, reached, ...row } of rows) {

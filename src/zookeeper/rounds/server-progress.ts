@@ -4,21 +4,21 @@ import type { Proposal, Row } from "./model.ts";
 /** Called when a row of a large ensemble replaces a vote or a notification with a later one. */
 export type OnDiscard = (event: VoteEvent | ReceiveEvent) => void;
 
-/** What is known of one server while its events go by, and its rows in the section that is being told. */
+/** Tracks one server's election state while a trace is processed, and builds its rows for the current section. */
 export class ServerProgress {
   readonly sid: number;
   state: ServerState;
   #electionEpoch = 0;
-  /** Its vote for itself in this election. */
+  /** The server's initial vote in the current election. */
   #initial: Vote | null = null;
   #vote: Vote | null = null;
   #tally: TallyEvent | undefined = undefined;
   /** The last notification from each other server. */
   readonly #last = new Map<number, ReceiveEvent>();
   #rows: Row[] = [];
-  /** Rounds, by causal depth, of the votes that it cast in this section. */
+  /** The rounds of the votes that the server cast in the current section. */
   readonly #castRounds = new Set<number>();
-  /** The round in which its last vote stands. */
+  /** The round of the row that holds the server's latest vote. */
   #castIn = 1;
 
   readonly #onDiscard: OnDiscard | undefined;
@@ -33,7 +33,7 @@ export class ServerProgress {
     return { sid: this.sid, electionEpoch: this.#electionEpoch, vote: this.#vote, tally: this.#tally };
   }
 
-  /** Takes its rows and begins a new section. */
+  /** Returns the server's rows and resets them for the next section. */
   takeRows(): Row[] {
     const rows = this.#rows;
     this.#rows = [];
@@ -42,7 +42,7 @@ export class ServerProgress {
     return rows;
   }
 
-  /** It is down, or looks for a leader anew: what it held and heard is gone. */
+  /** Clears the server's vote, tally and received notifications when it crashes or starts a new election. */
   begin(electionEpoch: number): void {
     this.#electionEpoch = electionEpoch;
     this.#vote = null;
@@ -50,7 +50,11 @@ export class ServerProgress {
     this.#last.clear();
   }
 
-  /** @param keeps whether it is told apart from those that it cast in the same round */
+  /**
+   * Records a vote that the server cast.
+   *
+   * @param keeps if true, earlier votes of the same round are kept; otherwise this one replaces them
+   */
   cast(event: VoteEvent, keeps: boolean): void {
     const row = this.#row(event.round);
     if (keeps && row.cast) row.castBefore.push(row.cast);
@@ -79,7 +83,7 @@ export class ServerProgress {
     if (reached) row.reached.push(event);
   }
 
-  /** Whether the sender had not told this server the same before: servers that wait in vain repeat their votes. */
+  /** Returns false for a repeated notification that had no effect. Servers resend their votes after a timeout. */
   isNews(event: ReceiveEvent): boolean {
     const before = this.#last.get(event.from);
     this.#last.set(event.from, event);
@@ -87,10 +91,10 @@ export class ServerProgress {
   }
 
   /**
-   * Notes a notification of another server.
+   * Records a notification from another server.
    *
-   * @param ofThisSection whether the sender cast the vote in this section
-   * @param keeps whether it is kept, or only counted
+   * @param ofThisSection true if the sender cast the vote in the current section
+   * @param keeps if false, the notification is only counted, unless the server adopted or joined it
    */
   hear(event: ReceiveEvent, ofThisSection: boolean, keeps: boolean): void {
     const row = this.#row(this.#roundOf(event, ofThisSection));
@@ -104,8 +108,8 @@ export class ServerProgress {
   }
 
   /**
-   * The round in which a notification stands: the one after its vote's. One with a vote of before this section comes
-   * with the first votes that its receiver hears; a report of a decision, after the receiver's own last vote.
+   * Returns the round in which a notification is shown, normally the one after its vote's round. A vote from an earlier
+   * section goes in round 2. A report from a server that has decided goes after the receiver's latest vote.
    */
   #roundOf(event: ReceiveEvent, ofThisSection: boolean): number {
     const casts = event.outcome === "adopted" || (event.by === "electionEpoch" && event.rule !== undefined);
@@ -114,7 +118,7 @@ export class ServerProgress {
     return ofThisSection ? event.round + 1 : 2;
   }
 
-  /** The row of that round, or the last one if the server is past it. */
+  /** Returns the row for a round, creating it if needed. If the server is past that round, returns its latest row. */
   #row(round: number): Row {
     const last = this.#rows.at(-1);
     if (last && last.round >= round) return last;

@@ -1,9 +1,9 @@
 import type { ZxidRange } from "../../trace/format/events.ts";
 import { firstOfEpoch } from "../../zxid.ts";
 
-/** Which zxids a server has on its disk, as ranges: as many as epochs or gaps, however much is written. */
+/** A set of zxids, stored as ranges. Its size depends on the number of epochs and gaps, not of transactions. */
 export class ZxidSet {
-  /** Ascending, and apart from each other. */
+  /** Sorted ranges that neither overlap nor touch. */
   #ranges: ZxidRange[];
 
   constructor(ranges: readonly ZxidRange[] = []) {
@@ -15,14 +15,14 @@ export class ZxidSet {
     return this.#ranges;
   }
 
-  /** Whether all of that range is in it. */
+  /** Returns true if the set contains the whole range. */
   has([first, last]: ZxidRange): boolean {
     return (this.#ranges.findLast(([start]) => start <= first)?.[1] ?? -1n) >= last;
   }
 
   add([first, last]: ZxidRange): void {
     const [start, end] = this.#ranges.at(-1) ?? [];
-    // Nearly always the last range goes on.
+    // Fast path: the new range usually extends the last one.
     if (start !== undefined && end !== undefined && first === end + 1n) {
       this.#ranges[this.#ranges.length - 1] = [start, last];
     } else this.#insert([first, last]);
@@ -44,7 +44,7 @@ export class ZxidSet {
     ]);
   }
 
-  /** Nothing beyond this zxid. */
+  /** Returns a copy that has only the zxids up to and including this one. */
   upTo(zxid: bigint): ZxidSet {
     return new ZxidSet(
       this.#ranges.flatMap(([start, end]) => (start <= zxid ? [[start, end < zxid ? end : zxid]] : [])),
@@ -52,12 +52,12 @@ export class ZxidSet {
   }
 }
 
-/** Ranges of a trace, without what is none: their schema does not say of how many zxids each is made. */
+/** Drops incomplete and reversed ranges. The trace schema does not check that a range has exactly two zxids. */
 export function toValidRanges(ranges: readonly ZxidRange[] = []): ZxidRange[] {
   return ranges.filter(([first, last]) => first !== undefined && last !== undefined && first <= last);
 }
 
-/** The zxids of `count` transactions, the last of which is known; never below the first of their epoch. */
+/** Returns the range of `count` transactions that ends at `last`, limited to the epoch of `last`. */
 export function rangeOf(last: bigint, count: number): ZxidRange {
   const least = firstOfEpoch(last);
   const first = last - BigInt(count) + 1n;

@@ -2,7 +2,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChange } from "../../scenario/model/what-if-change.ts";
 import type { ChangeFact, StartOrder } from "./facts.ts";
 
-/** A change of this cluster, with what it was before. */
+/** Converts a change to a `ChangeFact` by adding its text and the cluster's original value. */
 export function toChangeFact(change: Change, cluster: Cluster): ChangeFact {
   const text = formatChange(change);
   if (change.field === "start") return { text, field: "start", value: change.order, was: startOrder(cluster) };
@@ -21,7 +21,7 @@ export function toChangeFact(change: Change, cluster: Cluster): ChangeFact {
   }
 }
 
-/** Who starts in each of the `start` steps. */
+/** Returns the sids that each `start` step starts. */
 export function startOrder({ steps }: Cluster): StartOrder {
   return steps.flatMap(({ action }) => (action.kind === "start" ? [action.sids] : []));
 }

@@ -1,18 +1,18 @@
-/** What a changed scenario came to: typed, for the sentences, the tables and `--json`. */
+/** The results of `--what-if` and `--why-not`, from which the text, the tables and the JSON output are rendered. */
 
 import type { ResultEvent } from "../../trace/format/events.ts";
 import type { FirstDivergence } from "../explain/first-divergence.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../facts/explanation.ts";
 
-/** A scenario's outcome, explained. */
+/** The result of running a scenario, and its explanation. */
 export interface ExplainedRun {
   readonly explanation: Explanation;
   readonly result: ResultEvent;
 }
 
-/** One change, with what it was before. */
+/** One change to the scenario. `value` is the new value and `was` is the original one. */
 export type ChangeFact = {
-  /** As `--what-if` takes it. */
+  /** The change in `--what-if` syntax. */
   readonly text: string;
 } & (
   | { readonly field: "zxid"; readonly sid: number; readonly value: bigint; readonly was: bigint }
@@ -20,7 +20,10 @@ export type ChangeFact = {
       readonly field: "epoch" | "electionEpoch" | "weight" | "group";
       readonly sid: number;
       readonly value: number;
-      /** null: an observer, or no groups, so it had none. */
+      /**
+       * The original value. Null if the server had no weight or group, because it was an observer or there were no
+       * groups.
+       */
       readonly was: number | null;
     }
   | { readonly field: "role"; readonly sid: number; readonly value: string; readonly was: string }
@@ -28,77 +31,79 @@ export type ChangeFact = {
   | { readonly field: "start"; readonly value: StartOrder; readonly was: StartOrder }
 );
 
-/** Who starts in each `start` step. */
+/** The sids that each `start` step starts, in step order. */
 export type StartOrder = readonly (readonly number[])[];
 
-/** The next smaller change in place of one, run: the server does not win with it. */
+/**
+ * A trial run with one change reduced or removed. The server does not win it, which shows that the change is needed.
+ */
 export interface Attempt {
-  /** The change that is made smaller. */
+  /** The change that was reduced or removed. */
   readonly change: ChangeFact;
-  /** What stands in its place; null when it is left out. */
+  /** The reduced change, or null if the change was removed. */
   readonly instead: ChangeFact | null;
-  /** Everything that was changed in this run, as `--what-if` takes it; empty for the scenario as it is. */
+  /** All changes of this run, in `--what-if` syntax. Empty for the unchanged scenario. */
   readonly text: string;
-  /** Who leads then; null when nobody does. */
+  /** The sid of the leader in this run, or null if there is none. */
   readonly leader: number | null;
 }
 
-/** Why no change is named. */
+/** The reason why no winning change was found. */
 export type NoChange =
-  /** What real servers did cannot be done again. */
+  /** The input is a log of real servers, which cannot be run again. */
   | "log"
-  /** Nobody was elected: there was nothing to win. */
+  /** No leader was elected, so there was no election to win. */
   | "no-election"
-  /** It could not be heard, whatever its vote. */
+  /** The server was cut off from the others, so its vote did not matter. */
   | "cut-off"
-  /** Its vote would be the best, but no quorum can come to it. */
+  /** The server would have the best vote, but cannot gather a quorum. */
   | "no-quorum"
-  /** The winner's numbers are as high as they can be. */
+  /** The winner's epoch and zxid are already at their maximum. */
   | "limit"
-  /** The search came to no end. */
+  /** The search ended without a result. */
   | "not-found";
 
-/** The smallest change with which the server wins, or why none is named. */
+/** The smallest change that makes the server win, or the reason why none was found. */
 export type SmallestChange =
   | {
       readonly kind: "found";
       readonly changes: readonly ChangeFact[];
       readonly text: string;
-      /** What comes of it. */
+      /** The outcome with these changes. */
       readonly after: ExplainedRun;
-      /** For each change the next smaller one, which does not suffice. */
+      /** For each change, a run that shows that the next smaller change is not enough. */
       readonly attempts: readonly Attempt[];
     }
   | {
       readonly kind: "none";
       readonly reason: NoChange;
-      /** What did not suffice. */
+      /** The changes that were tried and were not enough. */
       readonly changes: readonly ChangeFact[];
       readonly text: string;
-      /** How it ends then, and how the server loses; undefined where nothing was run. */
+      /** The outcome with those changes, and why the server still loses. Absent if there is no such run. */
       readonly after?: Pick<Explanation, "servers" | "answer"> & { readonly loss: Loss };
     };
 
-/** Why one server did not win, and what it would have taken. */
+/** The reason why a server did not win, and the smallest change that would make it win. */
 export interface WhyNot {
   readonly sid: number;
   readonly before: Explanation;
-  /** null when it leads. */
+  /** The reason why the server lost, or null if it is the leader. */
   readonly loss: Loss | null;
-  /** It was down when another was elected, and runs in the end. */
+  /** True if the server was down during the election but is running at the end. */
   readonly isBack: boolean;
-  /** Where it gave up its own vote for the winner's; null when it did not. */
+  /** The moment at which the server switched its vote to the winner, or null if it never did. */
   readonly gaveUp: VoteChangedFact | ElectionJoinedFact | null;
-  /** null when it leads. */
+  /** The smallest change that would make the server win, or null if it is the leader. */
   readonly smallest: SmallestChange | null;
 }
 
-/** A scenario and a changed one. */
+/** A comparison between a scenario and a changed version of it. */
 export interface WhatIf {
   readonly changes: readonly ChangeFact[];
   readonly text: string;
   readonly before: ExplainedRun;
   readonly after: ExplainedRun;
-  /** null when nobody does anything else. */
+  /** The first point at which the two runs differ, or null if all servers act the same in both. */
   readonly parting: FirstDivergence | null;
 }

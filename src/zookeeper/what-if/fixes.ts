@@ -6,13 +6,13 @@ import { maxEpoch, maxZxid } from "../../zxid.ts";
 import type { Explanation, Loss } from "../facts/explanation.ts";
 import { startOrder } from "./change-fact.ts";
 
-/** What may undo a loss, the least first: each is made in place of what the cluster has. */
+/** Alternative sets of changes that might remove the reason for a server's loss, smallest first. */
 export type Fixes = readonly (readonly Change[])[];
 
-/** Notifications with a zxid of all ones are ignored (FastLeaderElection, `lastLoggedZxid == -1`). */
+/** The highest usable zxid. FastLeaderElection ignores a zxid of all ones (`lastLoggedZxid == -1`). */
 const highestZxid = maxZxid - 1n;
 
-/** What could keep this server from losing as it does in this cluster. */
+/** Returns the candidate changes that address the reason why a server lost. */
 export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanation): Fixes {
   const { sid, criterion, own, winner } = loss;
   switch (criterion) {
@@ -39,7 +39,7 @@ export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanat
   }
 }
 
-/** A voting member; where quorums are hierarchical, in the winner's group. */
+/** Returns the changes that turn an observer into a voter. With hierarchical quorums, it joins the winner's group. */
 function participant(sid: number, { servers }: Cluster, winner: Vote | null): Change[] {
   const grouped = servers.filter(({ group }) => group !== undefined);
   const group = (grouped.find((server) => server.sid === winner?.leader) ?? grouped[0])?.group;
@@ -47,7 +47,9 @@ function participant(sid: number, { servers }: Cluster, winner: Vote | null): Ch
   return group === undefined ? [role] : [role, { field: "group", sid, value: group }];
 }
 
-/** That no step fails it, where one does: it may have lost its leadership, or the others' history, by that. */
+/**
+ * Proposes removing the server's crash, if it has one. The crash may have cost it the leadership or newer transactions.
+ */
 function unfailed(sid: number, { steps }: Cluster): Fixes {
   const fails = steps.some(({ action }) => action.kind === "fail" && action.sids.includes(sid));
   return fails ? [[{ field: "up", sid }]] : [];
@@ -61,12 +63,12 @@ function epoch(sid: number, value: number): Fixes {
   return value > maxEpoch ? [] : [[{ field: "epoch", sid, value }]];
 }
 
-/** One more than the winner: in the zxid, or else in the epoch. */
+/** Proposes a zxid one higher than the winner's, or else an epoch one higher. */
 function beyond(sid: number, winner: Vote): Fixes {
   return [...zxid(sid, winner.zxid + 1n), ...epoch(sid, winner.peerEpoch + 1)];
 }
 
-/** Started together with those of a step before the decision, the latest such step first. */
+/** Proposes moving the server into each earlier start step that began before the decision, latest step first. */
 function earlier({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
   const order = startOrder(cluster);
   const indexes = cluster.steps.flatMap(({ action }, index) => (action.kind === "start" ? [index] : []));
@@ -81,7 +83,7 @@ function earlier({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explan
     .map((at) => [{ field: "start", order: moveInStartOrder(order, sid, at) }]);
 }
 
-/** The order of starting with one server moved to another place. */
+/** Returns the start order with one server moved to the step at index `at`. Empty steps are dropped. */
 export function moveInStartOrder(order: readonly (readonly number[])[], sid: number, at: number): number[][] {
   return order
     .map((sids, index) => {
@@ -91,7 +93,7 @@ export function moveInStartOrder(order: readonly (readonly number[])[], sid: num
     .filter((sids) => sids.length > 0);
 }
 
-/** One more participant up: first those whose own vote is no better. */
+/** Proposes bringing up one more voter to reach a quorum. Voters with a worse vote than this server's come first. */
 function company(sid: number, { servers }: Cluster, { answer }: Explanation, own: Vote | null): Fixes {
   const up = answer.kind === "none" ? answer.up : [];
   const able = servers.filter((server) => {

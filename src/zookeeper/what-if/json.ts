@@ -3,7 +3,7 @@ import { finalLeaderOf } from "../explain/first-divergence.ts";
 import type { Explanation } from "../facts/explanation.ts";
 import type { ExplainedRun, SmallestChange, WhatIf, WhyNot } from "./facts.ts";
 
-/** How a run of the scenario ended. */
+/** The outcome of one run of the scenario. */
 interface Outcome
   extends Pick<Explanation, "answer" | "others">,
     Pick<ResultEvent, "rounds" | "notifications" | "t" | "servers"> {
@@ -14,24 +14,26 @@ type Found = Extract<SmallestChange, { kind: "found" }>;
 
 /** The answer to `--why-not`. */
 export interface WhyNotData extends Omit<WhyNot, "before" | "smallest" | "isBack"> {
-  /** Whether it leads after all. */
+  /** True if the server is in fact the leader. */
   readonly leads: boolean;
-  /** The smallest change with which it would lead; null where it does. */
+  /** The smallest change that would make the server the leader, or null if it already is. */
   readonly smallest: (Omit<Found, "after"> & { readonly after: Outcome }) | Exclude<SmallestChange, Found> | null;
 }
 
-/** The answer to `--what-if`: how it ended as it was, how it ends with the changes, and where the two part. */
+/**
+ * The answer to `--what-if`: the outcomes without and with the changes, and the first point at which the runs differ.
+ */
 export interface WhatIfData extends Omit<WhatIf, "before" | "after"> {
   readonly before: Outcome;
   readonly after: Outcome;
 }
 
-/** Why a server did not win, as `--json` has it; zxids are still bigints. */
+/** Converts a `--why-not` result to its JSON document. Zxids are still bigints. */
 export function toWhyNotData({ sid, loss, gaveUp, smallest }: WhyNot): WhyNotData {
   return { sid, leads: loss === null, loss, gaveUp, smallest: smallest && smallestData(smallest) };
 }
 
-/** Two outcomes and where they part, as `--json` has them; zxids are still bigints. */
+/** Converts a `--what-if` result to its JSON document. Zxids are still bigints. */
 export function toWhatIfData({ changes, text, before, after, parting }: WhatIf): WhatIfData {
   return { changes, text, before: outcomeData(before), after: outcomeData(after), parting };
 }

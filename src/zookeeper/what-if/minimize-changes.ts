@@ -5,27 +5,27 @@ import type { ExplainedRun, StartOrder } from "./facts.ts";
 import { moveInStartOrder } from "./fixes.ts";
 import type { Trials } from "./trials.ts";
 
-/** A set of changes with one of them made smaller, or left out. */
+/** A set of changes in which `change` is replaced by the smaller `instead`, or removed if that is null. */
 interface Smaller {
   readonly change: Change;
   readonly instead: Change | null;
   readonly changes: readonly Change[];
 }
 
-/** What that came to: the server does not win. */
+/** A reduced set of changes, and the run that shows that the server does not win with it. */
 interface Failed extends Smaller {
   readonly run: ExplainedRun;
 }
 
-/** The changes that are needed, each as small as it can be, with the proof of that. */
+/** A minimal set of changes, and the failed runs that prove that none of them can be reduced. */
 interface Minimal {
   readonly changes: readonly Change[];
   readonly attempts: readonly Failed[];
 }
 
 /**
- * Takes back of changes with which the server wins whatever it wins without. In the end each change is needed: with
- * the next smaller one in its place the server does not win. Undefined when that cannot be shown.
+ * Reduces a winning set of changes until the server would lose with any one of them smaller or removed. Returns
+ * undefined if the runs needed to prove that cannot be made.
  */
 export function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
   let kept = withoutNeedless(trials, changes);
@@ -50,14 +50,14 @@ function proven(trials: Trials, changes: readonly Change[], smaller: readonly Sm
   return attempts.length === smaller.length ? { changes, attempts } : undefined;
 }
 
-/** The changes without one; a group is given up with the role that needs it. */
+/** Removes one change. Removing a role change also removes the group change that depends on it. */
 function without(changes: readonly Change[], left: Change): Change[] {
   return changes.filter(
     (change) => change !== left && !(left.field === "role" && change.field === "group" && change.sid === left.sid),
   );
 }
 
-/** The changes with one of them a step nearer to what was; undefined for a group, which is no more and no less. */
+/** Returns the changes with one of them reduced by one step. Undefined for a group change, which has no size. */
 function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): Smaller | undefined {
   if (change.field === "group") return undefined;
   const instead = smallerThan(trials, change);
@@ -69,14 +69,14 @@ function replaced(changes: readonly Change[], change: Change, instead: Change): 
   return changes.map((other) => (other === change ? instead : other));
 }
 
-/** null when nothing lies between the change and what was. */
+/** Returns the next smaller version of a change, or null if the next smaller value is the original one. */
 function smallerThan({ cluster, sid }: Trials, change: Change): Change | null {
   if (change.field === "start") return laterStart(change.order, startOrder(cluster), sid);
   const range = rangeOf(cluster, change);
   return range && range.value - range.was > 1n ? withValue(change, range.value - 1n) : null;
 }
 
-/** The order in which the server starts one step later; null when that is as it was. */
+/** Returns the start order with the server one step later, or null if that would be its original position. */
 function laterStart(order: StartOrder, was: StartOrder, sid: number): Change | null {
   const place = (sids: StartOrder) => sids.findIndex((step) => step.includes(sid));
   const next = place(order) + 1;
@@ -84,10 +84,9 @@ function laterStart(order: StartOrder, was: StartOrder, sid: number): Change | n
 }
 
 /**
- * The changes with a smaller value for one of them, with which the server still wins: the least, found by halving
- * what lies between it and what was.
+ * Finds by binary search the lowest value of one change with which the server still wins, and returns the new changes.
  *
- * @param smaller with the next smaller value the server is known to win
+ * @param smaller a reduced set of changes with which the server is known to win
  */
 function lowered(trials: Trials, changes: readonly Change[], smaller: Smaller): readonly Change[] {
   const { change } = smaller;
@@ -102,7 +101,7 @@ function lowered(trials: Trials, changes: readonly Change[], smaller: Smaller): 
   return replaced(changes, change, withValue(change, high));
 }
 
-/** A number that can be made smaller, down to what it was. */
+/** Returns the original and the new value of a zxid or epoch change. Undefined for other changes. */
 function rangeOf(cluster: Cluster, change: Change): { was: bigint; value: bigint } | undefined {
   const server = "sid" in change ? cluster.servers.find(({ sid }) => sid === change.sid) : undefined;
   if (!server || (change.field !== "zxid" && change.field !== "epoch")) return undefined;

@@ -7,14 +7,17 @@ import { proposeFixes } from "./fixes.ts";
 import { minimizeChanges } from "./minimize-changes.ts";
 import { type RerunnableScenario, Trials } from "./trials.ts";
 
-/** Each fix undoes one loss; a server rarely loses in more than four ways, but may need many others up. */
+/**
+ * Maximum number of fixes in one search. A server rarely loses for more than four reasons, but may need many other
+ * servers up.
+ */
 const maxFixes = 30;
 
 /**
- * The smallest change with which a server wins: each loss in turn is undone by the least that does it, and whatever
- * turns out to be more than needed is taken back. Nothing is claimed that has not been run.
+ * Finds the smallest change that makes a server win. It fixes one reason for the loss at a time, then removes whatever
+ * proves unnecessary. Every result is confirmed by a simulation.
  *
- * @param sid of one that does not lead
+ * @param sid a server that is not the leader
  */
 export function findSmallestChange(again: RerunnableScenario, sid: number): SmallestChange {
   const trials = new Trials(again, sid);
@@ -36,13 +39,16 @@ export function findSmallestChange(again: RerunnableScenario, sid: number): Smal
   return stopped(trials, changes, "not-found");
 }
 
-/** The changes, with others in place of those that change the same. */
+/** Adds `others` to `changes`, replacing any change that sets the same value. */
 export function mergeChanges(changes: readonly Change[], others: readonly Change[]): Change[] {
   const replaced = new Set(others.map(targetOf));
   return [...changes.filter((change) => !replaced.has(targetOf(change))), ...others];
 }
 
-/** Whether changes let the server lose in another way, to another vote, or with more servers up. */
+/**
+ * Returns a test for whether changes make progress: the server loses for another reason, to another vote, or with more
+ * servers up.
+ */
 function advances(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
     const explanation = trials.of(changes)?.run.explanation;
@@ -87,7 +93,11 @@ function stopped(trials: Trials, changes: readonly Change[], reason: NoChange, a
   return { kind: "none", reason, changes: told, text: formatChanges(changes), ...(after && { after }) };
 }
 
-/** @param tried whether there was anything to try */
+/**
+ * Returns the reason why the search stopped at this loss.
+ *
+ * @param tried true if there were candidate fixes for it
+ */
 function reasonOf({ criterion, winner }: Loss, tried: boolean): NoChange {
   if (criterion === "cut-off" || criterion === "no-election") return criterion;
   if (criterion === "short") return "no-quorum";

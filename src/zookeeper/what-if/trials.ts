@@ -4,9 +4,15 @@ import { type Change, formatChanges } from "../../scenario/model/what-if-change.
 import { finalLeaderOf } from "../explain/first-divergence.ts";
 import type { ExplainedRun } from "./facts.ts";
 
-/** How a scenario is changed and run; handed in, so that nothing here knows how. */
+/**
+ * Functions that change and run a scenario. The caller supplies them, so this folder does not depend on the simulator.
+ */
 export interface Runner {
-  /** @throws {InputError} when there is no such cluster */
+  /**
+   * Returns the cluster with the changes applied.
+   *
+   * @throws {InputError} if the changed cluster is invalid
+   */
   change(cluster: Cluster, changes: readonly Change[]): Cluster;
   /** Simulates the cluster and explains what happens. */
   run(cluster: Cluster): ExplainedRun;
@@ -18,23 +24,23 @@ export interface RerunnableScenario extends Runner {
   readonly before: ExplainedRun;
 }
 
-/** A changed scenario and what it came to. */
+/** A changed cluster and the result of running it. */
 interface Trial {
   readonly cluster: Cluster;
   readonly run: ExplainedRun;
 }
 
-/** Bounds the search of one server; the built-in scenarios take about ten. */
+/** Maximum number of runs in the search for one server. The built-in scenarios need about ten. */
 export const maxRuns = 300;
 
-/** Runs a scenario with changes, each set of them once. */
+/** Runs a scenario with different sets of changes, and caches the result of each set. */
 export class Trials {
   readonly cluster: Cluster;
   readonly sid: number;
   readonly #runner: Runner;
   readonly #known = new Map<string, Trial | undefined>();
 
-  /** @param before what the cluster comes to without changes */
+  /** @param sid the server that the search tries to make the leader */
   constructor({ cluster, before, ...runner }: RerunnableScenario, sid: number) {
     this.cluster = cluster;
     this.sid = sid;
@@ -42,7 +48,7 @@ export class Trials {
     this.#known.set("", { cluster, run: before });
   }
 
-  /** What the changes come to; undefined when there is no such scenario, or too many have been run. */
+  /** Runs the scenario with these changes. Returns undefined if they make it invalid, or if `maxRuns` is reached. */
   of(changes: readonly Change[]): Trial | undefined {
     const key = formatChanges(changes);
     if (!this.#known.has(key)) this.#known.set(key, this.#known.size < maxRuns ? this.#try(changes) : undefined);

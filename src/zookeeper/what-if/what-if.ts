@@ -6,8 +6,9 @@ import type { WhatIf } from "./facts.ts";
 import type { Runner } from "./trials.ts";
 
 /**
- * A scenario, the same with changes, and where they part.
- * @throws {InputError} when the cluster cannot be changed so
+ * Runs a scenario without and with the changes, and finds the first difference between the runs.
+ *
+ * @throws {InputError} if the changes make the cluster invalid
  */
 export function runWhatIf(cluster: Cluster, changes: readonly Change[], { change, run }: Runner): WhatIf {
   const [before, after] = [run(cluster), run(change(cluster, changes))];

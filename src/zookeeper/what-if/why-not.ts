@@ -4,10 +4,10 @@ import { findSmallestChange } from "./smallest-change.ts";
 import type { RerunnableScenario } from "./trials.ts";
 
 /**
- * Why a server does not lead, and the smallest change with which it would.
+ * Explains why a server is not the leader, and finds the smallest change that would make it win.
  *
- * @param what the scenario; of what cannot be run again, as what logs of real servers tell, the explanation alone
- * @param sid of a configured server
+ * @param what the scenario, or only the explanation if the input (such as real logs) cannot be run again
+ * @param sid a configured server
  */
 export function runWhyNot(what: RerunnableScenario | Explanation, sid: number): WhyNot {
   const before = "before" in what ? what.before.explanation : what;
@@ -22,7 +22,7 @@ export function runWhyNot(what: RerunnableScenario | Explanation, sid: number): 
   return { sid, before, loss, isBack, gaveUp: gaveUp(before, loss), smallest };
 }
 
-/** Where it changed to the vote that won: the last time that it did. */
+/** Returns the last fact in which the server switched its vote to the winner, or null if there is none. */
 function gaveUp({ parts }: Explanation, { sid, winner }: Loss): VoteChangedFact | ElectionJoinedFact | null {
   const changes = parts.flatMap(({ facts }) =>
     facts.filter((fact) => fact.kind === "vote-changed" || fact.kind === "election-joined"),
