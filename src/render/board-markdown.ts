@@ -1,13 +1,13 @@
 import type { Board, BoardCell, BoardRow } from "./board/board.ts";
 import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns } from "./board/columns.ts";
 
-/** A page has room for so many servers side by side. */
+/** Maximum number of server columns before identical ones are merged. */
 const widest = 12;
 
 /**
- * The board as a GitHub-flavoured table. Changed votes are bold; a row without cells stands in its first column.
+ * Renders a board as a GitHub-flavoured Markdown table, with changed votes in bold.
  *
- * @param asText makes text of what Markdown would take as markup
+ * @param asText escapes Markdown's special characters
  */
 export function boardToMarkdown(board: Board, join: HeaderJoiner, asText: (text: string) => string): string {
   const { columns, counts, rows } =

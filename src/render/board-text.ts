@@ -12,31 +12,30 @@ import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./width.ts";
 
 type TextStyle = Pick<Style, "chalk" | "width">;
 
-/** A label longer than this is broken, so that the columns stay near. */
+/** Maximum width of a row label. Longer labels are wrapped, so that the columns stay close to them. */
 const widestLabel = 30;
 const narrowestLabel = 12;
-/** Before a cell: a blank, and the place of the `*`. */
+/** Width of the space before a cell: one space, plus room for the `*` that marks a change. */
 const margin = 2;
 
-/** A board as it is written, and how far its columns stand apart. */
+/** One possible layout of a board: its cell texts and the gap between its columns. */
 interface Candidate {
   readonly board: Board;
   readonly gap: 1 | 2;
-  /** What its cells mean, where the lines above the board do not say it. */
+  /** An extra legend for abbreviated cells. */
   readonly legend?: string | undefined;
   /** Maximum width of a column heading; a longer one takes several lines. Absent: headings are not wrapped. */
   readonly maxHeadWidth?: number;
 }
 
 /**
- * The board as lines no wider than the style's width. Where the servers do not fit side by side, the columns stand nearer,
- * cells are written shorter, those with the same story share a column, and at last there are several boards below each
- * other.
+ * Renders a board as lines that fit the style's width. If it is too wide, it tries narrower gaps, abbreviated cells and
+ * merging identical columns. As a last resort, it splits the columns over several boards.
  */
 export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle): string[] {
   const whole = dropShortOnlyRows(board);
   const { tight, narrow, short, shortest } = board.legends ?? {};
-  // Who shares a column shows that it votes for itself, and no numbers: these have rows of their own.
+  // A merged column shows only that each server votes for itself. The numbers then get their own rows.
   const neighbours = mergeEqualColumns(board, join, true);
   const alike = mergeEqualColumns(board, join, false);
   const shared = mergeEqualColumns(whole, join, false);
@@ -88,12 +87,12 @@ function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[
   return best?.lines;
 }
 
-/** That board, and where its cells are still told apart, with its columns nearer to each other. */
+/** Returns the layout with the normal gap, plus one with a narrow gap if the cells stay distinguishable. */
 function nearer(board: Board, legend?: string): Candidate[] {
   const widths = columnWidths({ board, gap: margin });
   const hasRoom = board.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
-      // A blank must be left before each `*`, and cells of several words would run together.
+      // Each `*` needs a space before it, and cells with several words would run together.
       const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
       return isApart && (tight !== undefined || !text.includes(" "));
     }),
@@ -117,7 +116,7 @@ function countWidth({ counts, rows }: Board, gap = margin): number {
   return gap + maxOf([counts, ...rows.map(({ count }) => count ?? "")].map(widthOf));
 }
 
-/** Columns that are taken by everything but the labels. */
+/** Returns the width of everything except the label column. */
 function bodyWidth(candidate: Candidate): number {
   const { board, gap } = candidate;
   return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(board, gap);

@@ -24,7 +24,7 @@ function blockMarkdown(block: Block): string {
     case "entry": {
       if (block.step !== undefined) return `  ${block.step}. ${escaped(block.text)}`;
       const label = block.label ? `**${escaped(block.label)}** ` : "";
-      // In Markdown a changed vote is bold and has no star, so its reason needs none.
+      // Markdown shows a changed vote in bold instead of with a `*`, so drop the `*` from its reason too.
       return `- ${label}${escaped(block.text.replace(/^\* /, ""))}${block.note === undefined ? "" : ` (${escaped(block.note)})`}`;
     }
     case "command":

@@ -1,11 +1,11 @@
 /**
- * The board: an election as a table with a column a server, time running down, and in each cell what that server then is
- * or votes. Protocols make it from a trace; here it is only drawn.
+ * An election as a table with one column per server and time running downwards. Each cell shows a server's state or
+ * vote. Protocols build boards from traces; this folder only draws them.
  */
 export interface Board {
-  /** What stands above each column. */
+  /** The column headings. */
   readonly columns: readonly string[];
-  /** Above the counts; absent where nothing is counted. */
+  /** Heading of the count column. Absent if the board has no counts. */
   readonly counts?: string;
   readonly rows: readonly BoardRow[];
   /** Explains the cells in each of their shorter forms. */
@@ -17,61 +17,63 @@ export type CellForm = "tight" | "narrow" | "short" | "shortest";
 
 export interface BoardRow {
   readonly label: string;
-  /** What belongs to the row of a step, such as a round of votes, is indented below it. */
+  /** Whether the row is indented under a step's row, as a round of votes is. */
   readonly within?: boolean;
-  /** One a column; none where the label says all, such as who reaches whom. */
+  /** One cell per column. Empty if the row has only a label, such as a network partition. */
   readonly cells: readonly BoardCell[];
   readonly count?: string;
   /** Replaces `count` if the cells are shortened. */
   readonly shortCount?: string;
-  /** Shown only where the cells above are written short, and no longer say it. */
+  /** Whether to show this row only if the cells are abbreviated, to supply the values that they omit. */
   readonly onlyShort?: boolean;
-  /** Whether the count is enough. */
+  /** Whether `count` is enough to decide the election. */
   readonly decides?: boolean;
-  /** For pictures: votes that were taken over since the row above. */
+  /** The votes that were adopted since the row above. Pictures draw them as arrows. */
   readonly taken?: readonly AdoptedVote[];
-  /** For pictures: whose votes of the row above made somebody the leader. */
+  /** The votes in the row above that elected a leader. Pictures draw them as arrows. */
   readonly elected?: ElectedBy;
 }
 
-/** A server took over another one's vote. Columns count from 0. */
+/** The server in column `to` adopted the vote of the server in column `from`. Columns are numbered from 0. */
 export interface AdoptedVote {
   readonly from: number;
   readonly to: number;
-  /** What decided between the votes in the two cells: `zxid 8 > 7`. */
+  /** The comparison that decided between the two votes, such as `zxid 8 > 7`. */
   readonly why: string;
-  /** Whether no other vote that lost by the same field came closer. */
+  /** Whether the losing vote was the closest among those that lost on the same field. */
   readonly closest: boolean;
 }
 
 export interface ElectedBy {
   readonly leader: number;
-  /** Columns of the servers that voted for it, its own among them. */
+  /** The columns of the servers that voted for the leader, including its own. */
   readonly voters: readonly number[];
-  /** `3 of 5 votes` */
+  /** The vote count as text, such as `3 of 5 votes`. */
   readonly count: string;
-  /** What passed before the leader was sure, in a line or two, and how long, in ms; 0 where it did not wait. */
+  /**
+   * One or two lines that describe the leader's wait before it decided. `waitMs` is its length, or 0 if there was none.
+   */
   readonly wait: readonly string[];
   readonly waitMs: number;
 }
 
-/** What a cell shows, for pictures. `elected` is a leader that does not serve yet. */
+/** The shape of a cell in pictures. `elected` is a leader that does not serve yet. */
 export type CellShape = "leads" | "elected" | "follows" | "vote" | "down" | "off";
 
 export interface BoardCell {
   readonly text: string;
-  /** Where there is no room for the text: the same without blanks, a part of it, and the least that tells something. */
+  /** The text without spaces, for narrow layouts. `short` and `shortest` are further abbreviations. */
   readonly tight?: string;
   readonly short?: string;
   readonly shortest?: string;
-  /** What neighbours with the same story show in the column that they share, where it differs from the text. */
+  /** The text to show if this column is merged with others. Defaults to `text`. */
   readonly shared?: string;
-  /** It differs from the cell above: a changed vote. */
+  /** Whether the server changed its vote since the row above. */
   readonly changed?: boolean;
   readonly tone?: "leads" | "gone" | "same";
-  /** Without it: as its tone says, else a vote. */
+  /** The shape in pictures. By default it follows from `tone`, or else is `vote`. */
   readonly shape?: CellShape;
-  /** It is what the trace tells of its server up to this line; the header is line 1. */
+  /** The trace line up to which this cell reflects the server's state. The header is line 1. */
   readonly line?: number;
 }
 

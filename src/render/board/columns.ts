@@ -1,9 +1,9 @@
 import type { Board, BoardCell, BoardRow, CellForm } from "./board.ts";
 
-/** Some columns side by side, and how the label of what they share is written. */
+/** Builds the heading of a merged column from the headings of its original columns. */
 export type HeaderJoiner = (heads: readonly string[]) => string;
 
-/** What two columns must have in common to become one. */
+/** Returns a key that is equal for columns that can be merged. */
 function storyOf({ rows }: Board, column: number): string {
   return rows
     .map(({ cells }) => {
@@ -14,9 +14,9 @@ function storyOf({ rows }: Board, column: number): string {
 }
 
 /**
- * Servers with the same story share a column.
+ * Merges columns that have identical cells.
  *
- * @param neighbours whether only those that stand side by side do
+ * @param neighbours whether to merge only adjacent columns
  */
 export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: boolean): Board {
   const groups: { readonly story: string; readonly columns: number[] }[] = [];
@@ -44,7 +44,7 @@ export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: 
   };
 }
 
-/** The row's arrows between other columns. */
+/** Remaps a row's arrows to the merged columns. */
 function moved(row: BoardRow, placeOf: (column: number) => number): BoardRow {
   const { taken, elected } = row;
   const once = (columns: readonly number[]) => [...new Set(columns.map(placeOf))];
@@ -68,7 +68,7 @@ function shared({ cells }: BoardRow) {
   };
 }
 
-/** Without the rows that are there only for short cells. */
+/** Removes the rows that are needed only when cells are abbreviated. */
 export function dropShortOnlyRows(board: Board): Board {
   return { ...board, rows: board.rows.filter(({ onlyShort }) => !onlyShort) };
 }
@@ -90,7 +90,7 @@ export function shortenCells(board: Board, form: CellForm): Board {
   return { ...board, rows };
 }
 
-/** The columns from one up to another, which is left out. */
+/** Returns the board with only the columns `from` (inclusive) to `to` (exclusive). */
 export function sliceColumns(board: Board, from: number, to: number): Board {
   return {
     ...board,

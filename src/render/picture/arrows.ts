@@ -1,11 +1,11 @@
-/** Arrows between two rows: a level rail from the sender, and straight down into each receiver. */
+/** Arrows between two rows: a horizontal line from the sender, with a branch down to each receiver. */
 import type { AdoptedVote, ElectedBy } from "../board/board.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
 import type { Layout, RowPosition } from "./layout.ts";
 import { svgElement } from "./svg.ts";
 import { drawCentredText, drawText, fitText } from "./text.ts";
 
-/** Votes that were taken over, orange; the comparison lies on the last piece of each arrow. */
+/** Draws orange arrows for adopted votes, each labelled with the comparison that decided it. */
 export function drawVoteArrows(
   taken: readonly AdoptedVote[],
   { top, gap, label = 0 }: RowPosition,
@@ -33,7 +33,7 @@ export function drawVoteArrows(
   });
 }
 
-/** The votes that elected a leader, blue: collected on a rail, with their count; the wait is a break in every lane. */
+/** Draws blue arrows for the votes that elected a leader, with their count. A wait is shown as a break in each lane. */
 export function drawElectionArrows(
   { leader, voters, count, wait }: ElectedBy,
   { top, gap }: RowPosition,
@@ -70,7 +70,7 @@ function arrowhead(x: number, tip: number, colour: Colour): string {
   return svgElement("path", { d: `M${x - 7} ${tip - 12}H${x + 7}L${x} ${tip - 1}Z`, ...paintAttributes(colour) });
 }
 
-/** Time passes: two short slashes through a lane. */
+/** Draws two short slashes across a lane to show that time passes. */
 function slashes(x: number, y: number): string {
   const d = `M${x - 9} ${y + 2}L${x + 9} ${y - 6}M${x - 9} ${y + 8}L${x + 9} ${y}`;
   const cover = svgElement("rect", { x: x - 4, y: y - 3, width: 8, height: 7, ...paintAttributes("background") });
@@ -80,7 +80,7 @@ function slashes(x: number, y: number): string {
 interface Badge {
   readonly x: number;
   readonly y: number;
-  /** How wide and how high it may be. */
+  /** The maximum width in px. `high` is the maximum height. */
   readonly room: number;
   readonly high: number;
   readonly colour: "changed" | "leader";

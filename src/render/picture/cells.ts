@@ -1,11 +1,11 @@
-/** The cells of a picture, and what stands at the left of a row. */
+/** Draws the cells and row labels of a picture. */
 import type { BoardCell, BoardRow, CellShape } from "../board/board.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
 import type { Layout, RowPosition } from "./layout.ts";
 import { svgElement, wrapToEmWidth } from "./svg.ts";
 import { drawCentredText, drawText, fitText } from "./text.ts";
 
-/** A line down from the cell above, where a server is up in both. */
+/** Draws a vertical line between two rows for each server that is up in both. */
 export function drawLifelines(above: BoardRow, row: BoardRow, place: RowPosition, { lane }: Layout): string[] {
   const isUp = (cell: BoardCell | undefined) => cell !== undefined && !["down", "off"].includes(shapeOf(cell));
   return row.cells.flatMap((cell, column) => {
@@ -18,16 +18,16 @@ export function drawLifelines(above: BoardRow, row: BoardRow, place: RowPosition
 
 interface LabelSpace {
   readonly left: number;
-  /** How wide and how high it may be, in px. */
+  /** The maximum width in px. */
   readonly room: number;
   readonly height: number;
   readonly size: number;
 }
 
-/** So many times smaller a label may be before it is cut. */
+/** The font scale factors to try before a label is truncated. */
 const smaller = [1, 0.9, 0.8, 0.72];
 
-/** What happened, at the left of its row; what belongs to a step is smaller. */
+/** Draws the label to the left of a row. Rows within a step get a smaller label. */
 export function drawRowLabel(
   { label, within }: BoardRow,
   middle: number,
@@ -54,7 +54,7 @@ export function drawRowLabel(
 export interface CellContext {
   readonly place: RowPosition;
   readonly layout: Layout;
-  /** Whether it is the last row. */
+  /** Whether the cell is in the last row. */
   readonly isEnd: boolean;
 }
 
@@ -98,7 +98,7 @@ function look({ changed }: BoardCell, shape: CellShape, isEnd: boolean, high: nu
   }
 }
 
-/** What a cell shows: what it says itself, else what its tone says. */
+/** Returns the cell's shape, deriving it from the tone if it is not set. */
 function shapeOf({ shape, tone }: BoardCell): CellShape {
   return shape ?? (tone === "leads" ? "leads" : tone === "gone" ? "down" : "vote");
 }

@@ -1,6 +1,6 @@
 /**
- * Two accents serve every picture: blue is who leads, orange is a vote that changed and why. Light colours are attributes,
- * for programs that ignore styles; a style changes them where the reader prefers dark.
+ * The colours of all pictures. Blue marks the leader, and orange marks a changed vote with its reason. The light
+ * colours are written as attributes, for viewers that ignore CSS. A style sheet overrides them in dark mode.
  */
 export const colours = {
   background: { light: "#FFFFFF", dark: "#10151C" },
@@ -19,7 +19,7 @@ export const colours = {
 
 export type Colour = keyof typeof colours;
 
-/** Attributes of a shape, with the class by which the dark theme finds it. */
+/** Returns a shape's fill and stroke attributes, with the CSS classes that dark mode uses. */
 export function paintAttributes(fill: Colour | "none", stroke?: Colour): Readonly<Record<string, string>> {
   const classes = [...(fill === "none" ? [] : [`f-${fill}`]), ...(stroke ? [`s-${stroke}`] : [])];
   return {
@@ -29,7 +29,7 @@ export function paintAttributes(fill: Colour | "none", stroke?: Colour): Readonl
   };
 }
 
-/** The style that makes a picture dark where the reader prefers that. */
+/** Returns the CSS that applies the dark colours if the viewer prefers a dark theme. */
 export function darkStyle(): string {
   const rules = Object.entries(colours).map(([name, { dark }]) => `.f-${name}{fill:${dark}}.s-${name}{stroke:${dark}}`);
   return `@media (prefers-color-scheme:dark){${rules.join("")}}`;

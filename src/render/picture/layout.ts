@@ -1,4 +1,4 @@
-/** Where everything stands on a slide, in px. */
+/** Width of a slide in px. */
 import type { Board } from "../board/board.ts";
 
 export const width = 1280;
@@ -7,18 +7,18 @@ export const margin = 48;
 export const labelWidth = 216;
 /** Width of the column with the vote counts, if the board has one. */
 export const countWidth = 120;
-/** Distances between two rows, in px: without arrows, with changed votes, with the votes that elected. */
+/** Vertical gaps in px between rows: with no arrows, with adopted votes, and with the electing votes. */
 const gaps = { plain: 10, taken: 54, elected: 78 };
 const highest = 56;
 const lowest = 34;
-/** What remains widens the gaps, but not more than so many times. */
+/** Maximum factor by which spare height may enlarge the gaps. */
 const widest = 1.62;
-/** Where a slide would be too high, rows may be so low, and gaps so many times narrower, if it fits then. */
+/** The row height and gap factor of the compact layout, which is used only if it makes the slide fit. */
 const tight = { row: 28, gap: 0.6 };
 
-/** Places of the lanes and rows of a picture, in px. */
+/** The positions of a picture's lanes and rows, in px. */
 export interface Layout {
-  /** Middle of a lane, by its column. */
+  /** Returns the x coordinate of the middle of a column's lane. */
   readonly lane: (column: number) => number;
   readonly cellWidth: number;
   readonly rows: readonly RowPosition[];
@@ -28,13 +28,13 @@ export interface Layout {
 export interface RowPosition {
   readonly top: number;
   readonly bottom: number;
-  /** Space above it. */
+  /** The height of the gap above the row. */
   readonly gap: number;
-  /** How much of that its label takes, where it does not stand at the left. */
+  /** The part of the gap that the label takes, if it is drawn above the row. */
   readonly label?: number;
 }
 
-/** How high what stands beside a row may be without touching what stands beside the next ones. */
+/** Returns the maximum height of a row's label that does not overlap the neighbouring labels. */
 export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): number {
   const place = rows[at];
   const gaps = [place, rows[at + 1]].flatMap((one) => (one && one.gap > 0 ? one.gap : []));
@@ -42,8 +42,10 @@ export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): nu
 }
 
 /**
- * @param top the space above the first row
- * @param bottom the space below the last row
+ * Computes the positions of a slide's lanes and rows.
+ *
+ * @param top the space above the first row, in px
+ * @param bottom the space below the last row, in px
  */
 export function computeLayout({ columns, counts, rows }: Board, top: number, bottom: number): Layout {
   const lanes = width - 2 * margin - labelWidth - (counts === undefined ? 0 : countWidth);

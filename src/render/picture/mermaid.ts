@@ -1,4 +1,4 @@
-/** The board as a sequence diagram of Mermaid, which GitHub and many editors draw. */
+/** Renders a slide as a Mermaid sequence diagram, which GitHub and many editors can display. */
 
 import type { BoardCell, BoardRow } from "../board/board.ts";
 import { labelWithCount } from "../board/board.ts";
@@ -21,7 +21,7 @@ export function slideToMermaid({ title, rule, why, board }: Slide): string {
   return `${lines.join("\n  ")}\n`;
 }
 
-/** Votes that were taken over, with what decided; and those that elected somebody. */
+/** Returns a row's arrows: adopted votes with their reasons, and the votes that elected a leader. */
 function messages({ taken = [], elected }: BoardRow, names: readonly string[]): string[] {
   const votes = elected?.voters.filter((voter) => voter !== elected.leader) ?? [];
   return [
@@ -30,7 +30,7 @@ function messages({ taken = [], elected }: BoardRow, names: readonly string[]): 
   ];
 }
 
-/** The cells that say something else than those above. */
+/** Returns the cells whose text differs from the row above. */
 function news({ cells }: BoardRow, above: BoardRow | undefined): { cell: BoardCell; column: number }[] {
   return cells.flatMap((cell, column) => (cell.text === above?.cells[column]?.text ? [] : [{ cell, column }]));
 }
@@ -39,7 +39,7 @@ function note(over: string, text: string): string {
   return `Note over ${over}: ${plain(text)}`;
 }
 
-/** A text in which nothing is a sign of Mermaid's, or markup. */
+/** Escapes the characters that Mermaid would treat as syntax or markup. */
 function plain(text: string): string {
   return text.replace(/[\p{Cc}\s]+/gu, " ").replace(/[#;<%]/g, (sign) => `#${sign.charCodeAt(0)};`);
 }

@@ -1,4 +1,4 @@
-/** The board as a picture. */
+/** The output formats that render a board as a picture. */
 import type { Block } from "../blocks.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import type { Style } from "../style.ts";
@@ -15,11 +15,11 @@ export function isPicture(format: string): format is PictureFormat {
 
 export interface PrintOptions {
   readonly format: "table" | "markdown" | PictureFormat;
-  /** That prints this, where it can be said. */
+  /** The command that produces this output, if known. SVG pictures show it at the bottom. */
   readonly command?: string | undefined;
 }
 
-/** Blocks with a board, in the format that was asked for. */
+/** Renders blocks that contain a board in the requested format. */
 export function printBoard(blocks: readonly Block[], { format, command }: PrintOptions, style: Style): string {
   if (format === "markdown") return blocksToMarkdown(blocks);
   const slide = isPicture(format) ? buildSlide(blocks) : undefined;

@@ -1,4 +1,4 @@
-/** The board as a slide: a lane a server, time running down, arrows for what changed or decided something. */
+/** Draws a board as a slide, with one lane per server, time running downwards, and arrows for decisive votes. */
 
 import type { Block } from "../blocks.ts";
 import type { Board, BoardRow } from "../board/board.ts";
@@ -11,20 +11,20 @@ import { computeLayout, countWidth, type Layout, labelWidth, margin, maxSideLabe
 import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
 import { drawCentredText, drawText, fitText } from "./text.ts";
 
-/** More lanes than these are too narrow to read: servers with the same story share one. */
+/** Maximum number of readable lanes. With more, servers with identical cells share a lane. */
 const mostLanes = 9;
 
-/** What a slide shows, in words. */
+/** The content of a slide. */
 export interface Slide {
   readonly title: string;
-  /** Below the title. */
+  /** The election rule, shown below the title. */
   readonly rule: string;
   readonly board: Board;
-  /** At the end: why it came so. */
+  /** The reason for the result, shown at the bottom. */
   readonly why: string;
 }
 
-/** Blocks with a board as a slide: the first line is its title. */
+/** Builds a slide from blocks, using the first line as its title. Returns undefined if there is no board. */
 export function buildSlide(blocks: readonly Block[]): Slide | undefined {
   const at = blocks.findIndex(({ kind }) => kind === "board");
   const found = blocks[at];
@@ -35,7 +35,7 @@ export function buildSlide(blocks: readonly Block[]): Slide | undefined {
   return { title: title.replace(/[.。]$/, ""), rule, board: shown, why: why.join(" ") };
 }
 
-/** @param command that draws the slide, if it can be said */
+/** Renders a slide as SVG. `command` is the command that produced it, and is shown at the bottom if it fits. */
 export function slideToSvg(slide: Slide, command: string | undefined, language: string): string {
   const board = slide.board.columns.length > maxLanesWithCounts ? withoutCounts(slide.board) : slide.board;
   const rule = wrapToEmWidth(slide.rule, (width - 2 * margin) / 18, 2);
@@ -73,7 +73,7 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
   return `${svgElement("svg", attributes, ...content)}\n`;
 }
 
-/** In one line or two; of a longer title the end stays, which says who leads. */
+/** Wraps a title to at most two lines. If it is too long, the subject is truncated so that the result stays visible. */
 function titleLines(title: string): string[] {
   const em = (width - 2 * margin) / 26;
   const whole = wrapToEmWidth(title, em, 2, true);
@@ -124,7 +124,7 @@ function rowParts(board: Board, row: BoardRow, at: number, layout: Layout): stri
   ];
 }
 
-/** The picture in words, row by row, for those who hear it. */
+/** Describes the picture as text, row by row, for screen readers. */
 function describe({ rule, why, board }: Slide): string {
   const rows = board.rows.map((row) => {
     const { cells } = row;
@@ -132,6 +132,6 @@ function describe({ rule, why, board }: Slide): string {
       "; ",
     );
   });
-  // Sentences have their full stop, and rows have none.
+  // Rows need a full stop, but the sentences already have one, so remove the duplicates.
   return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");
 }

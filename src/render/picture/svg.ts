@@ -1,8 +1,8 @@
-/** SVG as text: elements with their attributes; texts never become markup. */
+/** Helpers that build SVG markup, and that escape, measure and wrap its text. */
 
 type Value = string | number | undefined;
 
-/** An element; `undefined` attributes are left out. */
+/** Returns the markup of an SVG element. Attributes with the value `undefined` are omitted. */
 export function svgElement(name: string, attributes: Readonly<Record<string, Value>>, ...children: string[]): string {
   const written = Object.entries(attributes).flatMap(([key, value]) =>
     value === undefined ? [] : [` ${key}="${escapeXml(typeof value === "number" ? rounded(value) : value)}"`],
@@ -11,7 +11,7 @@ export function svgElement(name: string, attributes: Readonly<Record<string, Val
   return children.length === 0 ? `${start}/>` : `${start}>${children.join("")}</${name}>`;
 }
 
-/** A text as content of an element or as the value of an attribute. Control characters are in no XML. */
+/** Escapes text for XML content or attributes. Control characters are not valid XML, so they become spaces. */
 export function escapeXml(text: string): string {
   return text
     .replace(/[\p{Cc}\p{Cs}\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu, " ")
@@ -22,7 +22,7 @@ function rounded(value: number): string {
   return String(Math.round(value * 10) / 10);
 }
 
-/** About how wide a text is, in em of its font: the reader's font may be a wide one. */
+/** Estimates a string's width in em. The estimate is generous, because the viewer's font may be wide. */
 export function emWidth(text: string, bold = false): number {
   let width = 0;
   for (const character of text) {
@@ -36,10 +36,10 @@ export function emWidth(text: string, bold = false): number {
   return bold ? width * 1.08 : width;
 }
 
-/** The text in lines of so many em; a word that is longer stands alone, and is cut. */
+/** Wraps text into at most `most` lines that are `em` wide. Excess text and overlong words are truncated with "…". */
 export function wrapToEmWidth(text: string, em: number, most: number, bold = false): string[] {
   const found: string[] = [];
-  // Chinese may be broken between any two characters, but not before a sign.
+  // Chinese may break between any two characters, but not before punctuation.
   const words = text.match(/[\u2e80-\u9fff](?:[，。、：；）」！？]*)|[^\s\u2e80-\u9fff]+[、。]*\s*|\s+/gu) ?? [];
   let line = "";
   for (const word of words) {

@@ -10,7 +10,7 @@ interface Look {
   readonly anchor?: "middle" | "end";
 }
 
-/** A line of text. */
+/** Draws one line of text. */
 export function drawText(line: string, { x, y, size, weight = 400, colour = "text", anchor }: Look): string {
   const attributes = {
     x,
@@ -23,30 +23,32 @@ export function drawText(line: string, { x, y, size, weight = 400, colour = "tex
   return svgElement("text", attributes, escapeXml(line));
 }
 
-/** Between two lines, in sizes of the font. */
+/** Line height, as a multiple of the font size. */
 const leading = 1.15;
-/** What can still be read from the back of a room, in px of a slide 1280 px wide. */
+/** The smallest font size that is readable from the back of a room, in px on a slide 1280 px wide. */
 const legible = 13;
 
 interface Room {
   readonly width: number;
   readonly height: number;
-  /** The largest size of the font. */
+  /** The maximum font size, in px. */
   readonly most: number;
   readonly isBold: boolean;
 }
 
-/** Words in one line or two. */
+/** Text that has been fitted into a box, on one or two lines. */
 export interface FittedText {
   readonly lines: readonly string[];
-  /** Of the font, in px. */
+  /** The font size, in px. */
   readonly size: number;
-  /** Of the longest line, and of all, in px. */
+  /** The width of the longest line, in px. */
   readonly width: number;
   readonly height: number;
 }
 
-/** Words in one line where they can be read so, else in whichever lines are largest. */
+/**
+ * Fits text into a box. Uses one line if that is legible, and otherwise the line break that allows the largest font.
+ */
 export function fitText(words: string, { width, height, most, isBold }: Room): FittedText {
   const blanks = [...words.matchAll(/ /g)].map(({ index }) => [words.slice(0, index), words.slice(index + 1)]);
   const way = (lines: readonly string[]): FittedText => {
@@ -59,7 +61,7 @@ export function fitText(words: string, { width, height, most, isBold }: Room): F
   return blanks.map(way).reduce((best, other) => (other.size > best.size ? other : best), one);
 }
 
-/** The lines one below the other, with their middle at x and y. */
+/** Draws the lines of fitted text, centred on `x` and `y`. */
 export function drawCentredText({ lines, size }: FittedText, { x, y, ...look }: Omit<Look, "size" | "anchor">): string {
   const first = y + size * 0.36 - ((lines.length - 1) * size * leading) / 2;
   return lines
