@@ -2,7 +2,7 @@ import type { Board, BoardCell, BoardRow } from "./board/board.ts";
 import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns } from "./board/columns.ts";
 
 /** Maximum number of server columns before identical ones are merged. */
-const widest = 12;
+const maxColumns = 12;
 
 /**
  * Renders a board as a GitHub-flavoured Markdown table, with changed votes in bold.
@@ -11,7 +11,9 @@ const widest = 12;
  */
 export function boardToMarkdown(board: Board, join: HeaderJoiner, asText: (text: string) => string): string {
   const { columns, counts, rows } =
-    board.columns.length > widest ? mergeEqualColumns(dropShortOnlyRows(board), join, false) : dropShortOnlyRows(board);
+    board.columns.length > maxColumns
+      ? mergeEqualColumns(dropShortOnlyRows(board), join, false)
+      : dropShortOnlyRows(board);
   const head = ["", ...columns, ...(counts === undefined ? [] : [counts])];
   const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |`;
   const rowText = ({ label, within, cells, count }: BoardRow) => {

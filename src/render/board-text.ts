@@ -13,8 +13,8 @@ import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./width.ts";
 type TextStyle = Pick<Style, "chalk" | "width">;
 
 /** Maximum width of a row label. Longer labels are wrapped, so that the columns stay close to them. */
-const widestLabel = 30;
-const narrowestLabel = 12;
+const maxLabelWidth = 30;
+const minLabelWidth = 12;
 /** Width of the space before a cell: one space, plus room for the `*` that marks a change. */
 const margin = 2;
 
@@ -40,27 +40,27 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
   const alike = mergeEqualColumns(board, join, false);
   const shared = mergeEqualColumns(whole, join, false);
   // The first candidates keep every vote whole.
-  const complete = [...nearer(whole), ...nearer(shortenCells(whole, "tight"), tight)];
+  const complete = [...withGapVariants(whole), ...withGapVariants(shortenCells(whole, "tight"), tight)];
   const best = shortestOf(complete, style);
   if (best) return best;
   const candidates: Candidate[] = [
-    ...(narrow === undefined ? [] : nearer(shortenCells(whole, "narrow"), narrow)),
-    ...nearer(shortenCells(board, "short"), short),
+    ...(narrow === undefined ? [] : withGapVariants(shortenCells(whole, "narrow"), narrow)),
+    ...withGapVariants(shortenCells(board, "short"), short),
     { board: neighbours, gap: margin },
     { board: shortenCells(neighbours, "short"), gap: margin, legend: short },
     { board: alike, gap: margin },
     ...(narrow === undefined ? [] : [{ board: shortenCells(alike, "narrow"), gap: margin, legend: narrow } as const]),
     { board: shortenCells(alike, "short"), gap: margin, legend: short },
-    ...nearer(shortenCells(board, "shortest"), shortest),
+    ...withGapVariants(shortenCells(board, "shortest"), shortest),
     { board: shared, gap: margin },
-    ...(narrow === undefined ? [] : nearer(shortenCells(shared, "narrow"), narrow)),
+    ...(narrow === undefined ? [] : withGapVariants(shortenCells(shared, "narrow"), narrow)),
     { board: shortenCells(shared, "short"), gap: margin, legend: short },
   ];
-  const fitting = candidates.find((candidate) => leastWidth(candidate) <= style.width);
-  if (fitting) return lines(fitting, style);
+  const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
+  if (fitting) return drawCandidate(fitting, style);
   const wide = candidates.at(-1)?.board ?? board;
   // The heading of a shared column lists its servers, and can be wider than the whole line.
-  const maxHeadWidth = Math.max(narrowestLabel, style.width - leastLabelWidth(wide) - margin - countWidth(wide));
+  const maxHeadWidth = Math.max(minLabelWidth, style.width - requiredLabelWidth(wide) - margin - countWidth(wide));
   const part = (from: number, to: number): Candidate => ({
     board: sliceColumns(wide, from, to),
     gap: margin,
@@ -69,8 +69,8 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
   const parts: string[][] = [];
   for (let from = 0; from < wide.columns.length; ) {
     let to = from + 1;
-    while (to < wide.columns.length && leastWidth(part(from, to + 1)) <= style.width) to++;
-    parts.push(from > 0 ? [""] : [], lines(part(from, to), style));
+    while (to < wide.columns.length && requiredWidth(part(from, to + 1)) <= style.width) to++;
+    parts.push(from > 0 ? [""] : [], drawCandidate(part(from, to), style));
     from = to;
   }
   return parts.flat();
@@ -79,8 +79,8 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
 /** Draws the candidate that fits and needs the fewest lines. Abbreviated cells must save more than a line or two. */
 function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[] | undefined {
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
-  for (const candidate of candidates.filter((one) => leastWidth(one) <= style.width)) {
-    const drawn = lines(candidate, style);
+  for (const candidate of candidates.filter((one) => requiredWidth(one) <= style.width)) {
+    const drawn = drawCandidate(candidate, style);
     const cost = drawn.length + (candidate.board === candidates[0]?.board ? 0 : 2);
     if (!best || cost < best.cost) best = { lines: drawn, cost };
   }
@@ -88,7 +88,7 @@ function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[
 }
 
 /** Returns the layout with the normal gap, plus one with a narrow gap if the cells stay distinguishable. */
-function nearer(board: Board, legend?: string): Candidate[] {
+function withGapVariants(board: Board, legend?: string): Candidate[] {
   const widths = columnWidths({ board, gap: margin });
   const hasRoom = board.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
@@ -122,31 +122,31 @@ function bodyWidth(candidate: Candidate): number {
   return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(board, gap);
 }
 
-function leastWidth(candidate: Candidate): number {
-  return leastLabelWidth(candidate.board) + bodyWidth(candidate);
+function requiredWidth(candidate: Candidate): number {
+  return requiredLabelWidth(candidate.board) + bodyWidth(candidate);
 }
 
-function leastLabelWidth(board: Board): number {
+function requiredLabelWidth(board: Board): number {
   const { rows } = board;
   const words = rows.flatMap((row) => (row.cells.length > 0 ? [indentOf(row).length + widestWord(row.label)] : []));
-  const least = Math.min(Math.max(narrowestLabel, maxOf(words)), widestLabel);
+  const least = Math.min(Math.max(minLabelWidth, maxOf(words)), maxLabelWidth);
   return Math.min(labelWidth(board), least);
 }
 
 function labelWidth({ rows }: Board): number {
   const widths = rows.flatMap((row) => (row.cells.length > 0 ? [indentOf(row).length + widthOf(row.label)] : []));
-  return Math.min(widestLabel, Math.max(0, maxOf(widths)));
+  return Math.min(maxLabelWidth, Math.max(0, maxOf(widths)));
 }
 
 function indentOf({ within }: BoardRow): string {
   return within ? "   " : " ";
 }
 
-function lines(candidate: Candidate, { chalk, width }: TextStyle): string[] {
+function drawCandidate(candidate: Candidate, { chalk, width }: TextStyle): string[] {
   const { board, gap, legend } = candidate;
   const widths = columnWidths(candidate);
   // If a single column is too wide for the line, the line overflows and the labels stay readable.
-  const labels = Math.min(labelWidth(board) + margin - gap, Math.max(narrowestLabel, width - bodyWidth(candidate)));
+  const labels = Math.min(labelWidth(board) + margin - gap, Math.max(minLabelWidth, width - bodyWidth(candidate)));
   const pad = (text: string, to: number) => text + " ".repeat(Math.max(0, to - widthOf(text)));
   const blanks = " ".repeat(gap);
   const heads = headLines(candidate);
@@ -166,7 +166,7 @@ function lines(candidate: Candidate, { chalk, width }: TextStyle): string[] {
     const cells = row.cells.map((cell, column) => {
       const mark = cell.changed ? chalk.yellow.bold("*") : " ";
       const space = " ".repeat(gap - 1);
-      return `${space}${mark}${toned(cell, chalk)}${" ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell.text)))}`;
+      return `${space}${mark}${colourCell(cell, chalk)}${" ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell.text)))}`;
     });
     const count = row.count === undefined ? "" : blanks + (row.decides ? chalk.green(row.count) : row.count);
     const line = `${pad(indent + first, labels)}${cells.join("")}${count}`;
@@ -175,7 +175,7 @@ function lines(candidate: Candidate, { chalk, width }: TextStyle): string[] {
   return [...(legend === undefined ? [] : wrap(legend, width)), ...head, ...body];
 }
 
-function toned({ text, tone, changed }: BoardCell, chalk: Style["chalk"]): string {
+function colourCell({ text, tone, changed }: BoardCell, chalk: Style["chalk"]): string {
   if (changed) return chalk.yellow.bold(text);
   if (tone === "leads") return chalk.green.bold(text);
   if (tone === "gone") return chalk.red(text);

@@ -43,7 +43,7 @@ export function localizeText(text: unknown, language: string): string | undefine
   return localizeText(own ?? ("en" in text ? text.en : undefined), language);
 }
 
-interface Headed {
+interface SectionStart {
   readonly step: { readonly action: StepAction } | null | undefined;
   readonly start: number;
   /** Timestamp of the section's first log line, if the trace was built from logs. */
@@ -56,7 +56,7 @@ interface Headed {
  * @param number the step's position in the scenario
  */
 export function buildHeadingBlock(
-  { step, start, at }: Headed,
+  { step, start, at }: SectionStart,
   number: number,
   of: number,
   messages: TableMessages,

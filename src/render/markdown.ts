@@ -14,44 +14,46 @@ export function blocksToMarkdown(blocks: readonly Block[]): string {
 function blockMarkdown(block: Block): string {
   switch (block.kind) {
     case "title":
-      return `## ${escaped(block.text)}${block.note === undefined ? "" : `\n\n${escaped(block.note)}`}`;
+      return `## ${escapeMarkdown(block.text)}${block.note === undefined ? "" : `\n\n${escapeMarkdown(block.note)}`}`;
     case "heading":
-      return `### ${escaped(block.text)}${block.note === undefined ? "" : ` (${escaped(block.note)})`}`;
+      return `### ${escapeMarkdown(block.text)}${block.note === undefined ? "" : ` (${escapeMarkdown(block.note)})`}`;
     case "subheading":
-      return `**${escaped(block.text)}**${block.note === undefined ? "" : ` ${escaped(block.note)}`}`;
+      return `**${escapeMarkdown(block.text)}**${block.note === undefined ? "" : ` ${escapeMarkdown(block.note)}`}`;
     case "line":
-      return block.tone === "strong" || block.tone === "bad" ? `**${escaped(block.text)}**` : escaped(block.text);
+      return block.tone === "strong" || block.tone === "bad"
+        ? `**${escapeMarkdown(block.text)}**`
+        : escapeMarkdown(block.text);
     case "entry": {
-      if (block.step !== undefined) return `  ${block.step}. ${escaped(block.text)}`;
-      const label = block.label ? `**${escaped(block.label)}** ` : "";
+      if (block.step !== undefined) return `  ${block.step}. ${escapeMarkdown(block.text)}`;
+      const label = block.label ? `**${escapeMarkdown(block.label)}** ` : "";
       // Markdown shows a changed vote in bold instead of with a `*`, so drop the `*` from its reason too.
-      return `- ${label}${escaped(block.text.replace(/^\* /, ""))}${block.note === undefined ? "" : ` (${escaped(block.note)})`}`;
+      return `- ${label}${escapeMarkdown(block.text.replace(/^\* /, ""))}${block.note === undefined ? "" : ` (${escapeMarkdown(block.note)})`}`;
     }
     case "command":
       return `\`\`\`sh\n${block.text}\n\`\`\``;
     case "table":
       return tableMarkdown(block.table);
     case "board":
-      return boardToMarkdown(block.board, block.join, escaped);
+      return boardToMarkdown(block.board, block.join, escapeMarkdown);
   }
 }
 
 function tableMarkdown({ head, rows }: Table): string {
-  const lines = [head.map(escaped), head.map(() => "---"), ...rows.map((row) => row.map(cellMarkdown))];
+  const lines = [head.map(escapeMarkdown), head.map(() => "---"), ...rows.map((row) => row.map(cellMarkdown))];
   return lines.map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }
 
 function cellMarkdown(cell: Cell): string {
   return cell
     .map(({ text, tone }) => {
-      const plain = escaped(text.trim().replace(/^\*/, ""));
+      const plain = escapeMarkdown(text.trim().replace(/^\*/, ""));
       return tone === "changed" || tone === "quorum" ? `**${plain}**` : plain;
     })
     .join("<br>");
 }
 
 /** Escapes the characters that Markdown or HTML would treat as markup. */
-function escaped(text: string): string {
+function escapeMarkdown(text: string): string {
   return text
     .replace(/[\\`*_|#[\]~]/g, "\\$&")
     .replace(/&/g, "&amp;")

@@ -10,7 +10,7 @@ export function blocksToText(blocks: readonly Block[], style: Style): string {
   let previous: Block | undefined;
   let labelWidth = 0;
   for (const [at, written] of blocks.entries()) {
-    const block = style.ascii && "text" in written ? { ...written, text: inAscii(written.text) } : written;
+    const block = style.ascii && "text" in written ? { ...written, text: toAscii(written.text) } : written;
     if (previous && gapBefore(block, previous)) parts.push("");
     if (block.kind === "entry") {
       if (previous?.kind !== "entry") labelWidth = widestLabel(blocks, at);
@@ -21,11 +21,11 @@ export function blocksToText(blocks: readonly Block[], style: Style): string {
   return `${parts.join("\n")}\n`;
 }
 
-const standIns: Readonly<Record<string, string>> = { "…": "...", "×": "x", "§": "section " };
+const asciiReplacements: Readonly<Record<string, string>> = { "…": "...", "×": "x", "§": "section " };
 
 /** Replaces Unicode symbols in a sentence with ASCII. Translations and the user's own text are left unchanged. */
-function inAscii(text: string): string {
-  return text.replace(/[…×§]/g, (sign) => standIns[sign] ?? sign);
+function toAscii(text: string): string {
+  return text.replace(/[…×§]/g, (sign) => asciiReplacements[sign] ?? sign);
 }
 
 /** Whether an empty line separates `block` from the previous one. */
@@ -101,14 +101,14 @@ function blockText(block: Exclude<Block, Entry>, { chalk, width, ascii }: Style)
 type TableStyle = Pick<Style, "chalk" | "width" | "ascii">;
 
 function tableText(whole: Table, style: TableStyle): string {
-  const table = narrowed(whole, style.width);
+  const table = mergeColumnsIfNeeded(whole, style.width);
   const full = columnWidths(table, false);
   const short = columnWidths(table, true);
-  const useShort = total(full) > style.width;
+  const useShort = totalWidth(full) > style.width;
   const widths = useShort ? short : full;
   const { flexible } = table;
-  const room = flexible === undefined ? 0 : style.width - (total(widths) - (widths[flexible] ?? 0));
-  if (flexible !== undefined) widths[flexible] = fitted(table, flexible, room, widths[flexible] ?? 0);
+  const room = flexible === undefined ? 0 : style.width - (totalWidth(widths) - (widths[flexible] ?? 0));
+  if (flexible !== undefined) widths[flexible] = flexibleColumnWidth(table, flexible, room, widths[flexible] ?? 0);
   squeeze(widths, table, useShort, style.width);
   const heads = table.head.map((text, column) => wrapCell(text, widths[column] ?? 0));
   const cliTable = new CliTable({
@@ -121,7 +121,7 @@ function tableText(whole: Table, style: TableStyle): string {
     cliTable.push(
       row.map((cell, column) => {
         const width = widths[column] ?? 0;
-        return column === flexible ? packed(cell, item, width, style) : cellText(cell, width, style, useShort);
+        return column === flexible ? packCell(cell, item, width, style) : cellText(cell, width, style, useShort);
       }),
     );
   }
@@ -130,9 +130,9 @@ function tableText(whole: Table, style: TableStyle): string {
 
 /** Narrows the widest columns in place until the table fits, but never below a column's longest word. */
 function squeeze(widths: number[], table: Table, short: boolean, width: number): void {
-  if (total(widths) <= width) return;
-  const least = widths.map((_, column) => leastOf(table, column, short));
-  while (total(widths) > width) {
+  if (totalWidth(widths) <= width) return;
+  const least = widths.map((_, column) => minColumnWidth(table, column, short));
+  while (totalWidth(widths) > width) {
     const wide = widths.map((own, column) => (own > (least[column] ?? 0) ? own : 0));
     const widest = Math.max(...wide);
     if (widest === 0) return;
@@ -141,18 +141,18 @@ function squeeze(widths: number[], table: Table, short: boolean, width: number):
 }
 
 /** Returns a column's minimum width, which is that of its longest unbreakable word. */
-function leastOf({ head, rows }: Table, column: number, short: boolean): number {
+function minColumnWidth({ head, rows }: Table, column: number, short: boolean): number {
   const texts = rows.flatMap((row) => (row[column] ?? []).map((line) => textOf(line, short)));
   return Math.max(minCellWidth(head[column] ?? ""), ...texts.map(minCellWidth));
 }
 
 /** Merges two columns as specified by `joins` if the table would not fit otherwise. */
-function narrowed(table: Table, width: number): Table {
+function mergeColumnsIfNeeded(table: Table, width: number): Table {
   const { flexible, joins } = table;
   if (flexible === undefined || joins === undefined) return table;
   const widths = columnWidths(table, true);
   widths[flexible] = Math.min(widths[flexible] ?? 0, brokenWidth(table, flexible));
-  if (total(widths) <= width) return table;
+  if (totalWidth(widths) <= width) return table;
   const { column, into, marked } = joins;
   const room = marked ? " " : "";
   const without = <T>(cells: readonly T[]) => cells.filter((_, at) => at !== column);
@@ -174,7 +174,7 @@ function withoutRules(table: string, headLines: number): string {
 }
 
 /** Returns the total width of a table with these columns, including padding and borders. */
-function total(widths: readonly number[]): number {
+function totalWidth(widths: readonly number[]): number {
   return widths.reduce((sum, width) => sum + width + 3, 1);
 }
 
@@ -188,11 +188,11 @@ function columnWidths(table: Table, short: boolean): number[] {
 }
 
 /** Returns the flexible column's width: wider if its lines fit side by side, and narrower if they must wrap. */
-function fitted(table: Table, column: number, room: number, natural: number): number {
+function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
   // There is too little room for this column alone to absorb the excess, so leave it to `squeeze`.
   if (room < minFlexible) return natural;
   if (room < natural) {
-    return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, leastOf(table, column, false));
+    return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, minColumnWidth(table, column, false));
   }
   const most = Math.max(1, ...table.rows.map((row) => row[column]?.length ?? 0));
   const perLine = Math.min(most, Math.floor((room + gap.length) / (natural + gap.length)));
@@ -219,31 +219,33 @@ function itemWidth(table: Table, column: number): number {
 }
 
 /** Renders a cell's lines side by side in aligned columns, as many as fit. Lines that are too long are wrapped. */
-function packed(cell: Cell, item: number, width: number, style: TableStyle): string {
-  if (item > width) return cell.map((line) => broken(line, width, style)).join("\n");
+function packCell(cell: Cell, item: number, width: number, style: TableStyle): string {
+  if (item > width) return cell.map((line) => wrapLine(line, width, style)).join("\n");
   const perLine = Math.max(1, Math.floor((width + gap.length) / (item + gap.length)));
   const lines: string[] = [];
   for (let at = 0; at < cell.length; at += perLine) {
     const items = cell.slice(at, at + perLine).map((line, place, all) => {
       const padding = place < all.length - 1 ? " ".repeat(item - widthOf(line.text)) : "";
-      return toned(line, line.text, style) + padding;
+      return colourLine(line, line.text, style) + padding;
     });
     lines.push(items.join(gap));
   }
   return lines.join("\n");
 }
 
-function broken(line: CellLine, width: number, style: TableStyle): string {
+function wrapLine(line: CellLine, width: number, style: TableStyle): string {
   const { text, breakAt } = line;
-  if (widthOf(text) <= width) return toned(line, text, style);
+  if (widthOf(text) <= width) return colourLine(line, text, style);
   const [first, rest] = breakAt === undefined ? ["", text] : [text.slice(0, breakAt), text.slice(breakAt).trim()];
   const room = width - (first ? indent.length : 0);
   const parts = wrapCell(rest, room).map((part) => (first ? indent : "") + part);
-  return (first ? [first, ...parts] : parts).map((part) => toned(line, part, style)).join("\n");
+  return (first ? [first, ...parts] : parts).map((part) => colourLine(line, part, style)).join("\n");
 }
 
 function cellText(cell: Cell, width: number, style: TableStyle, short: boolean): string {
-  const lines = cell.flatMap((line) => wrapCell(textOf(line, short), width).map((text) => toned(line, text, style)));
+  const lines = cell.flatMap((line) =>
+    wrapCell(textOf(line, short), width).map((text) => colourLine(line, text, style)),
+  );
   return lines.join("\n");
 }
 
@@ -251,7 +253,7 @@ function textOf(line: CellLine, short: boolean): string {
   return short ? (line.short ?? line.text) : line.text;
 }
 
-function toned({ tone }: CellLine, text: string, { chalk }: TableStyle): string {
+function colourLine({ tone }: CellLine, text: string, { chalk }: TableStyle): string {
   switch (tone) {
     case "won":
     case "quorum":

@@ -22,12 +22,12 @@ const pieces = new RegExp(String.raw`${wordEnds}|(?<=\p{Script=Han})(?=[\p{Scrip
 
 /** Wraps text to `width` columns. A longer word is left whole. */
 export function wrap(text: string, width: number): string[] {
-  return joined(text, text.split(pieces), width);
+  return fillLines(text, text.split(pieces), width);
 }
 
 /** Wraps a short label to `width` columns, keeping Chinese phrases whole if they fit. */
 export function wrapLabel(text: string, width: number): string[] {
-  return widestWord(text) > width ? wrap(text, width) : joined(text, text.split(words), width);
+  return widestWord(text) > width ? wrap(text, width) : fillLines(text, text.split(words), width);
 }
 
 /** Returns the width of the longest word or Chinese phrase in a label. */
@@ -36,7 +36,7 @@ export function widestWord(text: string): number {
 }
 
 /** Fills lines of `width` columns with `parts`, which are the pieces of `text` without the spaces between them. */
-function joined(text: string, parts: readonly string[], width: number): string[] {
+function fillLines(text: string, parts: readonly string[], width: number): string[] {
   const lines: string[] = [];
   let line = "";
   let rest = text;
@@ -54,7 +54,7 @@ function joined(text: string, parts: readonly string[], width: number): string[]
 /** Wraps the text of a table cell. A long list without spaces is also broken after its commas. */
 export function wrapCell(text: string, width: number): string[] {
   if (widthOf(text) <= width) return [text];
-  return wrap(text, width).flatMap((line) => (widthOf(line) > width ? afterCommas(line, width) : [line]));
+  return wrap(text, width).flatMap((line) => (widthOf(line) > width ? breakAfterCommas(line, width) : [line]));
 }
 
 /** Returns the width of the longest part that `wrapCell` cannot break. */
@@ -62,7 +62,7 @@ export function minCellWidth(text: string): number {
   return Math.max(0, ...wrapCell(text, 1).map(widthOf));
 }
 
-function afterCommas(word: string, width: number): string[] {
+function breakAfterCommas(word: string, width: number): string[] {
   const lines: string[] = [];
   for (const item of word.split(/(?<=,)/)) {
     const last = lines.at(-1);

@@ -14,7 +14,7 @@ export interface BoardExtension<E extends OwnEvent> {
   /** Heading of the column that shows each row's `count`. */
   readonly counts?: string;
   /** An extra column after the servers' columns, for example for the ZooKeeper service. */
-  readonly beside?: {
+  readonly extraColumn?: {
     readonly head: string;
     /** Returns the column's cell just before the event at `index`. */
     cell(index: number): BoardCell;

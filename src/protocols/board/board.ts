@@ -52,7 +52,7 @@ export function renderProtocolBoard<E extends OwnEvent>(
       board: {
         columns: [
           ...sidsOf(view.trace.header.cluster.servers).map(words.server),
-          ...(part.beside ? [part.beside.head] : []),
+          ...(part.extraColumn ? [part.extraColumn.head] : []),
         ],
         ...(counts !== undefined && { counts }),
         rows: dimUnchangedCells(rows),

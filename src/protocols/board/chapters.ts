@@ -100,7 +100,7 @@ export function cellsAt<E extends OwnEvent>(
   const { view, part } = context;
   const sids = sidsOf(view.trace.header.cluster.servers);
   const cells = sids.map((sid) => instead?.get(sid) ?? cellOf(sid, index, context));
-  return part.beside ? [...cells, part.beside.cell(index)] : cells;
+  return part.extraColumn ? [...cells, part.extraColumn.cell(index)] : cells;
 }
 
 function cellOf<E extends OwnEvent>(sid: number, index: number, context: BoardContext<E>): BoardCell {

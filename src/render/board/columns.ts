@@ -4,7 +4,7 @@ import type { Board, BoardCell, BoardRow, CellForm } from "./board.ts";
 export type HeaderJoiner = (heads: readonly string[]) => string;
 
 /** Returns a key that is equal for columns that can be merged. */
-function storyOf({ rows }: Board, column: number): string {
+function columnKeyOf({ rows }: Board, column: number): string {
   return rows
     .map(({ cells }) => {
       const cell = cells[column];
@@ -22,7 +22,7 @@ export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: 
   const groups: { readonly story: string; readonly columns: number[] }[] = [];
   const known = new Map<string, number[]>();
   board.columns.forEach((_, column) => {
-    const story = storyOf(board, column);
+    const story = columnKeyOf(board, column);
     const last = groups.at(-1);
     const group = neighbours ? (last?.story === story ? last.columns : undefined) : known.get(story);
     if (group) group.push(column);
@@ -38,14 +38,14 @@ export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: 
     ...board,
     columns: groups.map(({ columns }) => join(columns.map((column) => board.columns[column] ?? ""))),
     rows: board.rows.map((row) => ({
-      ...moved(row, placeOf),
-      cells: row.cells.length === 0 ? [] : groups.flatMap(shared(row)),
+      ...remapArrows(row, placeOf),
+      cells: row.cells.length === 0 ? [] : groups.flatMap(mergedCellOf(row)),
     })),
   };
 }
 
 /** Remaps a row's arrows to the merged columns. */
-function moved(row: BoardRow, placeOf: (column: number) => number): BoardRow {
+function remapArrows(row: BoardRow, placeOf: (column: number) => number): BoardRow {
   const { taken, elected } = row;
   const once = (columns: readonly number[]) => [...new Set(columns.map(placeOf))];
   const arrows = new Map(
@@ -58,7 +58,7 @@ function moved(row: BoardRow, placeOf: (column: number) => number): BoardRow {
   };
 }
 
-function shared({ cells }: BoardRow) {
+function mergedCellOf({ cells }: BoardRow) {
   return ({ columns }: { readonly columns: readonly number[] }): BoardCell[] => {
     const cell = cells[columns[0] ?? 0];
     if (!cell) return [];

@@ -21,20 +21,20 @@ export function buildComparisonBlocks(comparison: Comparison, words: ComparisonC
     buildTitleBlock(header, words.tables, words.signs),
     ...stepTexts(header, words.tables).map((text): Block => ({ kind: "line", text })),
     outcomeTable(rows, compare),
-    ...outcomeMeaning(rows, compare),
+    ...outcomeLegend(rows, compare),
     // The differences matter most, so they come early enough to appear on the first screen.
     ...differenceBlocks(differences, compare, several ? compare.withSeed(comparison.seeds[0]) : undefined),
     ...ruleBlocks(rows, words),
-    effortTable(rows, words),
-    ...effortMeaning(rows, words),
+    costTable(rows, words),
+    ...costLegend(rows, words),
     ...(several ? [{ kind: "line" as const, text: compare.ofSeed(comparison.seeds[0]), tone: "quiet" as const }] : []),
     ...buildStatisticsBlocks(comparison, words),
   ];
 }
 
 /** Builds the legend of the outcome table, with only the entries that apply to these rows. */
-function outcomeMeaning(rows: readonly Row[], { columns, meaning, ...words }: CompareMessages): Block[] {
-  const steps = stepsNamed(rows);
+function outcomeLegend(rows: readonly Row[], { columns, meaning, ...words }: CompareMessages): Block[] {
+  const steps = referencedSteps(rows);
   const believing = rows.some(({ leader, leading }) => leader === null && leading.length > 0);
   const entry = (label: string, text: string): Block => ({ kind: "entry", label, text });
   return [
@@ -48,20 +48,18 @@ function outcomeMeaning(rows: readonly Row[], { columns, meaning, ...words }: Co
 }
 
 /** Returns the sorted numbers of the steps that ended an outage or an overlap of leaders. */
-function stepsNamed(rows: readonly Row[]): number[] {
+function referencedSteps(rows: readonly Row[]): number[] {
   const named = rows.flatMap(({ withoutServiceUntil, twoLeadersUntil }) => [withoutServiceUntil, twoLeadersUntil]);
   return sortUnique(named.filter((step) => typeof step === "number"));
 }
 
 /** Maximum number of scenario steps that are listed above the comparison. */
-const mostSteps = 8;
+const maxSteps = 8;
 
 function stepTexts({ cluster: { steps } }: Header, messages: TableMessages): string[] {
   const actions = (Array.isArray(steps) ? steps : []) as StepAction[];
-  const texts = actions
-    .slice(0, mostSteps)
-    .map((action, at) => sanitize(messages.step(at + 1, actions.length, action)));
-  return actions.length > mostSteps ? [...texts, "…"] : texts;
+  const texts = actions.slice(0, maxSteps).map((action, at) => sanitize(messages.step(at + 1, actions.length, action)));
+  return actions.length > maxSteps ? [...texts, "…"] : texts;
 }
 
 function outcomeTable(rows: readonly Row[], { columns, ...words }: CompareMessages): Block {
@@ -86,7 +84,7 @@ function leaderText({ leader, leading }: Row, { nobody }: Texts): string {
 }
 
 /** Builds the table of costs. The write and watch columns are omitted if they would be empty. */
-function effortTable(rows: readonly Row[], { compare }: ComparisonContext): Block {
+function costTable(rows: readonly Row[], { compare }: ComparisonContext): Block {
   const { columns, nothing } = compare;
   const parts: readonly { readonly head: string; readonly of: (row: Row) => string; readonly isEmpty?: boolean }[] = [
     { head: columns.protocol, of: ({ protocol }) => protocol },
@@ -107,7 +105,7 @@ function effortTable(rows: readonly Row[], { compare }: ComparisonContext): Bloc
   return { kind: "table", table: { head: shown.map(({ head }) => head), rows: cells, flexible: undefined } };
 }
 
-function effortMeaning(rows: readonly Row[], { compare: { columns, meaning } }: ComparisonContext): Block[] {
+function costLegend(rows: readonly Row[], { compare: { columns, meaning } }: ComparisonContext): Block[] {
   if (!rows.some(hasWrites)) return [];
   const entry = (text: string, label?: string): Block => ({
     kind: "entry",

@@ -1,5 +1,5 @@
 /** Maximum length of a caption, in English words and in Chinese characters. */
-const most = { words: 25, characters: 40 };
+const maxLength = { words: 25, characters: 40 };
 
 /** Splits a long note at punctuation marks into as few captions as the length limit allows. */
 export function splitIntoCaptions(note: string): string[] {
@@ -14,5 +14,5 @@ export function splitIntoCaptions(note: string): string[] {
 
 function isShort(caption: string): boolean {
   const characters = caption.match(/\p{Script=Han}/gu)?.length ?? 0;
-  return characters <= most.characters && caption.trim().split(/\s+/).length <= most.words;
+  return characters <= maxLength.characters && caption.trim().split(/\s+/).length <= maxLength.words;
 }

@@ -70,7 +70,7 @@ export function buildFilm(blocks: readonly Block[]): Film | undefined {
     if (row.cells.length > 0) cells = row.cells;
     const begins = row.within ? {} : { begins: row.label };
     return {
-      caption: row.within ? `${row.label}: ${newsIn(row, rows[at - 1], columns)}` : row.label,
+      caption: row.within ? `${row.label}: ${describeChanges(row, rows[at - 1], columns)}` : row.label,
       cells,
       rows: [Math.max(0, at - maxRowsAbove), at + 1],
       ...begins,
@@ -82,7 +82,7 @@ export function buildFilm(blocks: readonly Block[]): Film | undefined {
 }
 
 /** Describes the cells that changed from the row above, for example "S1 stands · S2, S4 votes S1". */
-function newsIn(row: BoardRow, above: BoardRow | undefined, columns: readonly string[]): string {
+function describeChanges(row: BoardRow, above: BoardRow | undefined, columns: readonly string[]): string {
   const news = row.cells.flatMap(({ text }, column) =>
     text === above?.cells[column]?.text ? [] : [{ text, name: columns[column] ?? "" }],
   );

@@ -4,7 +4,7 @@ import { emWidth, svgElement } from "../picture/svg.ts";
 import { drawText } from "../picture/text.ts";
 import type { Message } from "./film.ts";
 
-interface Above {
+interface MessageLayout {
   readonly lane: (column: number) => number;
   readonly cellWidth: number;
   /** The y coordinate of the top of the server cards. */
@@ -13,8 +13,11 @@ interface Above {
 
 const railY = 34;
 
-export function drawMessage({ kind, from, to, text: words }: Message, { lane, cellWidth, cards }: Above): string[] {
-  if (kind === "sent") return from.map((column) => upward(lane(column), cards));
+export function drawMessage(
+  { kind, from, to, text: words }: Message,
+  { lane, cellWidth, cards }: MessageLayout,
+): string[] {
+  if (kind === "sent") return from.map((column) => drawUpArrow(lane(column), cards));
   const colour: Colour = kind === "taken" ? "changed" : kind === "counted" ? "leader" : "text";
   const [senders, receivers] = [from.map(lane), to.map(lane)];
   const all = [...senders, ...receivers];
@@ -31,7 +34,7 @@ export function drawMessage({ kind, from, to, text: words }: Message, { lane, ce
     .map((x) => `M${x} ${railY}V${cards - 12}`)
     .join("");
   const ends = receivers.filter((x) => kind === "counted" || !senders.includes(x));
-  const middle = placeOf(senders, receivers);
+  const middle = labelPosition(senders, receivers);
   return [
     svgElement("path", {
       d: `${up}M${Math.min(...all)} ${railY}H${Math.max(...all)}${down}`,
@@ -49,7 +52,7 @@ export function drawMessage({ kind, from, to, text: words }: Message, { lane, ce
 }
 
 /** Returns the label's x coordinate: halfway between the sender and the nearest receiver, so no line crosses it. */
-function placeOf(senders: readonly number[], receivers: readonly number[]): number {
+function labelPosition(senders: readonly number[], receivers: readonly number[]): number {
   const [sender = 0] = senders;
   const others = receivers.filter((x) => x !== sender);
   const nearest = others.reduce(
@@ -59,7 +62,7 @@ function placeOf(senders: readonly number[], receivers: readonly number[]): numb
   return (sender + nearest) / 2;
 }
 
-function upward(x: number, cards: number): string {
+function drawUpArrow(x: number, cards: number): string {
   const d = `M${x} ${cards - 4}V${cards - 30}`;
   return (
     svgElement("path", { d, ...paintAttributes("none", "text"), "stroke-width": 3 }) +

@@ -21,14 +21,14 @@ export interface StageSize {
 }
 
 const top = 92;
-const cardHigh = 58;
-const rowHigh = 38;
+const cardHeight = 58;
+const rowHeight = 38;
 /** Minimum lane width in px. If the lanes do not fit, the picture is wider than the page and scrolls. */
-const leastLane = 52;
+const minLaneWidth = 52;
 /** Minimum font size in px for the longest cell text (on two lines) and the longest last write (on one line). */
-const leastFont = 10;
-const widestLane = 112;
-const leastLanes = new WeakMap<Film, number>();
+const minFontSize = 10;
+const maxLaneWidth = 112;
+const minLaneWidthCache = new WeakMap<Film, number>();
 const gaps = { plain: 10, taken: 50, elected: 66 };
 /** Extra height in px in the phone layout: for a row's label, and for a comparison that takes two lines. */
 const narrow = { label: 22, taken: 16 };
@@ -36,16 +36,16 @@ const narrow = { label: 22, taken: 16 };
 /** Renders one scene as SVG. `chosen` is the column that the user has selected, if any. */
 export function sceneToSvg(film: Film, scene: Scene, size: StageSize, chosen?: number): string {
   const left = size.isNarrow ? 0 : 184;
-  const each = Math.max(leastLaneOf(film), (size.width - left) / Math.max(1, film.columns.length));
+  const each = Math.max(minLaneWidthOf(film), (size.width - left) / Math.max(1, film.columns.length));
   const lane = (column: number) => left + each * (column + 0.5);
   const cellWidth = Math.min(134, each - (size.isNarrow ? 8 : 14));
   const rows = rowsThatFit(film.rows.slice(...scene.rows), size);
   const places: RowPosition[] = [];
-  let y = top + cardHigh + 40;
+  let y = top + cardHeight + 40;
   rows.forEach((row, at) => {
     const gap = at === 0 ? gapOf({}, size) : gapOf(row, size);
-    places.push({ top: y + gap, bottom: y + gap + rowHigh, gap, ...(size.isNarrow && { label: narrow.label }) });
-    y += gap + rowHigh;
+    places.push({ top: y + gap, bottom: y + gap + rowHeight, gap, ...(size.isNarrow && { label: narrow.label }) });
+    y += gap + rowHeight;
   });
   const layout: Layout = { lane, cellWidth, rows: places, height: y + 12 };
   const width = left + each * film.columns.length;
@@ -60,14 +60,14 @@ export function sceneToSvg(film: Film, scene: Scene, size: StageSize, chosen?: n
 }
 
 /** Returns the minimum lane width for an animation. It is the same in all scenes, so it is cached. */
-function leastLaneOf(film: Film): number {
-  const known = leastLanes.get(film);
+function minLaneWidthOf(film: Film): number {
+  const known = minLaneWidthCache.get(film);
   if (known !== undefined) return known;
   const longest = widest(film.rows.flatMap(({ cells }) => cells.map(({ text: words }) => words)));
   const writes = widest(film.scenes.flatMap(({ writes: own = [] }) => own));
-  const needed = Math.max((longest / 2 + 1) * leastFont + 18, writes * leastFont + 6);
-  const least = Math.max(leastLane, Math.min(widestLane, needed));
-  leastLanes.set(film, least);
+  const needed = Math.max((longest / 2 + 1) * minFontSize + 18, writes * minFontSize + 6);
+  const least = Math.max(minLaneWidth, Math.min(maxLaneWidth, needed));
+  minLaneWidthCache.set(film, least);
   return least;
 }
 
@@ -78,11 +78,11 @@ function widest(texts: readonly string[]): number {
 
 /** Returns the newest rows that fit the available height. The last row is always included. */
 function rowsThatFit(rows: readonly BoardRow[], size: StageSize): readonly BoardRow[] {
-  let left = size.height - (top + cardHigh + 40 + 12);
+  let left = size.height - (top + cardHeight + 40 + 12);
   let from = rows.length;
   while (from > 0) {
     const row = rows[from - 1];
-    left -= rowHigh + (row ? gapOf(row, size) : 0);
+    left -= rowHeight + (row ? gapOf(row, size) : 0);
     if (left < 0 && from < rows.length) break;
     from--;
   }
@@ -104,7 +104,7 @@ interface Cards {
 /** Draws a server's card with its current state, its name and its last write. */
 function card(cell: BoardCell, column: number, { film, scene, layout, chosen }: Cards): string {
   const x = layout.lane(column);
-  const place: RowPosition = { top, bottom: top + cardHigh, gap: 0 };
+  const place: RowPosition = { top, bottom: top + cardHeight, gap: 0 };
   const name = film.columns[column] ?? "";
   const write = scene.writes?.[column];
   const label = write === undefined ? name : `${name} · ${write}`;
@@ -114,7 +114,7 @@ function card(cell: BoardCell, column: number, { film, scene, layout, chosen }: 
     x: x - layout.cellWidth / 2 - 5,
     y: top - 5,
     width: layout.cellWidth + 10,
-    height: cardHigh + 10,
+    height: cardHeight + 10,
     rx: 9,
   };
   return svgElement(
@@ -125,7 +125,7 @@ function card(cell: BoardCell, column: number, { film, scene, layout, chosen }: 
       : []),
     ...drawCell(cell, column, { place, layout, isEnd: true }),
     svgElement("title", {}, escapeXml(`${name}: ${cell.text}`)),
-    drawCentredText(below, { x, y: top + cardHigh + 22, weight: 600 }),
+    drawCentredText(below, { x, y: top + cardHeight + 22, weight: 600 }),
   );
 }
 

@@ -10,7 +10,7 @@ import { blocksToMarkdown } from "../markdown.ts";
 import { widthOf, wrapCell } from "../width.ts";
 
 /** Column widths for streamed output, in which later rows are not known yet. */
-const usual = [3, 23, 45, 36, 8];
+const streamingWidths = [3, 23, 45, 36, 8];
 
 /**
  * Renders the elections found in logs as a text table, with one row per election.
@@ -23,7 +23,7 @@ export function electionsToText(
   messages: TableMessages,
   width?: number,
 ): string {
-  return table([namesOf(words), ...summedRows(elections, words, messages)], width);
+  return table([namesOf(words), ...collapsedRows(elections, words, messages)], width);
 }
 
 /** Renders the elections found in logs as a Markdown table. */
@@ -32,7 +32,7 @@ export function electionsToMarkdown(
   words: LogMessages,
   messages: TableMessages,
 ): string {
-  const rows = summedRows(elections, words, messages).map((row) => row.map((text): Cell => [{ text }]));
+  const rows = collapsedRows(elections, words, messages).map((row) => row.map((text): Cell => [{ text }]));
   return blocksToMarkdown([{ kind: "table", table: { head: namesOf(words), rows, flexible: undefined } }]);
 }
 
@@ -51,18 +51,18 @@ function namesOf({ columns: { number, when, looking, outcome, took } }: LogMessa
   return [number, when, looking, outcome, took];
 }
 
-function summedRows(elections: readonly ElectionSummary[], words: LogMessages, messages: TableMessages): string[][] {
-  return summedUp(
+function collapsedRows(elections: readonly ElectionSummary[], words: LogMessages, messages: TableMessages): string[][] {
+  return collapseSimilarRows(
     elections.map((election) => cellsOf(election, words, messages)),
     words,
   );
 }
 
 /** Maximum number of consecutive similar rows that are listed individually. */
-const mostAlike = 10;
+const maxSimilarRows = 10;
 
 /** Collapses each long run of rows with the same cause and outcome into its first row, a count, and its last row. */
-function summedUp(rows: readonly string[][], words: LogMessages): string[][] {
+function collapseSimilarRows(rows: readonly string[][], words: LogMessages): string[][] {
   const runs: string[][][] = [];
   for (const row of rows) {
     const run = runs.at(-1);
@@ -71,7 +71,7 @@ function summedUp(rows: readonly string[][], words: LogMessages): string[][] {
     else runs.push([row]);
   }
   return runs.flatMap((run) => {
-    if (run.length <= mostAlike) return run;
+    if (run.length <= maxSimilarRows) return run;
     return [run[0] ?? [], ["…", "", words.alike(run.length - 2), "", ""], run.at(-1) ?? []];
   });
 }
@@ -85,7 +85,7 @@ export function electionToTextRow(
   width?: number,
 ): string {
   const row = cellsOf(election, words, messages);
-  return table(isFirst ? [namesOf(words), row] : [row], width, usual);
+  return table(isFirst ? [namesOf(words), row] : [row], width, streamingWidths);
 }
 
 function cellsOf(election: ElectionSummary, words: LogMessages, messages: TableMessages): string[] {
@@ -102,7 +102,7 @@ function cellsOf(election: ElectionSummary, words: LogMessages, messages: TableM
 function table(rows: readonly (readonly string[])[], width?: number, fixed?: readonly number[]): string {
   const natural =
     fixed ?? (rows[0] ?? []).map((_, at) => rows.reduce((most, row) => Math.max(most, widthOf(row[at] ?? "")), 0));
-  const widths = width === undefined ? natural : fitted(natural, width);
+  const widths = width === undefined ? natural : fitColumns(natural, width);
   const padded = (text: string, column: number) =>
     text + " ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(text)));
   return rows
@@ -116,7 +116,7 @@ function table(rows: readonly (readonly string[])[], width?: number, fixed?: rea
 }
 
 /** Divides the remaining width between the LOOKING and outcome columns. */
-function fitted(
+function fitColumns(
   [number = 0, when = 0, looking = 0, outcome = 0, took = 0]: readonly number[],
   width: number,
 ): number[] {

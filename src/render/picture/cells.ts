@@ -25,7 +25,7 @@ interface LabelSpace {
 }
 
 /** The font scale factors to try before a label is truncated. */
-const smaller = [1, 0.9, 0.8, 0.72];
+const labelScales = [1, 0.9, 0.8, 0.72];
 
 /** Draws the label to the left of a row. Rows within a step get a smaller label. */
 export function drawRowLabel(
@@ -33,7 +33,7 @@ export function drawRowLabel(
   middle: number,
   { left, room, height, size: full }: LabelSpace,
 ): string[] {
-  const ways = smaller.map((times) => {
+  const ways = labelScales.map((times) => {
     const size = full * times * (within ? 0.85 : 1);
     const most = Math.max(1, Math.floor(height / (size + 2)));
     return { size, parts: wrapToEmWidth(label, room / size, most, !within) };
@@ -65,7 +65,7 @@ export function drawCell(cell: BoardCell, column: number, { place, layout, isEnd
   const taller = isLeader && isEnd ? 4 : 0;
   const high = place.bottom - place.top + 2 * taller;
   const [x, y] = [lane(column) - cellWidth / 2, place.top - taller];
-  const box = { x, y, width: cellWidth, height: high, ...look(cell, shape, isEnd, high) };
+  const box = { x, y, width: cellWidth, height: high, ...shapeAttributes(cell, shape, isEnd, high) };
   const isStrong = isLeader || cell.changed === true;
   const room = { width: cellWidth - 10, height: place.bottom - place.top - 10 };
   const fit = fitText(cell.text, { ...room, most: Math.min(24, (place.bottom - place.top) * 0.57), isBold: isStrong });
@@ -81,7 +81,7 @@ export function drawCell(cell: BoardCell, column: number, { place, layout, isEnd
   return shape === "off" ? [words] : [svgElement("rect", box), words];
 }
 
-function look({ changed }: BoardCell, shape: CellShape, isEnd: boolean, high: number): object {
+function shapeAttributes({ changed }: BoardCell, shape: CellShape, isEnd: boolean, high: number): object {
   switch (shape) {
     case "leads":
       return { rx: 3, ...paintAttributes(isEnd ? "leader" : "background", "leader"), "stroke-width": 3 };

@@ -2,17 +2,17 @@
 import type { Board } from "../board/board.ts";
 
 export const width = 1280;
-const least = 720;
+const minHeight = 720;
 export const margin = 48;
 export const labelWidth = 216;
 /** Width of the column with the vote counts, if the board has one. */
 export const countWidth = 120;
 /** Vertical gaps in px between rows: with no arrows, with adopted votes, and with the electing votes. */
 const gaps = { plain: 10, taken: 54, elected: 78 };
-const highest = 56;
-const lowest = 34;
+const maxRowHeight = 56;
+const minRowHeight = 34;
 /** Maximum factor by which spare height may enlarge the gaps. */
-const widest = 1.62;
+const maxGapScale = 1.62;
 /** The row height and gap factor of the compact layout, which is used only if it makes the slide fit. */
 const tight = { row: 28, gap: 0.6 };
 
@@ -52,11 +52,11 @@ export function computeLayout({ columns, counts, rows }: Board, top: number, bot
   const each = lanes / Math.max(columns.length, 1);
   const own = rows.map((row, at) => (at === 0 ? 0 : row.elected ? gaps.elected : row.taken ? gaps.taken : gaps.plain));
   const sum = own.reduce((all, gap) => all + gap, 0);
-  const room = least - bottom - top;
-  const isTight = sum + lowest * rows.length > room && sum * tight.gap + tight.row * rows.length <= room;
-  const high = isTight ? tight.row : Math.max(lowest, Math.min(highest, (room - sum) / rows.length));
+  const room = minHeight - bottom - top;
+  const isTight = sum + minRowHeight * rows.length > room && sum * tight.gap + tight.row * rows.length <= room;
+  const high = isTight ? tight.row : Math.max(minRowHeight, Math.min(maxRowHeight, (room - sum) / rows.length));
   const left = room - sum - high * rows.length;
-  const wider = sum === 0 ? 1 : Math.min(widest, Math.max(isTight ? tight.gap : 1, 1 + left / sum));
+  const wider = sum === 0 ? 1 : Math.min(maxGapScale, Math.max(isTight ? tight.gap : 1, 1 + left / sum));
   const places: RowPosition[] = [];
   let y = top;
   for (const gap of own.map((one) => one * wider)) {
@@ -67,6 +67,6 @@ export function computeLayout({ columns, counts, rows }: Board, top: number, bot
     lane: (column) => margin + labelWidth + each * (column + 0.5),
     cellWidth: Math.min(136, each - 14),
     rows: places,
-    height: Math.max(least, y + bottom),
+    height: Math.max(minHeight, y + bottom),
   };
 }

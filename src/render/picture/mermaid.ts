@@ -9,12 +9,12 @@ export function slideToMermaid({ title, rule, why, board }: Slide): string {
   const all = [...new Set([names[0], names.at(-1)])].join(",");
   const lines = [
     "sequenceDiagram",
-    ...board.columns.map((column, at) => `participant ${names[at]} as ${plain(column)}`),
+    ...board.columns.map((column, at) => `participant ${names[at]} as ${escapeMermaid(column)}`),
     note(all, title),
     ...board.rows.flatMap((row, at) => [
       note(all, labelWithCount(row)),
       ...messages(row, names),
-      ...news(row, board.rows[at - 1]).map(({ cell, column }) => note(String(names[column]), cell.text)),
+      ...changedCells(row, board.rows[at - 1]).map(({ cell, column }) => note(String(names[column]), cell.text)),
     ]),
     note(all, [rule, why].filter((text) => text !== "").join(" ")),
   ];
@@ -25,21 +25,23 @@ export function slideToMermaid({ title, rule, why, board }: Slide): string {
 function messages({ taken = [], elected }: BoardRow, names: readonly string[]): string[] {
   const votes = elected?.voters.filter((voter) => voter !== elected.leader) ?? [];
   return [
-    ...taken.map(({ from, to, why }) => `${names[from]}->>${names[to]}: ${plain(why)}`),
-    ...votes.map((voter) => `${names[voter]}-->>${names[elected?.leader ?? 0]}: ${plain(elected?.count ?? "")}`),
+    ...taken.map(({ from, to, why }) => `${names[from]}->>${names[to]}: ${escapeMermaid(why)}`),
+    ...votes.map(
+      (voter) => `${names[voter]}-->>${names[elected?.leader ?? 0]}: ${escapeMermaid(elected?.count ?? "")}`,
+    ),
   ];
 }
 
 /** Returns the cells whose text differs from the row above. */
-function news({ cells }: BoardRow, above: BoardRow | undefined): { cell: BoardCell; column: number }[] {
+function changedCells({ cells }: BoardRow, above: BoardRow | undefined): { cell: BoardCell; column: number }[] {
   return cells.flatMap((cell, column) => (cell.text === above?.cells[column]?.text ? [] : [{ cell, column }]));
 }
 
 function note(over: string, text: string): string {
-  return `Note over ${over}: ${plain(text)}`;
+  return `Note over ${over}: ${escapeMermaid(text)}`;
 }
 
 /** Escapes the characters that Mermaid would treat as syntax or markup. */
-function plain(text: string): string {
+function escapeMermaid(text: string): string {
   return text.replace(/[\p{Cc}\s]+/gu, " ").replace(/[#;<%]/g, (sign) => `#${sign.charCodeAt(0)};`);
 }

@@ -12,7 +12,7 @@ import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
 import { drawCentredText, drawText, fitText } from "./text.ts";
 
 /** Maximum number of readable lanes. With more, servers with identical cells share a lane. */
-const mostLanes = 9;
+const maxLanes = 9;
 
 /** The content of a slide. */
 export interface Slide {
@@ -31,7 +31,7 @@ export function buildSlide(blocks: readonly Block[]): Slide | undefined {
   if (found?.kind !== "board") return undefined;
   const [title = "", rule = "", ...why] = blocks.slice(0, at).flatMap((block) => ("text" in block ? [block.text] : []));
   const board = dropShortOnlyRows(found.board);
-  const shown = board.columns.length > mostLanes ? mergeEqualColumns(board, found.join, false) : board;
+  const shown = board.columns.length > maxLanes ? mergeEqualColumns(board, found.join, false) : board;
   return { title: title.replace(/[.。]$/, ""), rule, board: shown, why: why.join(" ") };
 }
 

@@ -1,7 +1,7 @@
 import { type Colour, paintAttributes } from "./colours.ts";
 import { emWidth, escapeXml, svgElement } from "./svg.ts";
 
-interface Look {
+interface TextStyle {
   readonly x: number;
   readonly y: number;
   readonly size: number;
@@ -11,7 +11,7 @@ interface Look {
 }
 
 /** Draws one line of text. */
-export function drawText(line: string, { x, y, size, weight = 400, colour = "text", anchor }: Look): string {
+export function drawText(line: string, { x, y, size, weight = 400, colour = "text", anchor }: TextStyle): string {
   const attributes = {
     x,
     y,
@@ -24,11 +24,11 @@ export function drawText(line: string, { x, y, size, weight = 400, colour = "tex
 }
 
 /** Line height, as a multiple of the font size. */
-const leading = 1.15;
+const lineHeight = 1.15;
 /** The smallest font size that is readable from the back of a room, in px on a slide 1280 px wide. */
-const legible = 13;
+const minLegibleSize = 13;
 
-interface Room {
+interface TextBox {
   readonly width: number;
   readonly height: number;
   /** The maximum font size, in px. */
@@ -49,22 +49,25 @@ export interface FittedText {
 /**
  * Fits text into a box. Uses one line if that is legible, and otherwise the line break that allows the largest font.
  */
-export function fitText(words: string, { width, height, most, isBold }: Room): FittedText {
+export function fitText(words: string, { width, height, most, isBold }: TextBox): FittedText {
   const blanks = [...words.matchAll(/ /g)].map(({ index }) => [words.slice(0, index), words.slice(index + 1)]);
   const way = (lines: readonly string[]): FittedText => {
     const em = Math.max(...lines.map((line) => emWidth(line, isBold)));
-    const size = Math.min(most, width / em, height / (1 + (lines.length - 1) * leading));
-    return { lines, size, width: em * size, height: size * (1 + (lines.length - 1) * leading) };
+    const size = Math.min(most, width / em, height / (1 + (lines.length - 1) * lineHeight));
+    return { lines, size, width: em * size, height: size * (1 + (lines.length - 1) * lineHeight) };
   };
   const one = way([words]);
-  if (one.size >= legible) return one;
+  if (one.size >= minLegibleSize) return one;
   return blanks.map(way).reduce((best, other) => (other.size > best.size ? other : best), one);
 }
 
 /** Draws the lines of fitted text, centred on `x` and `y`. */
-export function drawCentredText({ lines, size }: FittedText, { x, y, ...look }: Omit<Look, "size" | "anchor">): string {
-  const first = y + size * 0.36 - ((lines.length - 1) * size * leading) / 2;
+export function drawCentredText(
+  { lines, size }: FittedText,
+  { x, y, ...look }: Omit<TextStyle, "size" | "anchor">,
+): string {
+  const first = y + size * 0.36 - ((lines.length - 1) * size * lineHeight) / 2;
   return lines
-    .map((line, at) => drawText(line, { ...look, x, y: first + at * size * leading, size, anchor: "middle" }))
+    .map((line, at) => drawText(line, { ...look, x, y: first + at * size * lineHeight, size, anchor: "middle" }))
     .join("");
 }

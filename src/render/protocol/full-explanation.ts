@@ -41,10 +41,11 @@ export function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
   { messages, words, frame, source }: Frame,
 ): Block[] {
-  const note = ({ lines }: TextWithEvidence) => (source && lines.length > 0 ? { note: runs(lines, words) } : {});
+  const note = ({ lines }: TextWithEvidence) =>
+    source && lines.length > 0 ? { note: formatLineRanges(lines, words) } : {};
   const blocks: Block[] = [{ kind: "line", text: answer.text, tone: "strong" }];
   if (source && answer.lines.length > 0) {
-    blocks.push({ kind: "line", text: runs(answer.lines, words), tone: "quiet" });
+    blocks.push({ kind: "line", text: formatLineRanges(answer.lines, words), tone: "quiet" });
   }
   if (unexpected) {
     const text = messages.expected(false, unexpected.expected, unexpected.found);
@@ -73,10 +74,10 @@ export function buildFullExplanationBlocks(
 }
 
 /** Maximum number of line ranges that are listed individually. */
-const mostRuns = 12;
+const maxRanges = 12;
 
 /** Formats line numbers as ranges, such as "3, 7-9". With too many ranges, gives only the count, first and last. */
-function runs(lines: readonly number[], words: ProtocolMessages): string {
+function formatLineRanges(lines: readonly number[], words: ProtocolMessages): string {
   const sorted = sortUnique(lines);
   const texts: string[] = [];
   for (let at = 0; at < sorted.length; ) {
@@ -85,6 +86,6 @@ function runs(lines: readonly number[], words: ProtocolMessages): string {
     texts.push(last === at ? String(sorted[at]) : `${sorted[at]}-${sorted[last]}`);
     at = last + 1;
   }
-  if (texts.length <= mostRuns) return words.lines(texts);
+  if (texts.length <= maxRanges) return words.lines(texts);
   return words.manyLines(sorted.length, sorted[0] ?? 0, sorted.at(-1) ?? 0);
 }

@@ -36,7 +36,10 @@ export function buildProtocolTableBlocks(
   const inOffice = cluster.leader == null ? [] : [words.inOffice(office, cluster.leader)];
   const blocks: Block[] = [buildClusterTitleBlock(cluster, [...servers, ...inOffice], messages, signs)];
   for (const segment of segments) {
-    blocks.push(buildHeadingBlock(segment, segment.number, steps.length, messages), ...tell(segment).map(cleaned));
+    blocks.push(
+      buildHeadingBlock(segment, segment.number, steps.length, messages),
+      ...tell(segment).map(sanitizeBlock),
+    );
   }
   if (!result) return blocks;
   const states = groupByState(new Map(result.servers.map(({ sid, state }) => [sid, state])));
@@ -54,7 +57,7 @@ export function buildProtocolTableBlocks(
 }
 
 /** Strips control characters from a block, because its text can contain names from an untrusted trace. */
-function cleaned(block: Block): Block {
+function sanitizeBlock(block: Block): Block {
   if (block.kind === "board") return block;
   if (block.kind !== "table") return { ...block, text: stripControlCharacters(block.text) };
   const rows = block.table.rows.map((row) =>

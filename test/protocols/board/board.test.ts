@@ -130,7 +130,7 @@ test("a protocol can add its own rows, cell text, column and footer to the board
     ...plain,
     leaderTitle: "master",
     counts: "votes",
-    beside: { head: "service", cell: (index) => ({ text: index < 2 ? "waits" : "knows S2" }) },
+    extraColumn: { head: "service", cell: (index) => ({ text: index < 2 ? "waits" : "knows S2" }) },
     cell: (_, { state: its }) => (its === "LEADING" ? { text: "MASTER", tone: "leads" } : undefined),
     rows: ({ number, from }) => {
       const row = { index: from + 1, label: "attempt 1", cells: new Map([[2, { text: "asks" }]]) };

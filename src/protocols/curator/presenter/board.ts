@@ -31,7 +31,7 @@ export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, Curat
   return renderProtocolBoard(trace, options, {
     leaderTitle: defaultLeaderTitle(language),
     above: messagesOf(language).words.above(inTurns),
-    beside: { head: words.lineOf, cell: (index) => ({ text: words.line(queueAt(view, index), maxQueueLength) }) },
+    extraColumn: { head: words.lineOf, cell: (index) => ({ text: words.line(queueAt(view, index), maxQueueLength) }) },
     cell: (sid, { state }, index) => cellOf(view, { sid, state, index }, words),
     step: ({ command }) => messagesOf(language).short.command(command),
     elected: words.leadsNow,

@@ -26,8 +26,8 @@ function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   return leaderships.flatMap((newer, at) => {
     const { began } = newer;
     if (!began || began.index < step.from || began.index >= step.to) return [];
-    const beside = leaderships.slice(0, at).filter(({ ended }) => !ended || ended.index > began.index);
-    return beside.flatMap((older) => {
+    const overlapping = leaderships.slice(0, at).filter(({ ended }) => !ended || ended.index > began.index);
+    return overlapping.flatMap((older) => {
       const stale = epochOf(newer) < epochOf(older) ? newer : older;
       // Ignore an overlap that ends in the same millisecond in which it began.
       return stale.ended?.event.t === began.event.t ? [] : [staleFact(trace, stale, began, step)];

@@ -29,7 +29,7 @@ export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["bo
   return renderProtocolBoard(trace, options, {
     leaderTitle: messagesOf(language).office,
     above: own.above(withEpochs),
-    beside: {
+    extraColumn: {
       head: words.service,
       cell: (index) => {
         const sid = ownerAt(view, controllerPath, before, index);

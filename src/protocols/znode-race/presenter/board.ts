@@ -28,7 +28,10 @@ export const renderRaceBoard: NonNullable<Presenter<TracedRaceEvent, RaceFact>["
   return renderProtocolBoard(trace, options, {
     leaderTitle: defaultLeaderTitle(language),
     above: messagesOf(language).words.above(partitionsOf(trace)),
-    beside: { head: words.service, cell: (index) => ({ text: words.znodeOf(ownerAt(view, path, before, index)) }) },
+    extraColumn: {
+      head: words.service,
+      cell: (index) => ({ text: words.znodeOf(ownerAt(view, path, before, index)) }),
+    },
     cell: (sid, { state }, index) =>
       runningCell(view, { sid, state, index }, { leads: words.leads, follows: { text: words.watches } }, words),
     elected: words.leadsNow,

@@ -9,7 +9,7 @@ import type { Fact, ProtocolExplanation, ShortFactMessages } from "../../../api/
 export function renderFooterSentences<F extends Fact>(
   { parts }: ProtocolExplanation<F>,
   words: ShortFactMessages<F>,
-  isTold: (fact: F) => boolean,
+  isShown: (fact: F) => boolean,
   steps: readonly number[],
 ): Block[] {
   const told = new Set<string>();
@@ -18,6 +18,6 @@ export function renderFooterSentences<F extends Fact>(
     Record<string, ((fact: F, isNew: (rule: string) => boolean) => string | undefined) | undefined>
   >;
   const facts = parts.flatMap((part, at) => (steps.includes(at + 1) ? part.told.map(({ fact }) => fact) : []));
-  const texts = facts.filter(isTold).map((fact) => say[fact.kind]?.(fact, isNew));
+  const texts = facts.filter(isShown).map((fact) => say[fact.kind]?.(fact, isNew));
   return [...new Set(texts)].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }]));
 }
