@@ -157,7 +157,7 @@ export const messages: Messages<
         "unknown-user":
           "Check the Client part of its JAAS file (java.security.auth.login.config) against the Server part of the servers; with Kerberos, also the keytab, the clocks, and that the server's principal is zookeeper/HOST.",
         "too-new":
-          "Upgrade the servers to 3.5 or later, one at a time, followers first and the leader last (from 3.4 a server without a snapshot needs snapshot.trust.empty=true once); or take a release of the client's program that still works with these. srvr tells their version.",
+          "Upgrade the servers to 3.5 or later, one at a time, followers first and the leader last (from 3.4 a server without a snapshot needs snapshot.trust.empty=true until it has written one); or take a release of the client's program that still works with these. srvr tells their version.",
         forbidden:
           "Let it authenticate as the user that made the znode; getAcl PATH in zkCli.sh says who may do what, and setAcl changes it.",
         paused:

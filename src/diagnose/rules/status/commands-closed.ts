@@ -6,7 +6,7 @@ import { type FindingOf, includesAny } from "../../model/finding-helpers.ts";
 
 export const commandsClosedRule: Rule<"commands-closed"> = {
   kind: "commands-closed",
-  summary: "The whitelist allows neither `srvr` nor `mntr`.",
+  summary: "The whitelist lists neither `mntr` nor `srvr`. `mntr` is then refused; `srvr` is always allowed.",
   severities: ["note"],
   needs: ["zoo.cfg"],
   basis: "observed",

@@ -57,9 +57,10 @@ export const messages: Messages<
   },
   "commands-closed": {
     what: ({ allowed }) =>
-      `4lw.commands.whitelist allows ${allowed.length === 0 ? "nothing" : `only ${list(allowed)}`}.`,
-    effect: () => "srvr and mntr, by which monitoring tells the leader, are not answered.",
-    cure: () => "Add srvr and mntr, or ask the AdminServer.",
+      `4lw.commands.whitelist ${allowed.length === 0 ? "is empty" : `lists only ${list(allowed)}`}, so mntr is not allowed.`,
+    effect: () =>
+      "Monitoring that uses mntr gets no metrics. The srvr command is always allowed, and shows the leader.",
+    cure: () => "If you need the metrics, add mntr to 4lw.commands.whitelist, or use the AdminServer.",
   },
   "followers-missing": {
     what: ({ sids, host, synced, voters }) => {

@@ -49,9 +49,9 @@ export const messages: Messages<
   },
   "commands-closed": {
     what: ({ allowed }) =>
-      `4lw.commands.whitelist ${allowed.length === 0 ? "不允许任何命令" : `只允许 ${list(allowed)}`}。`,
-    effect: () => "监控用来识别 Leader 的 srvr 和 mntr 得不到应答。",
-    cure: () => "加上 srvr 和 mntr，或改用 AdminServer。",
+      `4lw.commands.whitelist ${allowed.length === 0 ? "是空的" : `只列出了 ${list(allowed)}`}，所以不能使用 mntr。`,
+    effect: () => "使用 mntr 的监控得不到指标。srvr 始终可用，可以用来查看谁是 Leader。",
+    cure: () => "如果需要这些指标，把 mntr 加入 4lw.commands.whitelist，或改用 AdminServer。",
   },
   "followers-missing": {
     what: ({ sids, host, synced, voters }) =>

@@ -44,7 +44,7 @@ const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem
 };
 
 const trustEmptySnapshotFix = (sids: readonly number[]) =>
-  `If ${nameServers(sids)} was upgraded from 3.4, start ${nameServers(sids)} once with snapshot.trust.empty=true, and skip the steps below.`;
+  `If ${nameServers(sids)} was upgraded from 3.4, set snapshot.trust.empty=true (available from 3.5.6), start ${nameServers(sids)}, and skip the steps below. Keep that setting until version-2 has a snapshot.* file: before 3.5.10, 3.6.4 and 3.7.0, a follower may not write one at startup.`;
 
 const diskProblems: Record<Exclude<DiskProblem, "broken">, string> = {
   full: "its disk is full",

@@ -43,7 +43,7 @@ const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem
 };
 
 const trustEmptySnapshotFix = (sids: readonly number[]) =>
-  `如果${nameServers(sids)}是从 3.4 升级来的，用 snapshot.trust.empty=true 启动一次即可，不必执行下面的步骤。`;
+  `如果${nameServers(sids)}是从 3.4 升级来的，设置 snapshot.trust.empty=true（3.5.6 起支持）后启动即可，不必执行下面的步骤。在 version-2 中出现 snapshot.* 文件之前，要一直保留该设置：3.5.10、3.6.4 和 3.7.0 之前的版本中，跟随者启动时不一定会写快照。`;
 
 const diskProblems: Record<Exclude<DiskProblem, "broken">, string> = {
   full: "磁盘已满",
@@ -77,7 +77,8 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
           return `把文件放回各自的目录：${changeFiles(sids, `在${name}上，把 log.* 移到 dataLogDir 的 version-2 目录，把 snapshot.* 移到 dataDir 的 version-2 目录。如果所有文件都在 dataDir 中，也可以改为从 zoo.cfg 中去掉 dataLogDir。`)}`;
         if (leader !== undefined) return `S${leader} 是 Leader。${resyncFromLeader(sids)}`;
         if (alone) return standaloneDatabaseFix(sids, problem);
-        if (problem === "no-snapshot") return `${trustEmptySnapshotFix(sids)}否则，${resyncFromLeader(sids)}`;
+        if (problem === "no-snapshot")
+          return `${trustEmptySnapshotFix(sids)}如果不是升级来的，${resyncFromLeader(sids)}`;
         return problem === "cut-short"
           ? `如果${name}有 0 字节的 log.* 文件，按方案 A 处理；否则按方案 B。\nA：删除空文件：${changeFiles(sids, `在${name}上，只从 version-2 目录删除那个空的 log.* 文件。`)}\nB：${resyncFromLeader(sids)}`
           : resyncFromLeader(sids);

@@ -1,0 +1,24 @@
+/** Advice that was checked against ZooKeeper's source. */
+import { describe, expect, test } from "vitest";
+import { diagnoseMessagesOf } from "../../../src/diagnose/report/messages.ts";
+import { describeFinding } from "../../../src/diagnose/report/render.ts";
+
+const common = { severity: "error", sids: [1], evidence: [], first: null, last: null, count: 1 } as const;
+
+describe.each(["en", "zh-CN"] as const)("%s", (language) => {
+  const messages = diagnoseMessagesOf(language);
+
+  // ZOOKEEPER-3781: a follower that gets a DIFF writes no snapshot, and would fail again at its next start.
+  test("snapshot.trust.empty must stay set until the server has a snapshot", () => {
+    const { cure } = describeFinding({ ...common, kind: "database", problem: "no-snapshot", reason: "" }, messages);
+    expect(cure).toMatch(/until version-2 has a snapshot\.\* file|出现 snapshot\.\* 文件之前/);
+    expect(cure).toContain("3.5.6");
+  });
+
+  // FourLetterCommands.isEnabled adds srvr to every whitelist.
+  test("a whitelist without srvr is not said to block srvr", () => {
+    const { effect, cure } = describeFinding({ ...common, kind: "commands-closed", allowed: ["ruok"] }, messages);
+    expect(effect).toMatch(/srvr command is always allowed|srvr 始终可用/);
+    expect(cure).not.toContain("srvr");
+  });
+});
