@@ -7,7 +7,7 @@ import type { Supervisor } from "../../model/findings/processes.ts";
 import type { QuorumState } from "../../model/findings/quorum-state.ts";
 import type { AbortProblem } from "../../model/findings/startup.ts";
 import { numberSteps } from "../shared/procedures.ts";
-import { restart } from "./procedures.ts";
+import { replaceContainer, restart } from "./procedures.ts";
 
 export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   http: "HTTP",
@@ -176,8 +176,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
     "Look for the reason at the end of the console output (logs/zookeeper-*.out or zookeeper.out), or pass that file to diagnose too.",
   daemon:
     "Correct the mount path, command, network or port that Docker names in the error, then start the container again.",
-  "name-taken":
-    "Start the existing container (docker start). To replace the container, first copy its dataDir and dataLogDir to a safe place (docker cp), then remove the container (docker rm).",
+  "name-taken": `Start the existing container (docker start). If you want a new container instead:${replaceContainer()}`,
   supervisor:
     "Correct the systemd unit. Use Type=forking with PIDFile= set to the file that zkServer.sh start writes (zookeeper_server.pid in dataDir), or use Type=simple with zkServer.sh start-foreground.",
   "own-name": "Add the host's own name and address to /etc/hosts.",

@@ -1,13 +1,14 @@
 /**
  * The procedures that move or remove a server's data. Fixes use these and do not word their own.
- * `test/recordings/rehearse.sh` follows the printed steps on real servers: run it after changing a step.
+ * `test/recordings/rehearse.sh` follows the steps of `resyncFromLeader`, `joinServers` and `rescueOverwritten` on real
+ * servers: run it after changing one of them.
  */
 
-import { list, servers } from "../../../locales/en/grammar.ts";
+import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { findNewFiles, numberSteps, type Overwritten } from "../shared/procedures.ts";
 
 /** A server does not start if only one of the two folders is removed. */
-export const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
+const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
 
 const askMode = "echo srvr | nc HOST 2181";
 
@@ -113,13 +114,97 @@ export function rescueOverwritten(finding: Overwritten): string {
 }
 
 /** Returns the steps for changing single files in a server's data folders. */
-export function changeFiles(sids: readonly number[], change: string): string {
+function changeFiles(sids: readonly number[], change: string): string {
   const name = nameServers(sids);
   return numberSteps([
     `Stop ${name}, if still running.`,
     `On ${name}, copy the ${folders} to a safe place.`,
     change,
     `Start ${name}.`,
+  ]);
+}
+
+/** Removes transaction logs of 0 bytes. Without `files`, the user must find the file. */
+export function removeEmptyLogs(sids: readonly number[], files?: readonly string[]): string {
+  const name = nameServers(sids);
+  return files
+    ? `${list(files)} ${pluralForm(files, "has", "have")} 0 bytes, so nothing is lost:${changeFiles(sids, `On ${name}, remove only ${list(files)} from version-2, and make room on the disk.`)}`
+    : `Remove the empty file:${changeFiles(sids, `On ${name}, remove only the empty log.* file from version-2.`)}`;
+}
+
+/** Moves snapshots to dataDir and transaction logs to dataLogDir. */
+export function sortDataFiles(sids: readonly number[]): string {
+  return `Put each file into the right folder:${changeFiles(sids, `On ${nameServers(sids)}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.`)}`;
+}
+
+/** Loads a transaction log that has a gap, with a release that does not check for gaps. */
+export function loadLogWithGap(sids: readonly number[]): string {
+  return `Releases up to 3.9.3 read such a log to its end and write a new snapshot. The missing transactions stay lost.${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
+}
+
+/** Restores a stand-alone server, which has no peer to copy data from. */
+export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { isLogDamaged: boolean }): string {
+  const name = nameServers(sids);
+  const withoutBackup = isLogDamaged
+    ? "Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes)."
+    : `Without a backup, ${name} can only start with empty folders, and all data is lost.`;
+  return `No other server has this data, so restore a backup:${changeFiles(sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
+}
+
+/** Moves a dataDir out of a folder that the system cleans up. */
+export function moveDataDir(sids: readonly number[]): string {
+  const name = nameServers(sids);
+  return numberSteps([
+    `Set dataDir of ${name} to a folder that is not cleaned up.`,
+    "If the old dataDir still has a version-2 folder, copy that folder into the new dataDir.",
+    "Write the server's id into the file myid in the new dataDir.",
+    `Start ${name}.`,
+  ]);
+}
+
+/** Gives separate folders to servers that share a dataDir. */
+export function separateDataDirs(sids: readonly number[], folder: string): string {
+  return numberSteps([
+    `Stop ${sids.length < 2 ? "the servers that share the folder" : servers(sids)}.`,
+    `Copy ${folder} to a safe place.`,
+    "Give each server its own dataDir (and dataLogDir, if that is set), with its own myid file.",
+    "Do not start the servers on empty folders unless the data is not needed, or a quorum of other servers has the data.",
+  ]);
+}
+
+/** Replaces a stand-alone server that holds the client port of a member. `log` identifies the stand-alone server. */
+export function replaceStandalone(sids: readonly number[], log: string): string {
+  const name = nameServers(sids);
+  return `What clients wrote to the stand-alone server is not in the ensemble.${numberSteps([
+    `Stop the stand-alone server (its log is ${log}).`,
+    `On the stand-alone server, copy the ${folders} to a safe place.`,
+    `If ${name} uses other folders, start ${name}. You are done.`,
+  ])}\nContinue only if the two servers share their folders. ${resyncFromLeader(sids)}`;
+}
+
+/** Forces an election, which the server with the newest data wins. */
+export function electNewestData(leaders: readonly number[]): string {
+  return numberSteps([
+    `On every server, copy the ${folders} to a safe place.`,
+    `With all servers up, restart ${nameServers(leaders)}, so that the server with the newest data is elected.`,
+  ]);
+}
+
+/** Creates the empty databases of a new ensemble that has `db.autocreate=false`. */
+export function initializeEnsemble(): string {
+  return numberSteps([
+    "Stop all servers.",
+    `On every server, copy the ${folders} to a safe place.`,
+    "On every server, run zkServer-initialize.sh --force --myid=N with that server's id. This empties the version-2 folders, and allows one start with an empty database.",
+    "Start all servers.",
+  ]);
+}
+
+/** Frees the name of a container. Its data may be inside the container, and not in a volume. */
+export function replaceContainer(): string {
+  return numberSteps([
+    "Copy dataDir and dataLogDir from the container to a safe place (docker cp).",
+    "Remove the container (docker rm), and create the new one.",
   ]);
 }
 

@@ -8,7 +8,7 @@ import type { QuorumState } from "../../model/findings/quorum-state.ts";
 import type { AbortProblem } from "../../model/findings/startup.ts";
 import { openPortCommands, usualPorts } from "../en/common.ts";
 import { numberSteps } from "../shared/procedures.ts";
-import { restart } from "./procedures.ts";
+import { replaceContainer, restart } from "./procedures.ts";
 
 /** The effect of a startup failure that is over. */
 export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
@@ -161,8 +161,7 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   quotes: "JAVA_HOME 不要加引号，路径中也不要有括号：例如用 C:\\PROGRA~2\\Java\\jre8 代替 C:\\Program Files (x86)。",
   output: "在控制台输出（logs/zookeeper-*.out 或 zookeeper.out）的末尾查找原因，或把该文件也交给 diagnose。",
   daemon: "改正 Docker 报错中提到的挂载路径、命令、网络或端口，再启动容器。",
-  "name-taken":
-    "启动已有的容器（docker start）。如果要换掉该容器，先备份其中的 dataDir 和 dataLogDir（docker cp），再删除容器（docker rm）。",
+  "name-taken": `启动已有的容器（docker start）。如果要换成新的容器：${replaceContainer()}`,
   supervisor:
     "改正 systemd 的 unit：用 Type=forking，PIDFile= 与 zkServer.sh start 写的一致（dataDir 中的 zookeeper_server.pid）；或用 Type=simple 和 zkServer.sh start-foreground。",
   "own-name": "把本机的主机名和地址写进 /etc/hosts。",

@@ -3,7 +3,7 @@
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import { findNewFiles, numberSteps, type Overwritten } from "../shared/procedures.ts";
 
-export const folders = "version-2 目录（dataDir 下的；如果设置了 dataLogDir，还有 dataLogDir 下的）";
+const folders = "version-2 目录（dataDir 下的；如果设置了 dataLogDir，还有 dataLogDir 下的）";
 
 const askMode = "echo srvr | nc HOST 2181";
 
@@ -98,13 +98,97 @@ export function rescueOverwritten(finding: Overwritten): string {
 }
 
 /** Returns the steps for changing single files in a server's data folders. */
-export function changeFiles(sids: readonly number[], change: string): string {
+function changeFiles(sids: readonly number[], change: string): string {
   const name = nameServers(sids);
   return numberSteps([
     `如果${name}还在运行，先停止${name.trimEnd()}。`,
     `在${name}上，把 ${folders}备份到安全的位置。`,
     change,
     `启动${name.trimEnd()}。`,
+  ]);
+}
+
+/** Removes transaction logs of 0 bytes. Without `files`, the user must find the file. */
+export function removeEmptyLogs(sids: readonly number[], files?: readonly string[]): string {
+  const name = nameServers(sids);
+  return files
+    ? `${list(files)} 是 0 字节，删除不会丢数据：${changeFiles(sids, `在${name}上，只从 version-2 目录删除 ${list(files)}，并清出磁盘空间。`)}`
+    : `删除空文件：${changeFiles(sids, `在${name}上，只从 version-2 目录删除那个空的 log.* 文件。`)}`;
+}
+
+/** Moves snapshots to dataDir and transaction logs to dataLogDir. */
+export function sortDataFiles(sids: readonly number[]): string {
+  return `把文件放回各自的目录：${changeFiles(sids, `在${nameServers(sids)}上，把 log.* 移到 dataLogDir 的 version-2 目录，把 snapshot.* 移到 dataDir 的 version-2 目录。如果所有文件都在 dataDir 中，也可以改为从 zoo.cfg 中去掉 dataLogDir。`)}`;
+}
+
+/** Loads a transaction log that has a gap, with a release that does not check for gaps. */
+export function loadLogWithGap(sids: readonly number[]): string {
+  return `3.9.3 及以前的版本会把这样的日志读完，并写出新的快照。日志里缺少的事务无法找回。${changeFiles(sids, `把${nameServers(sids)}临时换成 3.9.3 或升级前的版本，用于下一次启动。`)}`;
+}
+
+/** Restores a stand-alone server, which has no peer to copy data from. */
+export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { isLogDamaged: boolean }): string {
+  const name = nameServers(sids);
+  const withoutBackup = isLogDamaged
+    ? "没有以前的备份时，只删除最后一个 log.* 文件：上次快照之后写进该文件的数据会丢失（如果该文件是 0 字节，就没有损失）。"
+    : `没有以前的备份，${name.trimStart()}就只能用空目录重新开始，所有数据都会丢失。`;
+  return `其他服务器都没有这份数据，只能从备份恢复：${changeFiles(sids, `用以前的备份替换${name}的 version-2 目录。${withoutBackup}`)}`;
+}
+
+/** Moves a dataDir out of a folder that the system cleans up. */
+export function moveDataDir(sids: readonly number[]): string {
+  const name = nameServers(sids);
+  return numberSteps([
+    `把${name}的 dataDir 改到不会被清理的目录。`,
+    "如果原来的 dataDir 中还有 version-2 目录，把该目录复制到新的 dataDir。",
+    "在新的 dataDir 中新建文件 myid，写入服务器 ID。",
+    `启动${name.trimEnd()}。`,
+  ]);
+}
+
+/** Gives separate folders to servers that share a dataDir. */
+export function separateDataDirs(sids: readonly number[], folder: string): string {
+  return numberSteps([
+    `停止${sids.length < 2 ? "共用该目录的服务器" : ` ${servers(sids)}`}。`,
+    `把 ${folder} 备份到安全的位置。`,
+    "给每台服务器设置各自的 dataDir（如果设置了 dataLogDir，也要分开），并写好各自的 myid 文件。",
+    "除非不再需要这些数据，或者过半的其他服务器还有这些数据，否则不要用空目录启动这些服务器。",
+  ]);
+}
+
+/** Replaces a stand-alone server that holds the client port of a member. `log` identifies the stand-alone server. */
+export function replaceStandalone(sids: readonly number[], log: string): string {
+  const name = nameServers(sids);
+  return `客户端写到单机服务器的数据不在集群中。${numberSteps([
+    `停止那台单机服务器（日志为 ${log}）。`,
+    `在单机服务器上，把 ${folders}备份到安全的位置。`,
+    `如果${name}用的是其他目录，启动${name}即可。`,
+  ])}\n只有两者共用目录时才继续。${resyncFromLeader(sids)}`;
+}
+
+/** Forces an election, which the server with the newest data wins. */
+export function electNewestData(leaders: readonly number[]): string {
+  return numberSteps([
+    `在每台服务器上，把 ${folders}备份到安全的位置。`,
+    `在所有服务器都在线时重启${nameServers(leaders).trimEnd()}，让数据最新的服务器当选。`,
+  ]);
+}
+
+/** Creates the empty databases of a new ensemble that has `db.autocreate=false`. */
+export function initializeEnsemble(): string {
+  return numberSteps([
+    "停止所有服务器。",
+    `在每台服务器上，把 ${folders}备份到安全的位置。`,
+    "在每台服务器上，用各自的 ID 运行 zkServer-initialize.sh --force --myid=N。该命令会清空 version-2 目录，并允许用空数据库启动一次。",
+    "启动所有服务器。",
+  ]);
+}
+
+/** Frees the name of a container. Its data may be inside the container, and not in a volume. */
+export function replaceContainer(): string {
+  return numberSteps([
+    "把容器中的 dataDir 和 dataLogDir 备份到安全的位置（docker cp）。",
+    "删除该容器（docker rm），再创建新的容器。",
   ]);
 }
 

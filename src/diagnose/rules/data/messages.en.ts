@@ -3,7 +3,7 @@
 import { list, plural, pluralForm } from "../../../locales/en/grammar.ts";
 import { first, Servers } from "../../phrases/en/common.ts";
 import {
-  folders,
+  electNewestData,
   nameServers,
   rebuildFrom,
   rescueOverwritten,
@@ -34,7 +34,7 @@ export const messages: Messages<
     what: ({ sids }) => `A follower has newer data than leader S${sids[0]}.`,
     effect: () => "The leader turns it away.",
     cure: ({ sids }) =>
-      `On every server, copy the ${folders} to a safe place. Then, with all servers up, restart ${nameServers(sids)}, so that the server with the newest data is elected. Data that was restored by hand must be the same everywhere.`,
+      `If you restored data by hand, check that it is the same on all servers. Then force an election:${electNewestData(sids)}`,
   },
   "data-lost": {
     what: ({ sids, lost }) =>

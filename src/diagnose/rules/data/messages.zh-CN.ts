@@ -4,7 +4,7 @@ import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { of } from "../../phrases/zh-CN/common.ts";
 import {
-  folders,
+  electNewestData,
   nameServers,
   rebuildFrom,
   rescueOverwritten,
@@ -32,8 +32,7 @@ export const messages: Messages<
   "ahead-of-leader": {
     what: ({ sids }) => `有一台跟随者的数据比 Leader S${sids[0]} 的新。`,
     effect: () => "Leader 拒绝它。",
-    cure: ({ sids }) =>
-      `先在每台服务器上备份 ${folders}。再在所有服务器都在线时重启${nameServers(sids).trimEnd()}，让数据最新的服务器当选；手工恢复的数据在各台上必须相同。`,
+    cure: ({ sids }) => `如果手工恢复过数据，先确认各台服务器上的数据相同。然后触发一次选举：${electNewestData(sids)}`,
   },
   "data-lost": {
     what: ({ sids, lost }) => `${servers(sids)} 重新启动后，数据比原有的少：${zxidText(lost)}。`,

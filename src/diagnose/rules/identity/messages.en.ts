@@ -2,7 +2,7 @@
 
 import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
 import { first } from "../../phrases/en/common.ts";
-import { nameServers, oneAtATime, restart } from "../../phrases/en/procedures.ts";
+import { moveDataDir, nameServers, oneAtATime, restart } from "../../phrases/en/procedures.ts";
 import { copiesOf, oneByOne } from "../../phrases/en/replicas.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { partedPlaces } from "../../phrases/shared/addresses.ts";
@@ -85,7 +85,7 @@ export const messages: Messages<
       variable
         ? `The image writes it from ${variable} into its own data folder, and the zoo.cfg that is mounted has another dataDir: set that to the folder of the image (/data in the official one), and mount the volume there.`
         : swept
-          ? `Set dataDir of ${nameServers(sids)} to a folder that stays, copy the version-2 folder there if it still exists, and write the server's id into the file myid there: /tmp is emptied when the system starts, and myid and data are gone with it.`
+          ? `The system may have emptied /tmp at boot, which removes both myid and the data.${moveDataDir(sids)}`
           : cut
             ? "Write / or \\\\ in the dataDir of zoo.cfg: a single \\ is lost there, and the path is another one."
             : "Write the server's id into the file myid in its dataDir.",

@@ -4,7 +4,7 @@ import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { partedPlaces } from "../../phrases/shared/addresses.ts";
 import { of } from "../../phrases/zh-CN/common.ts";
-import { nameServers, oneAtATime, restart } from "../../phrases/zh-CN/procedures.ts";
+import { moveDataDir, nameServers, oneAtATime, restart } from "../../phrases/zh-CN/procedures.ts";
 import { copiesOf, oneByOne } from "../../phrases/zh-CN/replicas.ts";
 
 export const messages: Messages<
@@ -81,7 +81,7 @@ export const messages: Messages<
       variable
         ? `镜像按 ${variable} 把它写在自己的数据目录中，而挂载的 zoo.cfg 用了另一个 dataDir：把 dataDir 改成镜像的目录（官方镜像是 /data），卷也挂载到那里。`
         : swept
-          ? `把${nameServers(sids)}的 dataDir 改到不会被清理的目录；如果 version-2 目录还在，也复制过去。在其中新建文件 myid，写入服务器 ID：系统启动时会清空 /tmp，myid 和数据也就一起没了。`
+          ? `系统启动时可能清空了 /tmp，myid 和数据会一起丢失。${moveDataDir(sids)}`
           : cut
             ? "在 zoo.cfg 的 dataDir 中写 / 或 \\\\：单个 \\ 会丢失，路径就变了。"
             : "在它的 dataDir 中新建文件 myid，写入服务器 ID。",

@@ -6,10 +6,10 @@ import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { SettingProblem } from "../../model/findings/startup.ts";
 import { abortFixes, first, portPurposes, Servers, timeOf, verb } from "../../phrases/en/common.ts";
 import {
-  folders,
   joinServers,
   nameServers,
   oneAtATime,
+  replaceStandalone,
   restart,
   resyncFromLeader,
 } from "../../phrases/en/procedures.ts";
@@ -147,8 +147,7 @@ export const messages: Messages<
       return `Elected, ${verb(sids, "it", "each of them")} cannot lead: nobody can follow, and the next election begins.`;
     },
     cure: ({ sids, port, address, why, loner, swapped, serves, unset, services, apart }) => {
-      if (loner)
-        return `Stop the stand-alone server, which somebody may have started by hand (its log is ${loner}). What clients wrote there is not in the ensemble, so copy its ${folders} to a safe place. If ${nameServers(sids)} has other folders, just start ${nameServers(sids)}. Continue only if the two share their folders. ${resyncFromLeader(sids)}`;
+      if (loner) return replaceStandalone(sids, loner);
       if (services)
         return `Name the services in ${services.list}, as containers of one file reach each other by these: ${listFor(services.id, services.names)}. The address of the host is none of theirs.`;
       if (apart)

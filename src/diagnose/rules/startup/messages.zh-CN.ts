@@ -9,10 +9,10 @@ import { isOfPod, portSettings, rootPort } from "../../phrases/shared/addresses.
 import { hostsIn, listFor } from "../../phrases/shared/containers.ts";
 import { abortFixes, all, of, portPurposes, timeOf } from "../../phrases/zh-CN/common.ts";
 import {
-  folders,
   joinServers,
   nameServers,
   oneAtATime,
+  replaceStandalone,
   restart,
   resyncFromLeader,
 } from "../../phrases/zh-CN/procedures.ts";
@@ -133,8 +133,7 @@ export const messages: Messages<
       return port === "quorum" ? "它即使当选，也没有服务器能跟随它，选举又会重新开始。" : "它无法启动。";
     },
     cure: ({ sids, port, address, why, loner, swapped, serves, unset, services, apart }) => {
-      if (loner)
-        return `停止那台单机服务器（可能是手动启动的，日志为 ${loner}）。客户端写到那里的数据不在集群中，所以先备份其 ${folders}。如果${nameServers(sids)}用的是别的目录，直接启动即可。如果两者共用目录，${resyncFromLeader(sids)}`;
+      if (loner) return replaceStandalone(sids, loner);
       if (services)
         return `在 ${services.list} 中写服务的名字，同一文件中的容器用它们互相访问：${listFor(services.id, services.names)}。宿主机的地址不属于任何一个容器。`;
       if (apart)

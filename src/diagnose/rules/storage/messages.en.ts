@@ -5,7 +5,16 @@ import type { DiskProblem } from "../../model/findings/replication.ts";
 import type { DatabaseProblem } from "../../model/findings/startup.ts";
 import { duration, first, Servers, servedAfterRestart, serversAndHosts, timeOf } from "../../phrases/en/common.ts";
 import { inPast } from "../../phrases/en/past-tense.ts";
-import { changeFiles, folders, freeDiskSpace, nameServers, resyncFromLeader } from "../../phrases/en/procedures.ts";
+import {
+  freeDiskSpace,
+  initializeEnsemble,
+  loadLogWithGap,
+  nameServers,
+  removeEmptyLogs,
+  restoreFromBackup,
+  resyncFromLeader,
+  sortDataFiles,
+} from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
@@ -29,18 +38,11 @@ const databaseProblems: Record<DatabaseProblem, string> = {
 /** Problems whose message quotes the exception. */
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
-/** Returns the fix for a standalone server, which has no peer to copy data from. */
+/** Returns the fix for a stand-alone server, which has no peer to copy data from. */
 const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem) => {
-  const name = nameServers(sids);
-  const restore = `Replace the version-2 folders of ${name} with those of an earlier backup.`;
-  if (problem === "gap")
-    return `Releases up to 3.9.3 read such a log to its end and write a new snapshot. The missing transactions stay lost.${changeFiles(sids, `Switch ${name} to 3.9.3, or to its previous version, for one start.`)}`;
-  const withoutBackup =
-    problem === "log" || problem === "cut-short"
-      ? "Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes)."
-      : `Without a backup, ${name} can only start with empty folders, and all data is lost.`;
+  if (problem === "gap") return loadLogWithGap(sids);
   const upgraded = problem === "no-snapshot" ? `${trustEmptySnapshotFix(sids)} ` : "";
-  return `${upgraded}No other server has this data, so restore a backup:${changeFiles(sids, `${restore} ${withoutBackup}`)}`;
+  return upgraded + restoreFromBackup(sids, { isLogDamaged: problem === "log" || problem === "cut-short" });
 };
 
 const trustEmptySnapshotFix = (sids: readonly number[]) =>
@@ -69,19 +71,17 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
           : "It does not start.",
       cure: ({ sids, problem, leader, empty, alone }) => {
         const name = nameServers(sids);
-        if (empty)
-          return `${list(empty)} ${pluralForm(empty, "has", "have")} 0 bytes, so nothing is lost:${changeFiles(sids, `On ${name}, remove only ${list(empty)} from version-2, and make room on the disk.`)}`;
+        if (empty) return removeEmptyLogs(sids, empty);
         if (problem === "too-long")
           return `Start ${name} with the system property jute.maxbuffer above that length (in SERVER_JVMFLAGS), and then set the same value on all servers.`;
         if (problem === "newer")
           return `Start ${name} with the version that wrote the data: an older one cannot read its transactions.`;
-        if (problem === "mixed-up")
-          return `Put each file into the right folder:${changeFiles(sids, `On ${name}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.`)}`;
+        if (problem === "mixed-up") return sortDataFiles(sids);
         if (leader !== undefined) return `S${leader} is the leader. ${resyncFromLeader(sids)}`;
         if (alone) return standaloneDatabaseFix(sids, problem);
         if (problem === "no-snapshot") return `${trustEmptySnapshotFix(sids)} ${resyncFromLeader(sids)}`;
         return problem === "cut-short"
-          ? `If a log.* file of ${name} has 0 bytes, use procedure A. Otherwise use B.\nA: Remove the empty file:${changeFiles(sids, `On ${name}, remove only the empty log.* file from version-2.`)}\nB: ${resyncFromLeader(sids)}`
+          ? `If a log.* file of ${name} has 0 bytes, use procedure A. Otherwise use B.\nA: ${removeEmptyLogs(sids)}\nB: ${resyncFromLeader(sids)}`
           : resyncFromLeader(sids);
       },
     },
@@ -126,7 +126,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         `${Servers(sids)} may not vote: ${pluralForm(sids, "its database is", "their databases are")} empty, and db.autocreate=false lets no server begin like that.`,
       effect: () => "Without their votes nobody is elected, though the servers hear each other.",
       cure: () =>
-        `If there should be data, initialize nothing: see that dataDir is the right folder, and its disk mounted. Only for a new ensemble: stop all servers, and copy their ${folders} to a safe place. Run zkServer-initialize.sh --force --myid=N on each server, with its own id: this empties those folders, and allows an empty database once. Then start all servers.`,
+        `If the servers should have data, do not initialize anything. Check that dataDir is the right folder, and that its disk is mounted. Only for a new ensemble:${initializeEnsemble()}`,
     },
     "slow-disk": {
       what: ({ sids, longestMs, count, lost }) =>

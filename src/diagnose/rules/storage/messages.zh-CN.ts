@@ -5,7 +5,16 @@ import type { DiskProblem } from "../../model/findings/replication.ts";
 import type { DatabaseProblem } from "../../model/findings/startup.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { all, duration, inPast, of, servedAfterRestart, serversAndHosts, timeOf } from "../../phrases/zh-CN/common.ts";
-import { changeFiles, folders, freeDiskSpace, nameServers, resyncFromLeader } from "../../phrases/zh-CN/procedures.ts";
+import {
+  freeDiskSpace,
+  initializeEnsemble,
+  loadLogWithGap,
+  nameServers,
+  removeEmptyLogs,
+  restoreFromBackup,
+  resyncFromLeader,
+  sortDataFiles,
+} from "../../phrases/zh-CN/procedures.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "currentEpoch 文件比数据旧",
@@ -28,18 +37,11 @@ const databaseProblems: Record<DatabaseProblem, string> = {
 /** Problems whose message quotes the exception. */
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
-/** Returns the fix for a standalone server, which has no peer to copy data from. */
+/** Returns the fix for a stand-alone server, which has no peer to copy data from. */
 const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem) => {
-  const name = nameServers(sids);
-  const restore = `用以前的备份替换${name}的 version-2 目录。`;
-  if (problem === "gap")
-    return `3.9.3 及以前的版本会把这样的日志读完，并写出新的快照。日志里缺少的事务无法找回。${changeFiles(sids, `把${name}临时换成 3.9.3 或升级前的版本，用于下一次启动。`)}`;
-  const withoutBackup =
-    problem === "log" || problem === "cut-short"
-      ? "没有以前的备份时，只删除最后一个 log.* 文件：上次快照之后写进该文件的数据会丢失（如果该文件是 0 字节，就没有损失）。"
-      : `没有以前的备份，${name.trimStart()}就只能用空目录重新开始，所有数据都会丢失。`;
+  if (problem === "gap") return loadLogWithGap(sids);
   const upgraded = problem === "no-snapshot" ? trustEmptySnapshotFix(sids) : "";
-  return `${upgraded}其他服务器都没有这份数据，只能从备份恢复：${changeFiles(sids, `${restore}${withoutBackup}`)}`;
+  return upgraded + restoreFromBackup(sids, { isLogDamaged: problem === "log" || problem === "cut-short" });
 };
 
 const trustEmptySnapshotFix = (sids: readonly number[]) =>
@@ -68,19 +70,17 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
           : "它无法启动。",
       cure: ({ sids, problem, leader, empty, alone }) => {
         const name = nameServers(sids);
-        if (empty)
-          return `${list(empty)} 是 0 字节，删除不会丢数据：${changeFiles(sids, `在${name}上，只从 version-2 目录删除 ${list(empty)}，并清出磁盘空间。`)}`;
+        if (empty) return removeEmptyLogs(sids, empty);
         if (problem === "too-long")
           return `把系统属性 jute.maxbuffer 调到比该长度大（SERVER_JVMFLAGS），再启动${name.trimEnd()}；然后在所有服务器上设成一样。`;
         if (problem === "newer") return `用写入数据的那个版本启动${name.trimEnd()}：降级之后，旧版本读不了新的事务。`;
-        if (problem === "mixed-up")
-          return `把文件放回各自的目录：${changeFiles(sids, `在${name}上，把 log.* 移到 dataLogDir 的 version-2 目录，把 snapshot.* 移到 dataDir 的 version-2 目录。如果所有文件都在 dataDir 中，也可以改为从 zoo.cfg 中去掉 dataLogDir。`)}`;
+        if (problem === "mixed-up") return sortDataFiles(sids);
         if (leader !== undefined) return `S${leader} 是 Leader。${resyncFromLeader(sids)}`;
         if (alone) return standaloneDatabaseFix(sids, problem);
         if (problem === "no-snapshot")
           return `${trustEmptySnapshotFix(sids)}如果不是升级来的，${resyncFromLeader(sids)}`;
         return problem === "cut-short"
-          ? `如果${name}有 0 字节的 log.* 文件，按方案 A 处理；否则按方案 B。\nA：删除空文件：${changeFiles(sids, `在${name}上，只从 version-2 目录删除那个空的 log.* 文件。`)}\nB：${resyncFromLeader(sids)}`
+          ? `如果${name}有 0 字节的 log.* 文件，按方案 A 处理；否则按方案 B。\nA：${removeEmptyLogs(sids)}\nB：${resyncFromLeader(sids)}`
           : resyncFromLeader(sids);
       },
     },
@@ -123,7 +123,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
       what: ({ sids }) => `${all(sids)}不能投票：数据库是空的，而 db.autocreate=false 不允许服务器这样开始。`,
       effect: () => "没有它们的票就选不出 Leader，尽管各台服务器互相收得到消息。",
       cure: () =>
-        `如果本来有数据，不要初始化：先确认 dataDir 是正确的目录，磁盘已经挂载。只有全新的集群才这样做：停止所有服务器，备份各台的 ${folders}。在每台上用各自的 ID 运行 zkServer-initialize.sh --force --myid=N（该命令会清空这些目录，并允许一次空数据库），再启动所有服务器。`,
+        `如果本来有数据，不要初始化：先确认 dataDir 是正确的目录，磁盘已经挂载。只有全新的集群才执行下面的步骤：${initializeEnsemble()}`,
     },
     "slow-disk": {
       what: ({ sids, longestMs, count, lost }) =>

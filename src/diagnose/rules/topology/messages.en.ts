@@ -3,7 +3,7 @@
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { PortUse } from "../../model/findings/configs.ts";
 import { first, portPurposes, Servers } from "../../phrases/en/common.ts";
-import { oneAtATime } from "../../phrases/en/procedures.ts";
+import { oneAtATime, separateDataDirs } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { twoPorts } from "../../phrases/shared/addresses.ts";
 
@@ -56,8 +56,7 @@ export const messages: Messages<
     what: ({ sids, folder }) =>
       `${sids.length < 2 ? "Several servers" : Servers(sids)} are on one host, and keep their data in one folder: ${folder}.`,
     effect: () => "There is one myid file for all, and they overwrite each other's data.",
-    cure: ({ sids, folder }) =>
-      `Stop ${sids.length < 2 ? "those servers" : servers(sids)}, and copy ${folder} to a safe place. Give each server its own dataDir (and dataLogDir, if that is set), with its own myid file. Do not start the servers on empty folders unless the data is not needed, or a quorum of other servers has the data.`,
+    cure: ({ sids, folder }) => separateDataDirs(sids, folder),
   },
   "tiny-ensemble": {
     what: ({ participants }) => `The ensemble has ${plural(participants, "voting server")}.`,

@@ -5,7 +5,7 @@ import type { PortUse } from "../../model/findings/configs.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { twoPorts } from "../../phrases/shared/addresses.ts";
 import { of, portPurposes } from "../../phrases/zh-CN/common.ts";
-import { oneAtATime } from "../../phrases/zh-CN/procedures.ts";
+import { oneAtATime, separateDataDirs } from "../../phrases/zh-CN/procedures.ts";
 
 const portUseText = ({ id, what }: PortUse) =>
   id === null ? portPurposes[what] : `S${id} 的${padAfterChinese(portPurposes[what])}`;
@@ -56,8 +56,7 @@ export const messages: Messages<
     what: ({ sids, folder }) =>
       `${sids.length < 2 ? "几台服务器" : `${servers(sids)} `}在同一台主机上，数据却放在同一个目录：${folder}。`,
     effect: () => "它们共用一个 myid 文件，还会互相覆盖数据。",
-    cure: ({ sids, folder }) =>
-      `停止${sids.length < 2 ? "这些服务器" : ` ${servers(sids)}`}，把 ${folder} 备份到安全的位置。给每台服务器单独的 dataDir（如果设置了 dataLogDir，也要分开）和 myid 文件。只有不再需要这些数据，或其余服务器过半且存有数据时，才能用空目录启动。`,
+    cure: ({ sids, folder }) => separateDataDirs(sids, folder),
   },
   "tiny-ensemble": {
     what: ({ participants }) => `集群只有 ${participants} 台有投票权的服务器。`,

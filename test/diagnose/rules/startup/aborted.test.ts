@@ -312,7 +312,7 @@ test("a myid file in /tmp may have been there", async () => {
     run(["diagnose", "a.log"], {
       files: { "a.log": logOf(1, [0, `Caused by: java.lang.IllegalArgumentException: ${path}/myid file is missing`]) },
     });
-  expect((await missing("/tmp/zookeeper")).out).toMatch(/\/tmp\s+is\s+emptied/);
+  expect((await missing("/tmp/zookeeper")).out).toMatch(/emptied \/tmp/);
   expect((await missing("/data/zk")).out).not.toContain("/tmp");
 });
 
