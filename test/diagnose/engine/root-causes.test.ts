@@ -1,10 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { separateCausesFromEffects } from "../../../src/diagnose/engine/causes.ts";
 import { findRootCauses } from "../../../src/diagnose/engine/root-causes.ts";
-import { rules } from "../../../src/diagnose/rules/index.ts";
 import { run } from "../../cli/fake-io.ts";
 import "../../seed.ts";
+import { checkProblemIsReported } from "../support/check-finding.ts";
 import { samples } from "../support/samples.ts";
 
 const pods = (row: string) => `$ kubectl get pods\nNAME   READY   STATUS    RESTARTS   AGE\n${row}\n`;
@@ -38,12 +37,6 @@ test("the root causes of a graph are the first node of each component that nothi
 });
 
 test("every mixture of findings that contains an error reports a problem", () => {
-  const error = fc.constantFrom(...samples.filter(({ severity }) => severity === "error"));
-  const others = fc.array(fc.constantFrom(...samples), { minLength: 1, maxLength: 4 });
-  const property = fc.property(error, others, fc.constantFrom(null, 1, 3), (first, rest, leader) => {
-    const findings = [first, ...rest].map((one) => ({ ...one }));
-    const { causes, explained } = separateCausesFromEffects(findings, leader, rules);
-    return causes.some(({ severity }) => severity !== "note") && causes.length + explained.length === findings.length;
-  });
-  fc.assert(property, { numRuns: 10_000 });
+  const errors = samples.filter(({ severity }) => severity === "error");
+  checkProblemIsReported(errors, samples, 10_000);
 });

@@ -103,11 +103,6 @@ describe.each(["en", "zh-CN"] as const)("%s", (language) => {
   });
 });
 
-test("no fix says to stop, restart or empty 'it' or 'them'", () => {
-  for (const finding of samples)
-    expect(describeFinding(finding, en).cure).not.toMatch(/\b(?:stop|restart|empty) (?:it|them)\b/i);
-});
-
 test("a fix for a past fault of an unidentified server shows no placeholder id", () => {
   const seen = { file: "a.log", line: 1, at: null, ms: null, text: "" };
   const finding = { ...missedProposal, sids: [], first: seen, last: seen, past: true } as const;

@@ -1,4 +1,4 @@
-/** The same of processes, leaders, places and answers. */
+/** More samples for samples.ts: processes, leaders, addresses and status output. */
 
 import type { Detail } from "../../../src/diagnose/model/finding.ts";
 import { reconfigRefusals } from "../../../src/diagnose/model/findings/leaders.ts";

@@ -1,4 +1,4 @@
-/** A finding of each kind, and of those that are told in several ways one for each. */
+/** Findings that exercise variants of the messages. A new kind needs no sample: `testRule` runs the same checks on its cases. */
 import type { Detail, Finding } from "../../../src/diagnose/model/finding.ts";
 import { leaderSamples, placeSamples, processSamples } from "./message-samples.ts";
 

@@ -8,6 +8,8 @@ import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
 import { languages } from "../../../src/locales/languages.ts";
 import { blocksToMarkdown } from "../../../src/render/markdown.ts";
+import { checkMessages, checkProblemIsReported } from "./check-finding.ts";
+import { samples } from "./samples.ts";
 
 type Kind = Finding["kind"];
 type FindingOf<K extends Kind> = Finding & { readonly kind: K };
@@ -68,6 +70,12 @@ export async function checkInvalid<K extends Kind>(kind: K, expected: InvalidCas
     .map((found) => ({ ...found, evidence: found.evidence.map(({ file, line }) => `${file}:${line}`) }));
   expect(reported, `all findings: ${kindsOf(diagnosis.findings)}`).toMatchObject([expected.finding]);
   expect(kindsOf(diagnosis.explained)).toEqual(expected.explains ?? []);
+  for (const finding of diagnosis.findings.filter((found) => found.kind === kind)) {
+    checkMessages(finding);
+    // root-causes.test.ts already mixes the kinds that have samples.
+    const hasSample = samples.some((sample) => sample.kind === kind);
+    if (finding.severity === "error" && !hasSample) checkProblemIsReported([finding], samples, 300);
+  }
   checkDeclarations(diagnosis);
   checkRendering(diagnosis);
 }

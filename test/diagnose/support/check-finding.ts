@@ -1,0 +1,51 @@
+/** Checks that every finding must pass. `testRule` applies them to its invalid cases, and messages.test.ts to the samples. */
+import fc from "fast-check";
+import { expect } from "vitest";
+import { separateCausesFromEffects } from "../../../src/diagnose/engine/causes.ts";
+import type { Finding } from "../../../src/diagnose/model/finding.ts";
+import { diagnoseMessagesOf } from "../../../src/diagnose/report/messages.ts";
+import { describeFinding } from "../../../src/diagnose/report/render.ts";
+import { rules } from "../../../src/diagnose/rules/index.ts";
+import { languages } from "../../../src/locales/languages.ts";
+import "../../seed.ts";
+
+/** Checks the messages of a finding in every language, also for a server whose id is unknown. */
+export function checkMessages(finding: Finding): void {
+  const seen = { file: "a.log", line: 1, at: null, ms: null, text: "" };
+  const unidentified = { ...finding, sids: [], first: seen, last: seen };
+  for (const language of languages) {
+    const messages = diagnoseMessagesOf(language);
+    const isChinese = language.startsWith("zh");
+    const { what, effect, cure } = describeFinding(finding, messages);
+    // Only a fix may have several lines: the steps of a procedure.
+    expect(what + effect).not.toContain("\n");
+    for (const text of [what, effect, cure]) checkSentences(text, isChinese);
+    expect(cure, "a fix must name the server").not.toMatch(/\b(?:stop|restart|empty) (?:it|them)\b/i);
+
+    const texts = describeFinding(unidentified, messages);
+    expect(texts.what).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/u);
+    expect(Object.values(texts).join("")).not.toMatch(/undefined|S-\d|\.-\d| {2}|Server the|\p{Script=Han} 这台/u);
+  }
+}
+
+function checkSentences(text: string, isChinese: boolean): void {
+  expect(text.trimStart()).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/su);
+  expect(text).not.toMatch(/undefined|NaN|\[object|null| {2}/);
+  if (!isChinese) return;
+  expect(text).toMatch(/\p{Script=Han}/u);
+  // Punctuation is full-width, with no space around it.
+  expect(text).not.toMatch(/\p{Script=Han}[,;:!?()]|[，；：、。（）] | [，；：、。（）]/u);
+  // A space separates Chinese characters from Latin letters, but not from each other.
+  expect(text).not.toMatch(/\p{Script=Han}(?:\w| \p{Script=Han})|\w\p{Script=Han}/u);
+}
+
+/** Checks that linking causes never hides every problem, for mixtures of one of `errors` with some of `others`. */
+export function checkProblemIsReported(errors: readonly Finding[], others: readonly Finding[], numRuns: number): void {
+  const some = fc.array(fc.constantFrom(...others), { minLength: 1, maxLength: 4 });
+  const property = fc.property(fc.constantFrom(...errors), some, fc.constantFrom(null, 1, 3), (first, rest, leader) => {
+    const findings = [first, ...rest].map((one) => ({ ...one }));
+    const { causes, explained } = separateCausesFromEffects(findings, leader, rules);
+    return causes.some(({ severity }) => severity !== "note") && causes.length + explained.length === findings.length;
+  });
+  fc.assert(property, { numRuns });
+}
