@@ -22,13 +22,13 @@ import { en as service } from "./outages.ts";
 const writes = (count: number) => plural(count, "write");
 const them = (count: number) => pluralForm(count, "it", "them");
 
-/** Writes by their zxids: "9 and 10". */
+/** Some writes. `text` lists their zxids, such as "9 and 10". */
 interface Written {
   readonly text: string;
   readonly count: number;
 }
 
-/** What the zxids of votes are: those of writes, none at all, or the beginning of an epoch. */
+/** What the zxids of some votes stand for: writes, no data at all, or the start of an epoch. */
 type Held = "writes" | "nothing" | "epoch";
 
 /** The field in which one vote beats another. */
@@ -70,12 +70,12 @@ function passedOverText(leader: number, why: PassedOverReason): string {
   }
 }
 
-/** Why clients may have been told that writes succeeded which are lost all the same. */
+/** Why clients may have been told that lost writes succeeded. */
 interface Doubt {
-  /** A quorum had them; an observer had; or most of the members that had any data, beside those that had none. */
+  /** Who had the writes: a quorum, an observer, or most of the members that had any data. `empty` had no data. */
   readonly why: "quorum" | "observer" | "members";
   readonly empty: readonly number[];
-  /** No disk was replaced: a fault must have come before. */
+  /** No disk was wiped, so only an earlier bug can explain the initial state. */
   readonly isOddStart: boolean;
 }
 
@@ -105,7 +105,7 @@ interface VainChoice {
   readonly sids: readonly number[];
   readonly leader: number | undefined;
   readonly reason: StateReason;
-  /** The chosen one reaches too few to be elected. */
+  /** The chosen server reaches too few servers to be elected. */
   readonly isCutOff: boolean;
 }
 
@@ -121,7 +121,7 @@ function vainText({ sids, leader, reason, isCutOff }: VainChoice): string {
   return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, ${why}, and ${begins}`;
 }
 
-/** @param leader who takes the writes */
+/** @param leader the server that receives the writes */
 function stepText(action: StepAction, leader: number | undefined): string {
   const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
   const act = (value: unknown, one: string, many: string) =>
@@ -144,10 +144,10 @@ function stepText(action: StepAction, leader: number | undefined): string {
   return Array.isArray(partition) ? "the network splits" : "a step";
 }
 
-/** The words of the board, in English. */
+/** The board's messages in English. */
 export const en = {
   server: (sid: number) => `S${sid}`,
-  /** Above a column that several share. */
+  /** The heading of a column that several servers share. */
   columns: (sids: readonly number[]) => serverLabel(sids),
   /** Cells. ZooKeeper's own board has its state names in place of the first three. */
   holding: {
@@ -172,26 +172,26 @@ export const en = {
     return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
   },
 
-  /** How many voted for the leader, on an arrow. */
+  /** The number of votes for the leader, on an arrow in a picture. */
   votes: ({ have, of, unit, guessed }: Support) => (guessed ? plural(have, "vote") : `${have} of ${of} ${unit}`),
-  /** Between the votes and the decision, in two lines. */
+  /** The wait between the votes and the decision, in two lines. */
   waited: (ms: number): readonly string[] => [`${duration(ms)} pass:`, "no better vote comes"],
 
   // Labels of rows.
   first: "at first",
   step: stepText,
-  /** @param same whether the text is about them */
+  /** @param same whether `text` already names these servers */
   joins: (text: string, sids: readonly number[], same: boolean) =>
     `${text}${same ? "," : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
   /** @param at the time of day, in a real log */
   looking: (afterMs: number, at: string | undefined) => at ?? `${duration(afterMs)} later`,
-  /** They cannot follow their leader. */
+  /** These servers cannot follow their leader. */
   ahead: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} ahead of the leader`,
-  /** A story that is folded into one row. */
+  /** A step with an election, folded into one row. */
   wins: (text: string, leader: number) => `${text}: S${leader} wins`,
   moreSteps: (from: number, to: number) =>
     from === to ? `step ${from} is left out (--full)` : `steps ${from} to ${to} are left out (--full)`,
-  /** @param anewIn the election epoch in which servers begin anew */
+  /** @param anewIn the newer election epoch that servers move to */
   round: (round: number, anewIn?: number) => `round ${round}${anewIn === undefined ? "" : `, election ${anewIn}`}`,
   elected: (leader: number) => `S${leader} is elected`,
   withFirstRound: (label: string) => `${label}, round 1`,
@@ -207,9 +207,9 @@ export const en = {
     return `${shortServers(sids)} ${verb} S${leader}`;
   },
   nobody: "nobody is elected",
-  /** In the middle of an election. */
+  /** The logs end in the middle of an election. */
   logsEnd: "the logs end",
-  /** What has been shown comes again. */
+  /** The rows above repeat. */
   again: (ms: number) => `again every ${duration(ms)}`,
   lastWrite: "last zxid",
   epoch: "epoch",
@@ -230,10 +230,10 @@ export const en = {
   sentences: (texts: readonly string[]) => texts.join(" "),
   failsWithLeader: (leader: number, others: readonly number[]) =>
     others.length === 0 ? `Leader S${leader} fails` : `Leader S${leader} fails, and ${shortServers(others)} with it`,
-  /** Why there is an election, in real logs. */
+  /** This message and the next two give the cause of an election in real logs. */
   startsUp: (sids: readonly number[], again: boolean) =>
     `${shortServers(sids)} ${again ? pluralForm(sids, "restarts", "restart") : pluralForm(sids, "starts", "start")}`,
-  /** `down`: whether it crashed or was stopped, logs do not say. */
+  /** `down`: the logs do not show whether it crashed or was stopped. */
   leaderLeaves: (leader: number, how: "exits" | "down" | "silent" | "gives-up") =>
     `Leader S${leader} ${{ exits: "stops", down: "goes down", silent: "falls silent", "gives-up": "gives up" }[how]}`,
   leaderDeserted: (leader: number) => `Leader S${leader} loses its majority`,
@@ -254,18 +254,18 @@ export const en = {
     open: "the logs end before anybody is elected",
     unknown: "the logs do not show who the leader is",
   },
-  /** Those who belong to the ensemble since a reconfiguration. */
+  /** The members after a reconfiguration. */
   members: (at: string | undefined, sids: readonly number[]) =>
     `${at === undefined ? "" : `${at}: `}members now ${shortServers(sids)}`,
-  /** @param voters since the members changed last */
+  /** @param voters the voters since the last reconfiguration */
   neededSince: (voters: readonly number[], { need }: Support) =>
     `Since the members changed, ${shortServers(voters)} ${pluralForm(voters, "votes", "vote")}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`,
-  /** Servers that run, and are on no list. */
+  /** Running servers that are not in the server list. */
   strangers: (sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "is not a member and has", "are not members and have")} no vote.`,
   /**
-   * @param others who has no vote that counts
-   * @param groups who is in which, of hierarchical quorums
+   * @param others the servers whose votes do not count
+   * @param groups the servers of each group, for hierarchical quorums
    */
   needed: (
     voters: number,
@@ -300,7 +300,7 @@ export const en = {
       : "(LEADING) means elected, but not serving clients yet.",
   unknownState: '"unknown" means that the logs do not show the state of that server.',
 
-  /** What the description says of single links of its network; empty where it says nothing. */
+  /** Describes slow and cut links. Empty if the scenario has none. */
   network: formatNetwork,
 
   // Below the board.
@@ -354,12 +354,12 @@ export const en = {
   /** Readers may mistake the election epoch for the epoch that is compared in votes. */
   newerElection: (sids: readonly number[], epoch: number, there: number | undefined) =>
     `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in that election. This number (electionEpoch, n.round in logs) does not decide who wins.`,
-  /** A step that comes to no end. */
+  /** A step that never settles. */
   repeats: (ms: number, choices: readonly VainChoice[]) =>
     `This repeats for ever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `No write has zxid ${zxid}: ${shortServers(sids)} got it with the snapshot that S${leader} sent when ${pluralForm(sids, "it", "they")} joined.`,
-  /** @param epoch in which nobody has written anything @param wins who would have won the last election otherwise */
+  /** @param epoch an epoch without writes @param wins the server that would have won after any write */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win by its higher sid.`,
   deleted: (what: Written, sids: readonly number[], doubt: Doubt | undefined) => {
@@ -368,13 +368,13 @@ export const en = {
       ? `${deletes}. ${doubtText(doubt, what.count)}`
       : `${deletes}: no other server ever had ${them(what.count)}, and no client was told that ${pluralForm(what.count, "it", "they")} succeeded.`;
   },
-  /** Of a TRUNC (ZOOKEEPER-1549). */
+  /** A TRUNC leaves writes in the data tree (ZOOKEEPER-1549). */
   staysInTree: (what: Written, sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "cuts", "cut")} ${write(what)} off ${pluralForm(sids, "its log", "their logs")}, but not out of the data: the last snapshot has ${them(what.count)} (ZOOKEEPER-1549). Clients that read from ${shortServers(sids)} keep seeing ${them(what.count)}.`,
   /** QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: its last write is ${zxid}, and its epoch (the file currentEpoch) is older than that. It exits at once and does not vote.`,
-  /** Such a write on its way to others. */
+  /** A snapshot passes on writes that a TRUNC left in the data tree. */
   comesBack: (what: Written, leader: number, sids: readonly number[]) =>
     `${capitalize(write(what))}, which ${pluralForm(what.count, "was", "were")} never committed, ${pluralForm(what.count, "comes", "come")} back: S${leader} still had ${them(what.count)} in its data, and sends that to ${shortServers(sids)} as a snapshot.`,
   lost: (what: Written, sids: readonly number[], doubt: Doubt | undefined) => {
@@ -383,21 +383,21 @@ export const en = {
       ? `${lost}. ${doubtText(doubt, what.count)}`
       : `${lost}, and no client was told that ${pluralForm(what.count, "it", "they")} succeeded.`;
   },
-  /** Of a write that had been committed. */
+  /** Committed writes are lost. */
   undone: (what: Written, leader: number, left: readonly number[]) =>
     `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost, though clients were told that ${pluralForm(what.count, "it", "they")} succeeded: S${leader} leads without ${them(what.count)}, because the epoch is compared first. Up to ZooKeeper 3.8.4 and 3.9.1, a crash between saving an epoch and saving the data can cause this (ZOOKEEPER-4643).${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(what.count)}.` : ""}`,
   survived: (what: Written, leader: number, sids: readonly number[]) =>
     `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} not lost: ${shortServers(sids)} had logged ${them(what.count)} by then, and S${leader}, one of them, leads.`,
   open: (what: Written, sids: readonly number[]) =>
     `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(what.count)}, and no client has been told that ${pluralForm(what.count, "it", "they")} succeeded.`,
-  /** @param wiped who had them on a disk that was replaced by an empty one */
+  /** @param wiped the servers that had the writes before their disks were wiped */
   committedLost: (what: Written, wiped: readonly number[]) =>
     `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost, though clients were told that ${pluralForm(what.count, "it", "they")} succeeded: ${shortServers(wiped)} had ${them(what.count)}, and got ${pluralForm(wiped, "an empty disk", "empty disks")}.`,
   kept: "Every write that a majority had is kept.",
   ends: (text: string) => `${capitalize(text)}.`,
   expected: (leader: number | null) => `Expected was ${leader === null ? "no leader" : `S${leader}`}.`,
   noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
-  /** At the end of a step that is shown alone. */
+  /** Ends a board that shows a single step. */
   noServiceNow: "Clients cannot write now.",
   noServiceAnyMore: "From then on clients cannot write.",
 };

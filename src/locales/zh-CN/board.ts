@@ -79,7 +79,7 @@ function passedOverText(leader: number, why: PassedOverReason): string {
   }
 }
 
-/** The words of the board, in simplified Chinese. */
+/** The board's messages in simplified Chinese. */
 export const zhCN: BoardMessages = {
   server: (sid) => `S${sid}`,
   columns: (sids) => serverLabel(sids),

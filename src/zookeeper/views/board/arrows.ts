@@ -1,4 +1,4 @@
-/** What a picture draws between two rows of the board: whose vote was taken over, and whose votes elected. */
+/** The arrows that a picture draws between two rows: adopted votes, and the votes that elected a leader. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { AdoptedVote, ElectedBy } from "../../../render/board/board.ts";
 import type { Vote } from "../../../trace/format/events.ts";
@@ -23,7 +23,7 @@ export function buildArrows(frame: Frame, before: Frame | undefined, { words, no
   return { ...(taken.length > 0 && { taken }), ...(elected && { elected }) };
 }
 
-/** From the server that a vote is for to those that took it over: the votes in the cells above and below differ so. */
+/** Returns one arrow per changed vote, from the new candidate to the server that adopted the vote. */
 function takenIn(
   changes: readonly VoteChange[],
   columns: ReadonlyMap<number, number>,
@@ -50,7 +50,7 @@ function fieldOf(vote: Vote, rule: Rule): bigint {
   return BigInt((rule === "sid" ? vote.leader : vote.peerEpoch) ?? -1);
 }
 
-/** By the names that logs and articles have for them, in every language. */
+/** Formats the deciding numbers, with field names that are the same in every language. */
 function comparison(rule: Rule, better: Vote, worse: Vote, notation: BoardNotation): string {
   if (rule === "zxid")
     return `zxid ${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
@@ -82,5 +82,5 @@ function electedBy(
   };
 }
 
-/** A shorter wait is no wait for better votes. */
+/** A shorter wait, in ms, is not shown as a wait for better votes. */
 const shownMs = 20;

@@ -56,11 +56,11 @@ function inOneRow(chapter: Chapter): Chapter {
   return { ...chapter, frames: [...before, row, ...changes].sort((a, b) => a.moment - b.moment) };
 }
 
-/** A story that is too long even so: the last election, what begins and ends the story, and gaps between them. */
+/** Leaves steps out. It keeps the first step, the last step and the last election, and as many others as fit. */
 function withGaps(chapters: readonly Chapter[], last: number, most: number): readonly Chapter[] {
   const end = chapters.length - 1;
   const kept = new Set([0, Math.max(last, 0), end]);
-  // Two more at the beginning show how it goes on; then what is nearest to the end.
+  // Add the second and third step first, and then the steps nearest to the end.
   const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
   for (const at of next) {
     const more = new Set([...kept, at]);
@@ -70,7 +70,7 @@ function withGaps(chapters: readonly Chapter[], last: number, most: number): rea
   return only(kept, chapters);
 }
 
-/** The kept chapters, with a row for each gap between them. */
+/** Returns the kept chapters, with one row for each gap between them. */
 function only(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
   const found: Chapter[] = [];
   let before = -1;

@@ -3,29 +3,29 @@ import type { DecideEvent, StateEvent, VoteEvent } from "../../../trace/format/e
 import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 
-/** Servers look for a leader together, until each has decided, or the story goes on. */
+/** A stretch in which servers are LOOKING together. It lasts until the next election or step begins. */
 export interface Election {
-  /** Into the events: from the first server that looks, up to the next election or step. */
+  /** The index of its first event. `to` is the index at which the next election or step begins. */
   readonly from: number;
   to: number;
-  /** When the first of them began to look in it, in ms. */
+  /** The time of its first event, in ms. */
   readonly start: number;
-  /** Who began to look for a leader in it, and who still did so when it began. */
+  /** The servers that became LOOKING in it. `stillLooking` were LOOKING before it began. */
   readonly looking: Map<number, Occurrence<StateEvent>>;
   readonly stillLooking: ReadonlySet<number>;
   readonly votes: Occurrence<VoteEvent>[];
   readonly decisions: DecideEvent[];
-  /** Who is known to have a leader by what others heard, since the logs do not have its own decision. */
+  /** The servers that left LOOKING, also those whose decision is not in the logs. */
   readonly found: Set<number>;
-  /** Who is known to lead by what others did alone, since the logs do not have its own. */
+  /** The servers that are known to lead only from the logs of other servers. */
   readonly heard: Set<number>;
-  /** Since when a server has counted a quorum for its vote, in ms. */
+  /** By sid: when the server last counted a quorum for its vote, in ms. */
   readonly quorumAt: Map<number, number>;
-  /** Into the events: just behind the last decision; `from` without one. */
+  /** The index after the last decision, or `from` if there is none. */
   decided: number;
 }
 
-/** The elections of a segment, in order. A server that looks anew in the middle of one begins another. */
+/** Returns the elections of a segment, in order. A server that becomes LOOKING a second time begins a new election. */
 export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): Election[] {
   const elections: Election[] = [];
   const lookingAtFirst = [...view.servers.at(segment.from)].flatMap(([sid, { state, presence }]) =>
@@ -82,17 +82,17 @@ function undecided({ looking, stillLooking, decisions, found }: Election): Set<n
   return left;
 }
 
-/** Everybody has decided: who looks from now on begins another election. */
+/** Returns whether every server of the election has decided. */
 function isOver(election: Election): boolean {
   return election.decisions.length > 0 && undecided(election).size === 0;
 }
 
-/** Who looks again because it cannot follow its leader, whose epoch is older than the one that it has accepted. */
+/** Returns the servers that are LOOKING again because they have accepted a newer epoch than their leader's. */
 export function findServersAheadOfLeader({ looking }: Election): number[] {
   return [...looking].flatMap(([sid, { event }]) => (event.reason === "leader-behind" ? [sid] : []));
 }
 
-/** Whether all that were looking have joined a leader that was there already: nobody was elected. */
+/** Returns whether all LOOKING servers joined an existing leader, so that no leader was elected. */
 export function isJoinOnly({ decisions, looking, stillLooking }: Election): boolean {
   return (
     decisions.length > 0 &&
@@ -101,7 +101,7 @@ export function isJoinOnly({ decisions, looking, stillLooking }: Election): bool
   );
 }
 
-/** Whom a quorum of votes has made the leader; undefined where nobody decided to lead. */
+/** Returns the leader that a quorum of votes elected, if there is one. */
 export function findElectedLeader({ decisions, heard }: Election): number | undefined {
   const own = decisions.findLast(({ sid, leader, via }) => via === "quorum" && (sid === leader || heard.has(leader)));
   return own?.leader;

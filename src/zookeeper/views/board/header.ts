@@ -26,13 +26,13 @@ export function describeOutcome(view: ZooKeeperView, chapters: readonly Chapter[
   return outcome.kind === "several-leaders" ? words.severalLeaders(outcome.sids) : words.noLeaderOutcome[outcome.kind];
 }
 
-/** What the story is about where it has no title: its step, if it has only one. */
+/** Describes what happened, for a scenario without a title: the cause of its election, or its only step. */
 export function describeSubject(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
   words: BoardMessages,
 ): string | undefined {
-  // In logs: what brought about the one election that somebody won, or the last one that nobody has won.
+  // For logs, describe the cause of the only successful election, or of the last election if there is no leader.
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);
@@ -44,14 +44,14 @@ export function describeSubject(
   return steps.length === 1 && steps[0] ? describeStep(view, steps[0], words) : undefined;
 }
 
-/** Why there was an election, as a clause. */
+/** Describes the cause of an election, as a clause. */
 export function describeTrigger(trigger: Trigger, words: BoardMessages): string {
   if ("sids" in trigger) return words.startsUp(trigger.sids, trigger.kind === "restart");
   const { kind, leader } = trigger;
   return kind === "deserted" ? words.leaderDeserted(leader) : words.leaderLeaves(leader, kind);
 }
 
-/** A step as the subject of a sentence; of a leader that fails it says so. */
+/** Describes a step as a clause, and mentions it if the leader is among the servers that fail. */
 export function describeStep(view: ZooKeeperView, { segment }: Chapter, words: BoardMessages): string | undefined {
   if (!segment.step) return undefined;
   const { action } = segment.step;
@@ -70,7 +70,7 @@ function sidsIn(action: StepAction, name: string): number[] {
   return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
 }
 
-/** How many votes are needed, and a vote of this board in words. */
+/** Says how many votes are needed, and explains the notation with a vote from this board. */
 export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { words, notation }: Context): string {
   const { cluster } = view.trace.header;
   const participants = cluster.servers.filter(({ role }) => role === "participant");
@@ -87,7 +87,7 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
     needed,
     ...memberSentences(view, words),
     ...describeExampleVote(example, { words, notation }),
-    // An example without a write does not show how one is written.
+    // An example with zxid 0 does not show the epoch:counter notation.
     ...(example?.zxid === 0n && notation.split && highest > 0n
       ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
       : []),
@@ -110,7 +110,7 @@ function highestZxid(frames: readonly Frame[]): bigint {
   return zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
 }
 
-/** Who votes in the end, where the members have changed, and who runs without being one. */
+/** Names the voters after the last reconfiguration, and the running servers that are not members. */
 function memberSentences(view: ZooKeeperView, words: BoardMessages): string[] {
   const end = view.trace.events.length;
   const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
@@ -124,14 +124,14 @@ function memberSentences(view: ZooKeeperView, words: BoardMessages): string[] {
   ];
 }
 
-/** What a vote is, by an example: as the board writes it, and in words. */
+/** Explains the notation of a vote with an example. */
 export function describeExampleVote(vote: Vote | undefined, { words, notation }: Context): string[] {
   if (!vote || vote.leader === null) return [];
   const { leader, zxid, peerEpoch } = vote;
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
   const written = formatBoardZxid(zxid, notation);
-  // Logs have it in hexadecimal, where all but the smallest counters look different.
+  // Logs print zxids in hexadecimal, where counters from 10 up look different.
   const isFamiliar = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
@@ -144,7 +144,7 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   ];
 }
 
-/** The vote that wins the last election on the board; where nobody wins one, the best vote. */
+/** Returns the vote that wins the last election on the board, or the best vote if no election is won. */
 function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
   const votesIn = (some: readonly Frame[]) => {
@@ -157,7 +157,7 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
   const votes = votesIn(frames);
-  // Neighbours that share a column may show of their own votes only that each is for itself.
+  // Prefer a vote that several servers hold, because a shared column shows own votes only as "itself".
   const taken = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (taken.length > 0 ? taken : votes).reduce<Vote | undefined>(
     (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),

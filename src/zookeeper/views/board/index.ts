@@ -17,20 +17,20 @@ import { buildBoard } from "./rows.ts";
 export interface BoardOptions {
   readonly words: BoardMessages;
   readonly signs: Symbols;
-  /** What the cluster description calls itself. */
+  /** The scenario's title. */
   readonly title: string | undefined;
-  /** Every step with all its rounds, however long that is. */
+  /** Show every step with all its rounds, without folding. */
   readonly full?: boolean;
-  /** Only this step; the first is 1. */
+  /** Show only this step. The first step is 1. */
   readonly step?: number | undefined;
-  /** Whether it becomes a slide: that has room for fewer rows, and none for the last writes. */
+  /** A slide has room for fewer rows, and has no rows for the last zxids. */
   readonly isSlide?: boolean;
 }
 
 /**
- * An election on one screen: what happened and who leads, the board, why votes changed, what became of the writes.
+ * Renders an election on one screen: the result, the board, why votes changed, and what happened to the writes.
  *
- * @param whole of a trace of ZooKeeper's; `send`, `receive` events may be left out
+ * @param whole the view of the whole trace, which may lack `send` and `receive` events
  */
 export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions): Block[] {
   const { words, signs, title, full = false, step, isSlide = false } = options;
@@ -42,13 +42,13 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
   const chapters = collapseChapters(all, maxRows);
   const frames = splitFirstRounds(chapters, maxRows);
-  // A slide leaves rows out, and still writes votes as the whole board does.
+  // A slide leaves rows out, but uses the same notation as the whole board.
   const notation = chooseBoardNotation(
     view,
     (isSlide ? buildChapters(whole).flatMap((chapter) => chapter.frames) : frames).map(votesIn),
   );
   const context = { words, signs, notation };
-  // A title is about the whole story.
+  // The title describes the whole scenario, so it does not fit a single step.
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
@@ -67,7 +67,7 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   ];
 }
 
-/** That step, and above it what all were before. */
+/** Returns the chapter of one step, with a first row that shows the state before it. */
 export function selectStep(step: number, chapters: readonly Chapter[]): readonly Chapter[] {
   const at = chapters.findIndex(({ segment }) => segment.number === step);
   const chapter = chapters[at];
@@ -83,7 +83,7 @@ export function createHeaderJoiner(words: BoardMessages) {
   return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
 }
 
-/** On a slide writes have no rows: what came of them stands in the votes. */
+/** Drops the steps that only write. On a slide, the votes show their effect. */
 function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   const isWrite = ({ segment, elections }: Chapter) =>
     segment.step?.action["write"] !== undefined && elections.length === 0;
@@ -91,9 +91,9 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   return rest.length < 2 ? [...chapters] : rest;
 }
 
-/** Where last writes change and no vote shows them, they have a row of their own. */
+/** Adds a row of last zxids to each step that changes them without a vote that shows them. */
 function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  // Logs say what a server has only when it looks for a leader, or finds one: by then the others have written more.
+  // Logs show a server's zxid only during an election, and the other servers may have written more by then.
   if (view.trace.header.source === "log") return [...chapters];
   const writes = trackLastWrites(view);
   const at = (index: number) =>

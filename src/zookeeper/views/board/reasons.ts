@@ -5,7 +5,7 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import { isEpochStart } from "../../../zxid.ts";
 import type { Chapter, VoteChange } from "./frames.ts";
 
-/** What the zxids of votes are: those of writes, none at all, or the beginning of an epoch, which is no write. */
+/** What the zxids of some votes stand for: writes, no data at all, or the start of an epoch. */
 export type ZxidKind = "writes" | "nothing" | "epoch";
 
 export function classifyZxids(zxids: readonly bigint[]): ZxidKind {
@@ -17,21 +17,21 @@ export function classifyZxids(zxids: readonly bigint[]): ZxidKind {
 export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
-  /** To whose vote; undefined where they are several. */
+  /** The new candidate. Undefined if there are several, or if this is a summary. */
   readonly to: number | undefined;
-  /** The two votes, the better one first, where all of them changed between votes that differ in the same way. */
+  /** The new and the old vote, if the deciding numbers are the same for all these servers. */
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly held: ZxidKind;
-  /** It is the only one, in several elections. */
+  /** This is the only reason, and it applies to several elections. */
   readonly always?: true;
   /** The trace lines of the new votes. */
   readonly events: readonly number[];
 }
 
-/** More reasons than this are summed up by their rule. */
+/** If there are more reasons than this, they are summarized by rule. */
 const most = 4;
 
-/** Why votes changed, a reason a kind; one for all where it was the same in several elections. */
+/** Returns the reasons why votes changed, or a single reason if it was the same in several elections. */
 export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeReason[] {
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ changes }) => changes.length > 0);
   const changes = frames.flatMap((frame) => frame.changes);
@@ -60,13 +60,13 @@ function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChang
   return groups;
 }
 
-/** Which field decided between the votes; `restart`: none did, a newer election began. */
+/** Returns the field in which the new vote is better. `restart`: it is not better, and a newer election began. */
 export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
   const field = firstDifference(vote, was);
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
-/** The numbers that decided, where they are told. */
+/** Returns a key for the two epochs or zxids that decided. */
 function numberOf(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);

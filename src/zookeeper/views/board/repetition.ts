@@ -1,27 +1,27 @@
-/** A step that comes to no end: what happens in it again and again. */
+/** Finds what repeats in a step that never settles. */
 
 import type { StateReason } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { Election } from "./elections.ts";
 
-/** Servers choose somebody, and give up. */
+/** Servers choose a leader and then give up. */
 export interface AbandonedChoice {
   readonly sids: readonly number[];
-  /** Undefined where the trace does not show whom. */
+  /** Undefined if the trace does not show the choice. */
   readonly leader: number | undefined;
   readonly reason: StateReason;
-  /** The chosen one reaches too few to be elected. */
+  /** The chosen server reaches too few servers to be elected. */
   readonly isCutOff: boolean;
 }
 
 export interface Repetition {
-  /** After how many ms it comes again. */
+  /** The length of one cycle, in ms. */
   readonly ms: number;
   readonly choices: readonly AbandonedChoice[];
 }
 
-/** Undefined where the step comes to an end, as nearly all do. */
+/** Returns undefined if the step settles, as nearly all steps do. */
 export function findRepetition(segment: ZooKeeperSegment, view: ZooKeeperView): Repetition | undefined {
   const settled = segment.settled?.event;
   if (settled?.repeats === undefined) return undefined;
@@ -39,7 +39,7 @@ export function findRepetition(segment: ZooKeeperSegment, view: ZooKeeperView): 
   return { ms, choices: alike.map((same) => ({ ...same[0], sids: [...new Set(same.flatMap(({ sids }) => sids))] })) };
 }
 
-/** The elections without those that only repeat an earlier one, and without the one that has just begun. */
+/** Drops the elections that repeat an earlier one, and a last election that has only just begun. */
 export function dropRepeatedElections(elections: readonly Election[]): Election[] {
   const known = new Set<string>();
   return elections.filter(({ looking, decisions }, at) => {

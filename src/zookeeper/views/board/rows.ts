@@ -12,11 +12,11 @@ export interface RowContext {
   readonly words: BoardMessages;
   readonly signs: Symbols;
   readonly notation: BoardNotation;
-  /** Whether the times of a log are of several days. */
+  /** The timestamps of the logs span several days. */
   readonly days?: boolean;
 }
 
-/** The frames as rows of a board, a column a server. */
+/** Turns frames into the rows of a board, with one column per server. */
 export function buildBoard(frames: readonly Frame[], general: RowContext): Board {
   const { words } = general;
   const days = new Set(frames.flatMap(({ cause }) => ("at" in cause ? (dayOf(cause.at) ?? []) : [])));
@@ -82,7 +82,7 @@ function isWithin(cause: FrameCause): boolean {
   return !["first", "step", "left-out", "members"].includes(cause.kind);
 }
 
-/** @param days whether times need their day */
+/** @param days whether to include the day in timestamps */
 export function formatRowLabel(cause: FrameCause, words: BoardMessages, days = false): string {
   switch (cause.kind) {
     case "first":
@@ -132,7 +132,7 @@ function timeLabel(
   return words.looking(afterMs, days ? dayAndTime(at) : timeOfDay(at));
 }
 
-/** Of a log's timestamp the time of day, without fractions of a second: the day stands in the list of elections. */
+/** Returns the time of day of a log timestamp, without fractions of a second. */
 export function timeOfDay(timestamp: string | undefined): string | undefined {
   if (timestamp === undefined) return undefined;
   return /\d{1,2}:\d\d(:\d\d)?/.exec(timestamp)?.[0] ?? sanitize(timestamp);
@@ -146,7 +146,7 @@ function dayAndTime(timestamp: string | undefined): string | undefined {
   return [dayOf(timestamp) ?? [], timeOfDay(timestamp) ?? []].flat().join(" ") || undefined;
 }
 
-/** Whether the step names just these servers. */
+/** Returns whether the step names exactly these servers. */
 function isAbout(action: StepAction, sids: readonly number[]): boolean {
   return Object.values(action).some(
     (value) => Array.isArray(value) && value.length === sids.length && sids.every((sid) => value.includes(sid)),
@@ -159,7 +159,7 @@ export interface CellContext extends RowContext {
   readonly same: boolean;
 }
 
-/** What a server is or votes, as a cell. */
+/** Builds the cell for a server's state or vote. */
 export function buildCell(sid: number, holding: CellState, context: CellContext): BoardCell {
   const { kind, line } = holding;
   return { ...wordedCell(sid, holding, context), shape: shapes[kind], ...(line !== undefined && { line }) };
@@ -211,7 +211,7 @@ function wordedCell(sid: number, holding: CellState, context: CellContext): Boar
   }
 }
 
-/** How many servers are followed or lead: with more than one, a cell says whom its server follows. */
+/** Counts the servers that lead or are followed. If there are several, a follower's cell names its leader. */
 export function countLeaders(holdings: ReadonlyMap<number, CellState>): number {
   const leaders = new Set<number>();
   for (const [sid, holding] of holdings) {
@@ -221,7 +221,7 @@ export function countLeaders(holdings: ReadonlyMap<number, CellState>): number {
   return leaders.size;
 }
 
-/** Who reaches whom, where a step splits the network and nothing else happens yet. */
+/** Returns a row without cells for a partition or for steps that are left out, and undefined for other frames. */
 function sidesRow({ cause, counts }: Frame, { words }: RowContext): BoardRow | undefined {
   if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
   if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
@@ -237,7 +237,7 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
   };
 }
 
-/** What the first votes of an election say of epochs and last writes, where cells have no room for it. */
+/** Returns rows with the epochs and zxids of the first votes. They are shown only if the cells have no room for them. */
 function votedWrites({ cause, holdings, counts }: Frame, { words, notation }: RowContext): BoardRow[] {
   if (counts.length === 0 || (cause.kind === "round" && cause.round > 1)) return [];
   const rowOf = (label: string, textOf: (vote: Vote) => string): BoardRow[] => {

@@ -2,16 +2,16 @@ import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { Election } from "./elections.ts";
 
-/** Why servers of real logs look for a leader: of a simulation its steps say it. */
+/** The cause of an election in real logs. In a simulation, the steps give the cause. */
 export type Trigger =
-  /** All of them come up: for the first time, or again. */
+  /** All LOOKING servers have just started or restarted. */
   | { readonly kind: "start" | "restart"; readonly sids: readonly number[] }
-  /** What became of the leader: it ended by itself; it crashed or was stopped; the others hear it no more; or it gives up. */
+  /** The leader exited, crashed or was stopped, fell silent, or gave up. */
   | { readonly kind: "exits" | "down" | "silent" | "gives-up"; readonly leader: number }
-  /** `silent`: followers that it does not hear any more. */
+  /** The leader lost its quorum. `silent` are the followers that it no longer hears. */
   | { readonly kind: "deserted"; readonly leader: number; readonly silent: readonly number[] };
 
-/** Undefined where the logs do not show it. */
+/** Returns the cause of an election, or undefined if the logs do not show it. */
 export function findTrigger({ from, to, looking }: Election, view: ZooKeeperView): Trigger | undefined {
   if (view.trace.header.source !== "log" || looking.size === 0) return undefined;
   const began = [...looking.values()].map(({ event }) => event);

@@ -16,7 +16,7 @@ interface Context {
   readonly notation: BoardNotation;
 }
 
-/** What became of the writes: who got what it lacked, what was deleted, kept, or is in doubt. */
+/** Describes what happened to the writes: which were copied, deleted or kept, and which are uncommitted. */
 export function describeWrites(view: ZooKeeperView, context: Context): string[] {
   return [
     ...unableTexts(view, context),
@@ -27,7 +27,7 @@ export function describeWrites(view: ZooKeeperView, context: Context): string[] 
   ];
 }
 
-/** Who could not start, once each. */
+/** Describes each server that could not start. */
 function unableTexts(view: ZooKeeperView, { words, notation }: Context): string[] {
   const unable = new Map<number, string>();
   for (const { event } of view.ofType("state")) {
@@ -68,15 +68,15 @@ function fatesTexts(view: ZooKeeperView, context: Context): string[] {
   }
 }
 
-/** Why lost writes may have been confirmed to clients. */
+/** Returns the reason why clients may have been told that lost writes succeeded, if there is one. */
 function doubtOf({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
   return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
 }
 
 /**
- * What a TRUNC has cut off a log and left in the tree, until a snapshot takes the place of that; and what comes to others
- * out of such a tree.
+ * Describes writes that a TRUNC removed from the log but not from the data tree (ZOOKEEPER-1549). They stay until a
+ * snapshot replaces the tree, and a snapshot of that tree passes them on to other servers.
  */
 function inTreeTexts(view: ZooKeeperView, context: Context): string[] {
   const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
@@ -95,7 +95,7 @@ function inTreeTexts(view: ZooKeeperView, context: Context): string[] {
   });
 }
 
-/** Votes with a zxid that no write has: it came with a snapshot. */
+/** Explains votes whose zxid belongs to no write, because it came with a snapshot. */
 function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Context): string[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
@@ -106,7 +106,7 @@ function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Conte
   ];
 }
 
-/** Who would lead if anybody had written: a snapshot's zxid, which is that of no write, has decided the last election. */
+/** Says which server would have won after any write, if a snapshot's zxid decided the last election. */
 function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
   const won = findLastWonElection(timelineOf(view));
   const elected = won && { ...won.event, index: won.index };
@@ -119,12 +119,12 @@ function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
   return [words.afterAnyWrite(epochOf(elected.vote.zxid), wins, wins === elected.sid)];
 }
 
-/** What nobody has called into question is worth a word only where it was written before the reader's eyes. */
+/** Returns whether kept writes are worth a sentence. They are if the scenario made them and lost none. */
 function isNews(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);
 }
 
-/** Whom the last leader has sent what they lacked. */
+/** Describes the missing writes that the last leader sent to its followers. */
 function broughtTexts(view: ZooKeeperView, { words, notation }: Context): string[] {
   const crashes = view.ofType("state").flatMap(({ event: state }) => {
     return state.zxid === undefined ? [] : [state];
@@ -133,7 +133,7 @@ function broughtTexts(view: ZooKeeperView, { words, notation }: Context): string
     const { sid, t, phase, detail } = event;
     const received = toValidRanges(detail.received);
     if (phase !== "synchronization" || detail.leader === sid || received.length === 0) return [];
-    // It may have crashed before it had written that.
+    // The follower may have crashed before it saved these writes.
     const crash = crashes.find((other) => other.sid === sid && other.t >= t);
     if (crash && received.some(([, last]) => last > (crash.zxid ?? 0n))) return [];
     return [{ sid, leader: detail.leader, isSnapshot: detail.mode === "SNAP", received }];
@@ -151,7 +151,7 @@ function broughtTexts(view: ZooKeeperView, { words, notation }: Context): string
   });
 }
 
-/** Servers that lacked something else each have a sentence of their own, up to so many. */
+/** If followers were missing more different ranges than this, one sentence summarizes them. */
 const mostLacks = 2;
 
 function countOf(ranges: readonly ZxidRange[]): number {
