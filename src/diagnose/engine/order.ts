@@ -29,8 +29,8 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
 /** Moves each inferred finding behind the last observed cause for the same servers, and keeps the order otherwise. */
 export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSet): Finding[] {
   const isObservedCause = (finding: Finding) =>
-    finding.severity !== "note" &&
-    !finding.past &&
+    // A warning about a file is a risk, not the cause of anything that happened.
+    (finding.severity === "error" || (finding.severity === "warning" && finding.first !== null)) &&
     rules.basis(finding) === "observed" &&
     rules.rank(finding) !== "symptom" &&
     !rules.hasTag(finding, "symptom-only");
