@@ -13,6 +13,7 @@ import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts
 import { currentResponses, determineLeadership, lastLogs } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/finding-helpers.ts";
+import { mayBeRefused } from "../parse/java-errors.ts";
 import { hostNameOf, resolvedAddress } from "../parse/socket-address.ts";
 import { classifyTlsError, isKeyStoreError } from "../parse/tls-errors.ts";
 import { describeKeyStoreError, findCertificateRefusals } from "./certificates.ts";
@@ -117,7 +118,7 @@ function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, m
   // The peer was removed.
   if (facts.lists.lacks(peer) && !facts.members.has(peer)) return false;
   // The peer had not started yet.
-  if (cause === "refused" && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
+  if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
   // An unidentified server was heard later, and may be this peer.
   const isUnsure = log.heardUnknownMs > (seen.last.ms ?? 0);
@@ -215,7 +216,7 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
     const finding = findingFromLogs(severity, sids, seen, { ...detail, fronted: true });
     return { ...finding, evidence: [...finding.evidence.slice(0, 3), own.last] };
   }
-  const other = cause === "refused" && peers.length === 1 ? findMismatchedPort(peer, address, facts) : undefined;
+  const other = mayBeRefused(cause) && peers.length === 1 ? findMismatchedPort(peer, address, facts) : undefined;
   if (!other) return findingFromLogs(severity, sids, seen, detail);
   const finding = findingFromLogs(severity, sids, seen, { ...detail, port: other.port });
   return { ...finding, evidence: [...finding.evidence.slice(0, 3), other.seen.last] };

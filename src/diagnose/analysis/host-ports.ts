@@ -12,6 +12,7 @@ import {
   unidentifiedHosts,
 } from "../facts/hosts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
+import { mayBeRefused } from "../parse/java-errors.ts";
 import { loopbackListener } from "../parse/own-host.ts";
 import { ipv4Of } from "../parse/socket-address.ts";
 
@@ -82,7 +83,7 @@ function findExternalAddresses(
     return [...new Set(outer)];
   const called = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([sid, { address, cause }]) =>
-      cause === "refused" && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
+      mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
   // The host may have moved since.

@@ -78,6 +78,8 @@ export function classifyExits(facts: Facts): Finding[] {
 
 function toExitFinding(lives: ProcessTracker, end: ProcessEnd, facts: Facts): Finding {
   const finding = { ...classifyExit(lives, end, facts), count: end.seen.count };
+  if (end.isSurvived && finding.kind === "ended" && end.seen.count < minExits)
+    return { ...finding, thread: true, severity: "note", past: true };
   // An exit that happened once or twice and is over is less severe.
   return end.isHealed && end.seen.count < minExits ? { ...finding, severity: "warning" } : finding;
 }

@@ -21,6 +21,7 @@ import type { ConnectCause } from "../model/findings/connections.ts";
 import type { LeftOutCause, MissingCause } from "../model/findings/replication.ts";
 import { evidenceOf, type Occurrence } from "../model/occurrence.ts";
 import { isKnownSid } from "../model/server-id.ts";
+import { mayBeRefused } from "../parse/java-errors.ts";
 import { loopbackPattern } from "../parse/own-host.ts";
 
 /** Returns why a server cannot be reached, according to the servers that tried. */
@@ -210,7 +211,7 @@ function isLocal(sid: number, looking: readonly ServerLog[]): boolean {
   // If it was heard at that address before, no proxy is missing.
   if (looking.some(({ heard }) => heard.has(sid))) return false;
   const calls = looking.flatMap(({ unreachable }) => unreachable.get(sid) ?? []);
-  return calls.length > 0 && calls.every(({ cause, address }) => cause === "refused" && loopbackPattern.test(address));
+  return calls.length > 0 && calls.every(({ cause, address }) => mayBeRefused(cause) && loopbackPattern.test(address));
 }
 
 function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): MissingCause {

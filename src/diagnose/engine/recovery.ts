@@ -43,7 +43,7 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
     const { servers, isNormalOnceOver } = rules.of(finding);
     const sids = servers?.recovered?.(finding, facts) ?? finding.sids;
     if (sids.length === 0 || !sids.every(serves)) return finding;
-    return isNormalOnceOver?.(finding, facts) ? [] : { ...finding, severity: "warning", past: true };
+    return isNormalOnceOver?.(finding, facts) ? [] : { ...finding, severity: "note", past: true };
   });
 }
 
@@ -60,6 +60,6 @@ export function markByClosingStatus(findings: readonly Finding[], facts: Facts, 
     const unanswered = [...affected].filter((sid) => !responses.some((response) => response.sid === sid)).length;
     // A server that was not queried may still have the fault.
     if (unanswered > unidentified || (affected.size === 0 && responses.length < smallestEnsemble)) return finding;
-    return { ...finding, severity: rules.recoversBy(finding, "restarted") ? "note" : "warning", past: true };
+    return { ...finding, severity: "note", past: true };
   });
 }

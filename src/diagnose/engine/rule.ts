@@ -40,15 +40,15 @@ export type Tag =
   /** The message names only the first server, and the report adds the others. `ensemble-wide` implies this. */
   | "names-first-server";
 
-/** What shows that a fault is over. */
+/** What shows that a fault is over. The finding then becomes a note in the past tense. */
 export type Recovery =
-  /** The servers started again later, and serve. The finding becomes a note. */
+  /** The servers started again later, and serve. */
   | "restarted"
-  /** Further down in the same terminal output, the server serves. The finding becomes a note. */
+  /** Further down in the same terminal output, the server serves. */
   | "later-status"
-  /** The input ends with status output of healthy servers. It becomes a note if "restarted" is listed too, or else a warning. */
+  /** The input ends with status output of healthy servers. */
   | "closing-status"
-  /** The servers serve when the logs end. The fault may return, so the finding becomes a warning. */
+  /** The servers serve when the logs end. */
   | "serving-at-end";
 
 /** Position in the report. Errors ranked "first" or "urgent" lead it, because fixing anything else first can lose data. */
@@ -155,7 +155,7 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
   /** Adds detail from the findings that were hidden. */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
-  /** Returns whether to drop the finding, instead of making it a warning, on "serving-at-end". */
+  /** Returns whether to drop the finding, instead of making it a note, on "serving-at-end". */
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
   /** Returns whether to drop the finding after the late rules have run. */
   readonly isRedundant?: (finding: F, facts: Facts, reported: readonly Finding[]) => boolean;

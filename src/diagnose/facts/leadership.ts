@@ -8,7 +8,7 @@ import type { StatusResponse } from "../evidence/status/status-response.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import type { Evidence } from "../model/finding.ts";
 import { isKnownSid } from "../model/server-id.ts";
-import { parseSyncedSids } from "../parse/java-errors.ts";
+import { mayBeRefused, parseSyncedSids } from "../parse/java-errors.ts";
 import { findChangedAddress } from "./changed-addresses.ts";
 import { type Facts, graceMs } from "./facts.ts";
 import { findServerAbsence, wasLookingWhileUnreachable } from "./liveness.ts";
@@ -147,7 +147,7 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
       if (log.sid === sid || (host === "" && log.last.file === evidence.file)) return true;
       return [...log.unreachable].some(
         ([peer, { cause, address }]) =>
-          cause === "refused" && (sid === undefined ? host !== "" && address.includes(host) : peer === sid),
+          mayBeRefused(cause) && (sid === undefined ? host !== "" && address.includes(host) : peer === sid),
       );
     });
   const others = members.participants.filter((sid) => !logs.some((log) => log.sid === sid));
@@ -193,6 +193,20 @@ function foundBy({ sid, service, together, foundMs, servedMs }: ServerLog): numb
  * followers.
  */
 export function determineLeadership(facts: Facts): Leadership {
+  const leadership = findLeaderAndFollowers(facts);
+  const observing = leadership.following.filter((sid) => isObserver(sid, facts));
+  return observing.length === 0 ? leadership : { ...leadership, observing };
+}
+
+/** Returns whether a server is an observer. Its own log or status response counts for more than a server list. */
+function isObserver(sid: number, { logs, answers, members }: Facts): boolean {
+  const state = lastLogs(logs).find((log) => log.sid === sid)?.state;
+  if (state === "FOLLOWING" || state === "OBSERVING") return state === "OBSERVING";
+  const mode = answers.findLast((answer) => answer.sid === sid && /^(?:follower|observer)$/.test(answer.mode))?.mode;
+  return mode ? mode === "observer" : members.has(sid) && !members.participants.includes(sid);
+}
+
+function findLeaderAndFollowers(facts: Facts): Leadership {
   const { members, answers, quiet } = facts;
   const current = lastLogs(facts.logs).filter(({ sid }) => isKnownSid(sid));
   const leading = current

@@ -91,6 +91,8 @@ export interface Leadership {
   /** Whether a quorum is shown to follow it to the end, by its own log or by others. */
   readonly isSeen: boolean;
   readonly following: readonly number[];
+  /** The servers in `following` that are observers. Present only if there are any. */
+  readonly observing?: readonly number[];
   /** Members that do neither by their own logs, or by those of the others. */
   readonly missing: readonly number[];
   /** Since when the first of them is gone, where the others' logs show it of all. */

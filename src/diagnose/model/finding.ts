@@ -48,7 +48,7 @@ export interface Common {
   readonly first: Evidence | null;
   readonly last: Evidence | null;
   readonly count: number;
-  /** Present where it is over, and the servers serve when the logs end; a note where somebody mended it. */
+  /** Present if the fault is over, and the servers serve when the logs end. Such a finding is a note. */
   readonly past?: true;
 }
 

@@ -18,9 +18,13 @@ const classifyConnectException = memoize((cause): ReturnType<typeof classifyConn
   if (/NoRouteToHost|no route|unreachable|网络不可达/i.test(cause)) return "no-route";
   // The message may be localized, but the class name is not.
   if (/refused|ConnectException/i.test(cause)) return "refused";
-  // Without an exception, assume the usual cause: the peer is not running.
-  return cause === "" ? "refused" : "other";
+  return "other";
 });
+
+/** Returns whether a connection was refused, or failed for a reason that the log does not name. */
+export function mayBeRefused(cause: string): boolean {
+  return cause === "refused" || cause === "other";
+}
 
 /** Returns why a follower stopped following. */
 export function classifyFollowError(reason: string): FollowCause {

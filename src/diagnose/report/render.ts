@@ -141,7 +141,7 @@ export function describeFinding(
   const say = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
   if (finding.past) {
     const what = past.what(say(told.what(one), true), "reason" in finding ? (finding.reason ?? "") : "");
-    const isMended = finding.severity === "note";
+    const isMended = rules.recoversBy(finding, "restarted") || rules.recoversBy(finding, "later-status");
     return isMended ? { ...past, what } : { what, effect: over.effect(one.sids), cure: over.cure(say(told.cure(one))) };
   }
   return { what: say(told.what(one), true), effect: say(told.effect(one)), cure: say(told.cure(one)) };

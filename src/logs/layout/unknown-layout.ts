@@ -20,6 +20,9 @@ const maxEnds = 48;
 /** Matches a search command such as grep that was copied along with its output. */
 const searchCommand = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/;
 
+/** Matches a line of a shell script up to a position inside the text that the script would print. */
+const printCommand = /(?:^|[\s;&({"'])(?:echo|printf) +(?:(?:-[neE]+|>&2) +)*(?:"[^"]*|'[^']*|[^"'|;&>]*)$/;
+
 /** A message found in a line. `entry` is undefined if the line only reveals its writer's id. */
 export interface FoundMessage {
   readonly line: Line;
@@ -57,6 +60,7 @@ export class MessageFinder {
     let first = Number.POSITIVE_INFINITY;
     let [longest, reach]: [FoundMessage | undefined, number] = [undefined, 0];
     for (const { at, pattern } of this.#hits(text, patterns)) {
+      if (thread === undefined && printCommand.test(text.slice(0, at))) continue;
       if (!pattern) return thread === undefined ? onlyId(text, at) : undefined;
       for (const from of thread === undefined ? startsBefore(text, at) : [0]) {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};

@@ -9,7 +9,7 @@ import { diagnosed, diagnosedFolder } from "../support/rule-tester.ts";
 
 test("followers that could not follow, and do", async () => {
   const { findings } = await diagnosedFolder(join(logsFolder, "leader-port-blocked"));
-  expect(findings).toMatchObject([{ kind: "cannot-follow", severity: "warning", past: true }]);
+  expect(findings).toMatchObject([{ kind: "cannot-follow", severity: "note", past: true }]);
 });
 
 test("who can no longer be reached does not follow, though its log ends so", async () => {
@@ -49,14 +49,14 @@ test("a post that ends with servers that serve tells of what already resolved", 
       findings: { kind: string; severity: string; past?: true; explained?: true }[];
     };
     return findings
-      .filter((one) => !one.explained && one.severity !== "note")
+      .filter((one) => !one.explained && (one.past || one.severity !== "note"))
       .map((one) => `${one.severity} ${one.kind} ${one.past ?? false}`);
   };
-  expect(await told(log + status)).toEqual(["warning no-quorum true"]);
+  expect(await told(log + status)).toEqual(["note no-quorum true"]);
   expect(await told(status + log)).toEqual(["error no-quorum false"]);
   // What was switched off was the cause; where nothing came of it, it was not.
   const stop = "三台都执行 systemctl stop firewalld\n";
-  expect(await told(log + stop + status)).toEqual(["warning firewalled true"]);
+  expect(await told(log + stop + status)).toEqual(["note firewalled true"]);
   expect(await told(log + stop)).toEqual(["error no-quorum false"]);
   // One that is not among those that answer may still be ill.
   const ill = logOf(4, [

@@ -120,7 +120,9 @@ test("names alone never say that an id is there twice, nor that a server calls i
   const log = ["00:00", "00:30", "01:00"]
     .map((time) => `${line(time, "Cannot open channel to 3 at election address zk3/10.0.0.3:3888")}${refusal}\n`)
     .join("");
-  const calls = [1, 2].map((id) => line("01:10", `Cannot open channel to ${id} at election address zk/10.0.0.1:3888`));
+  const calls = [1, 2].map(
+    (id) => `${line("01:10", `Cannot open channel to ${id} at election address zk/10.0.0.1:3888`)}${refusal}\n`,
+  );
   for (const files of [
     { "zookeeper-1.log.1": log, "zookeeper-1.log.2": log.replaceAll(":00,000", ":05,000") },
     { "zookeeper-1.log": log + calls.join("") },

@@ -69,5 +69,5 @@ test("a machine to which there is no route, as the last line of a log", async ()
   const looks = [0, "New election. My id = 3, proposed zxid=0x0"] as const;
   const { code, kinds } = await told(logOf(3, looks, [0.1, call, below]));
   expect(code).toBe(1);
-  expect(kinds).toEqual(["warning unreachable /10.0.0.1:3888 no-route"]);
+  expect(kinds).toEqual(["warning unreachable /10.0.0.1:3888 no-route observed"]);
 });

@@ -16,6 +16,8 @@ export interface ProcessEnd {
   code: number | null;
   /** Whether a later process got past the problem. */
   isHealed: boolean;
+  /** Whether only a thread ended, and the same process then joined a quorum again. */
+  isSurvived?: boolean;
 }
 
 /** The start of a process. `led` is true if the previous process was last seen as the leader. */
@@ -63,6 +65,8 @@ interface PendingError {
   reason: string | null;
   /** Later repetitions of the error, which show that the process was still running. */
   again?: Occurrence;
+  /** Whether the process has begun to lead or follow since. A new role has new request processor threads. */
+  hasNewRole?: boolean;
 }
 
 export class ProcessTracker {
@@ -110,13 +114,16 @@ export class ProcessTracker {
         break;
       case "state":
         this.#leads = entry.state === "LEADING";
+        if (this.#pending) this.#pending.hasNewRole = entry.state !== "LOOKING";
         break;
       case "phase":
-        if (entry.phase === "broadcast") this.#markAllHealed();
+        if (entry.phase === "broadcast") this.#recordServing();
         break;
       case "sync":
-      case "quorum":
         this.#markAllHealed();
+        break;
+      case "quorum":
+        this.#recordServing();
         break;
       case "exit":
         this.#recordExit(entry.code, evidenceOf(record));
@@ -138,6 +145,19 @@ export class ProcessTracker {
   #markStartupHealed(): void {
     if (this.#pending) return;
     for (const end of this.ends.values()) end.isHealed ||= beforeLooking.has(end.signature);
+  }
+
+  /** Records that the process serves. If a critical thread of an earlier role died, the process has survived that. */
+  #recordServing(): void {
+    const pending = this.#pending;
+    // A full disk or heap is still there after the thread is replaced.
+    const isLasting = classifyDiskError(pending?.reason ?? "") || /OutOfMemoryError/.test(pending?.reason ?? "");
+    if (pending?.signature === "cannot-go-on" && pending.hasNewRole && !isLasting) {
+      const end = this.#recordEnd(null, pending.said);
+      if (end) end.isSurvived = true;
+      this.isOver = false;
+    }
+    this.#markAllHealed();
   }
 
   #markAllHealed(): void {
@@ -184,6 +204,7 @@ export class ProcessTracker {
       this.#recordStart(evidenceOf(record));
       this.#hasRun = true;
     }
+    if (signature === "up-to-date" && this.#pending) this.#recordServing();
     if (signature === "config-hint") this.#hint = { signature, said: evidenceOf(record), reason: args["text"] ?? null };
     if (signature === "caused-by" && !this.#pending && !this.isOver && /ConfigException: /.test(args["cause"] ?? "")) {
       // An embedded server logs no "Invalid config" line before the exception.
@@ -223,7 +244,7 @@ export class ProcessTracker {
     }
   }
 
-  #recordEnd(code: number | null, evidence: Evidence): void {
+  #recordEnd(code: number | null, evidence: Evidence): ProcessEnd | undefined {
     const { signature = "", said = null, reason = null, again } = this.#pending ?? {};
     // Ignore zxids, which differ each time the same error occurs.
     const key = JSON.stringify([signature, (reason ?? said?.text)?.replace(/0x[0-9a-f]+/g, "0x")]);
@@ -237,6 +258,7 @@ export class ProcessTracker {
     if (known) {
       known.code ??= code;
       known.isHealed = false;
+      known.isSurvived = false;
     } else if (this.ends.size < maxEntries) {
       this.ends.set(key, {
         seen,
@@ -247,6 +269,7 @@ export class ProcessTracker {
         isHealed: false,
       });
     }
+    return this.ends.get(key);
   }
 }
 

@@ -379,8 +379,12 @@ export class ServerLog {
         if (this.#isPeer(entry.to)) this.#recordFailedConnection(entry.to, entry.address, cause, evidence);
         break;
       case "broken":
+        if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
+        // A server opens the connections to smaller ids itself, so they are in its list. Anything that connects to the
+        // election port can claim a larger id (QuorumCnxManager.handleConnection).
+        if (entry.to >= 0 && entry.to < this.sid) this.#isPeer(entry.to);
         // The server closed this connection itself, for a newer one or during a reconfiguration.
-        if (!this.#isPeer(entry.to) || /Socket (?:is )?closed/.test(cause)) break;
+        if (/Socket (?:is )?closed/.test(cause)) break;
         for (const all of [this.broken, this.looking?.lost])
           all?.set(entry.to, countOccurrence(all.get(entry.to), evidence));
         break;

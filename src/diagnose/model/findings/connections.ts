@@ -116,7 +116,7 @@ export interface ClientTls {
  */
 export type TlsProblem = "plain" | "untrusted" | "refused" | "name" | "time" | "version" | "missing" | "other";
 
-/** Why a connection could not be opened. */
+/** Why a connection could not be opened. `other` also stands for a log that gives no reason. */
 export type ConnectCause = "refused" | "timeout" | "no-route" | "other";
 
 /** `text`: letters, which are no protocol that is known here. */

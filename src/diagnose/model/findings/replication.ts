@@ -131,7 +131,13 @@ export type ReplicationFinding =
       readonly how: "sender" | "vote" | "target" | "leader";
     }
   /** It follows the leader, which does not have it in its list; `isStatic`: lists are what each zoo.cfg says. */
-  | { readonly kind: "no-vote"; readonly leader: number; readonly isStatic: boolean }
+  | {
+      readonly kind: "no-vote";
+      readonly leader: number;
+      readonly isStatic: boolean;
+      /** Present if the server runs as an observer. */
+      readonly observes?: true;
+    }
   /** It observes, and the leader takes it for a voting member. */
   | { readonly kind: "observer-counted"; readonly leader: number }
   | {

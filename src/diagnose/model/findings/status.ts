@@ -4,7 +4,13 @@ export type StatusFinding =
    * It says that it does not serve: it has no leader, or leads where leaders do not serve; unless `isUp` it may not run
    * either. `hosts`: those of whom only the host is known.
    */
-  | { readonly kind: "not-serving"; readonly isUp: boolean; readonly hosts: readonly string[] }
+  | {
+      readonly kind: "not-serving";
+      readonly isUp: boolean;
+      readonly hosts: readonly string[];
+      /** Present if the log shows that the server served a client, and then started again at this time with no error before. */
+      readonly restartedAt?: string;
+    }
   /** Its process runs, and whoever watches it says that it is not ready; `hosts` as above. */
   | { readonly kind: "not-ready"; readonly hosts: readonly string[] }
   /** A leader says that it has so many followers in step, and how many servers vote; `host` is where it was asked. */

@@ -81,11 +81,11 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
   const stillQuorum = `${servers(left)} still ${pluralForm(left, "has", "have")} a quorum`;
   if (unit === "groups") {
     if (spare < 0)
-      return `Without ${servers(without)}, only ${formatSupport(support)} are available and ${need} are needed, so no leader can be elected.`;
+      return `Without ${servers(without)}, only ${formatSupport(support)} are available and ${need} are needed, so the ensemble cannot serve clients.`;
     return spare === 0 ? `${bareQuorum}.` : `${stillQuorum} of the ${of} groups.`;
   }
   if (spare < 0)
-    return `${have === 0 ? "No voting server is" : `Only ${servers(left)} ${pluralForm(left, "is", "are")}`} left, and a quorum needs ${need} of ${of}, so no leader can be elected.`;
+    return `${have === 0 ? "No voting server is" : `Only ${servers(left)} ${pluralForm(left, "is", "are")}`} left, and a quorum needs ${need} of ${of}, so the ensemble cannot serve clients.`;
   if (spare === 0) return `${bareQuorum}, so the next failure stops the ensemble.`;
   return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;
 }

@@ -78,11 +78,11 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
   const { have, need, of: all, unit } = support;
   const spare = have - need;
   if (unit === "groups") {
-    if (spare < 0) return `没有 ${servers(without)}，只能凑成 ${have}/${all} 组，需要 ${need} 组，选不出 Leader`;
+    if (spare < 0) return `没有 ${servers(without)}，只能凑成 ${have}/${all} 组，需要 ${need} 组，集群无法提供服务`;
     return spare === 0 ? `${servers(left)} 刚好过半` : `${servers(left)} 在 ${all} 组中仍然过半`;
   }
   if (spare < 0)
-    return `${all} 台中${have === 0 ? "一台也不剩" : `只剩 ${servers(left)}`}，需要 ${need} 台，选不出 Leader`;
+    return `${all} 台中${have === 0 ? "一台也不剩" : `只剩 ${servers(left)}`}，需要 ${need} 台，集群无法提供服务`;
   if (spare === 0) return `${servers(left)} 刚好过半，再有一台出故障，集群就停止服务`;
   return `${servers(left)} 仍然过半，还能再容忍 ${spare} 台故障`;
 }

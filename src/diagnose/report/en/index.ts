@@ -116,7 +116,15 @@ export const texts = {
     `${at}  ${before === null ? `S${leader} was elected` : before === leader ? `S${leader} was elected again` : `the leader changed to S${leader}`}${recoveryMs === null ? "" : `; service was back after ${recoveryMs < 10_000 ? `${recoveryMs} ms` : duration(recoveryMs)}`}.`,
 };
 
-function describeLeader({ leader, elected, isSeen, following, missing, missingSince }: Leadership): string {
+function describeLeader({
+  leader,
+  elected,
+  isSeen,
+  following,
+  observing = [],
+  missing,
+  missingSince,
+}: Leadership): string {
   if (leader === null) {
     if (elected !== null)
       return `S${elected} was elected, but these logs do not show that a quorum follows S${elected}.`;
@@ -125,13 +133,16 @@ function describeLeader({ leader, elected, isSeen, following, missing, missingSi
       : "These logs do not show a leader with a quorum.";
   }
   const source = isSeen ? "At the end of the logs" : "According to its own log";
+  const followers = following.filter((sid) => !observing.includes(sid));
   const follow =
-    following.length === 0 ? "" : ` and ${servers(following)} ${pluralForm(following, "follows", "follow")}`;
+    followers.length === 0 ? "" : ` and ${servers(followers)} ${pluralForm(followers, "follows", "follow")}`;
+  const observe =
+    observing.length === 0 ? "" : ` ${servers(observing)} ${pluralForm(observing, "observes", "observe")}.`;
   const absence =
     missingSince === null
       ? `${pluralForm(missing, "is", "are")} missing`
       : `${pluralForm(missing, "has", "have")} been missing since ${timeOf(missingSince)}`;
-  return `${source}, S${leader} leads${follow}.${missing.length === 0 ? "" : ` ${servers(missing)} ${absence}.`}`;
+  return `${source}, S${leader} leads${follow}.${observe}${missing.length === 0 ? "" : ` ${servers(missing)} ${absence}.`}`;
 }
 
 /** The messages that a language must provide for a diagnosis. */

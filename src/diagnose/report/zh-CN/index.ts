@@ -84,8 +84,10 @@ export const texts: DiagnoseMessages = {
   ensemble: (name) => `集群 ${name}`,
   undecided: (why) => `无法判断：${why}`,
   space: "",
-  service: ({ leader, elected, isSeen, following, missing, missingSince, unlogged }) => {
-    const follow = following.length === 0 ? "" : `，${servers(following)} 跟随它`;
+  service: ({ leader, elected, isSeen, following, observing = [], missing, missingSince, unlogged }) => {
+    const role = (sids: readonly number[], text: string) => (sids.length === 0 ? "" : `，${servers(sids)} ${text}`);
+    const followers = following.filter((sid) => !observing.includes(sid));
+    const follow = role(followers, "跟随它") + role(observing, "是观察者");
     const gone = missingSince === null ? "缺席" : `自 ${timeOf(missingSince)} 起缺席`;
     const away = missing.length === 0 ? "" : `；${servers(missing)} ${gone}`;
     const led =

@@ -25,7 +25,7 @@ const missingCauses: Record<MissingCause, string> = {
   tls: "TLS fails",
   exited: "process ended",
   silent: "not heard",
-  local: "connection refused at 127.0.0.1",
+  local: "no connection at 127.0.0.1",
   mute: "reached, and no call back",
   unheard: "runs and hears the others, but is not heard",
 };

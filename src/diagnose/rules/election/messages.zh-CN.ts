@@ -26,7 +26,7 @@ const missingCauses: Record<MissingCause, string> = {
   tls: "TLS 失败",
   exited: "进程已经退出",
   silent: "没有消息",
-  local: "在 127.0.0.1 连接被拒绝",
+  local: "在 127.0.0.1 无法连接",
   mute: "能连上，但不连回来",
   unheard: "在运行，也收得到消息，但它的消息传不过来",
 };

@@ -7,6 +7,7 @@ import { findingsOf } from "../../facts/cache.ts";
 import type { Finding } from "../../model/finding.ts";
 import { type FindingOf, includesAll, includesAny } from "../../model/finding-helpers.ts";
 import type { MissingCause } from "../../model/findings/replication.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const noQuorumRule: Rule<"no-quorum"> = {
   kind: "no-quorum",
@@ -59,12 +60,12 @@ export const noQuorumRule: Rule<"no-quorum"> = {
     {
       kind: "loopback",
       because: "Unidentified hosts listen only on loopback, and may be the missing servers.",
-      when: (effect, cause) => cause.sids.length === 0 && effect.missing.some(({ why }) => why === "refused"),
+      when: (effect, cause) => cause.sids.length === 0 && effect.missing.some(({ why }) => mayBeRefused(why)),
     },
     {
       kind: "unpublished",
       because: "If one host does not publish its ports, the others probably do not either.",
-      when: (effect) => effect.missing.every(({ why }) => why === "refused"),
+      when: (effect) => effect.missing.every(({ why }) => mayBeRefused(why)),
     },
     {
       kind: "key-store",

@@ -94,7 +94,8 @@ export const messages: Messages<
         : `Make the server lines equal on all, ${servers(sids)} first, and restart the servers ${oneAtATime}.`,
   },
   "no-vote": {
-    what: ({ sids, leader }) => `${first(sids)} follows S${leader} without a vote: it is not on the list of members.`,
+    what: ({ sids, leader, observes }) =>
+      `${first(sids)} ${observes ? "observes" : "follows"} S${leader} without a vote: it is not on the list of members.`,
     effect: ({ sids }) => `S${sids[0]} serves clients, and counts neither in elections nor towards a quorum.`,
     cure: ({ sids, isStatic }) =>
       isStatic

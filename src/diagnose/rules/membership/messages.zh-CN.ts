@@ -78,7 +78,8 @@ export const messages: Messages<
         : `让所有服务器的 server 行一致，先改 ${servers(sids)}，再逐台重启${oneAtATime}。`,
   },
   "no-vote": {
-    what: ({ sids, leader }) => `${of(sids)}跟随 S${leader}，但没有投票权：它不在成员列表中。`,
+    what: ({ sids, leader, observes }) =>
+      `${of(sids)}${observes ? "以观察者身份" : ""}跟随 S${leader}，但没有投票权：它不在成员列表中。`,
     effect: ({ sids }) => `S${sids[0]} 为客户端服务，但不参与选举，也不计入过半。`,
     cure: ({ sids, isStatic }) =>
       isStatic

@@ -1,6 +1,7 @@
 import { sharesServer } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { lastLogs } from "../../facts/leadership.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { evidenceOf } from "../../model/occurrence.ts";
 
@@ -24,7 +25,8 @@ function findUnlistedFollowers({ lists, logs }: Facts): FindingOf<"no-vote">[] {
     const leader = logs.find(({ state, service }) => state === "LEADING" && service.present.has(sid));
     if (!leader || version === null) return [];
     const isStatic = version === 0n;
-    const detail = { kind: "no-vote", leader: leader.sid, isStatic } as const;
+    const observes = lastLogs(logs).some((log) => log.sid === sid && log.state === "OBSERVING");
+    const detail = { kind: "no-vote", leader: leader.sid, isStatic, ...(observes && { observes }) } as const;
     return [findingFromLogs(isStatic ? "warning" : "note", [sid], [singleOccurrence(evidenceOf(record))], detail)];
   });
 }

@@ -94,7 +94,7 @@ function findOldLists(facts: Facts): FindingOf<"old-list">[] {
     const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
     const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
     // A starting server may briefly see an old list.
-    if (seen.length === 0 || Math.max(...times) - Math.min(...times) < graceMs) return [];
+    if (seen.length === 0 || (how !== "unread" && Math.max(...times) - Math.min(...times) < graceMs)) return [];
     const sids = sidsOf(group.map(({ log }) => log));
     return [findingFromLogs(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];
   });

@@ -42,8 +42,10 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
 const minClosed = 3;
 
 /** If connections keep closing at once, what accepts them is not a server. */
-function findClosedConnections({ logs }: Facts): FindingOf<"ends-at-once">[] {
-  const lost = logs.flatMap((log) => [...closedAtOnce(log)].map(([peer, seen]) => ({ log, peer, seen })));
+function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-once">[] {
+  const lost = logs
+    .flatMap((log) => closedAtOnce(log).map(([peer, seen]) => ({ log, peer, seen })))
+    .filter(({ peer }) => members.has(peer));
   return groupBy(lost, ({ log }) => String(log.sid)).map((group) =>
     findingFromLogs(
       "error",

@@ -10,6 +10,7 @@ import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid, unknownSid } from "../../model/server-id.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
 import { loopbackPattern } from "../../parse/own-host.ts";
 
 export const loopbackRule: Rule<"loopback"> = {
@@ -78,7 +79,7 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
 function seemsUnreachable(host: string, facts: Facts): boolean {
   const { logs, answers } = facts;
   const isShut = logs.some(({ unreachable }) =>
-    [...unreachable.values()].some(({ cause, address }) => cause === "refused" && !loopbackPattern.test(address)),
+    [...unreachable.values()].some(({ cause, address }) => mayBeRefused(cause) && !loopbackPattern.test(address)),
   );
   return (
     (isShut || answers.some(({ mode }) => mode === "not-serving")) &&

@@ -2,6 +2,7 @@
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ConnectCause } from "../../model/findings/connections.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
 import {
   duration,
   first,
@@ -178,17 +179,17 @@ export const messages: Messages<
       }
       if (movedTo !== null)
         return `Check that the name resolves to the new address on ${servers(sids)}, then ${restart(sids)}: Java and older versions keep the address that they found first (networkaddress.cache.ttl).`;
-      if (peerRuns && cause !== "refused" && isMutual(sids, peers))
+      if (peerRuns && !mayBeRefused(cause) && isMutual(sids, peers))
         return `Something between them drops it: open the election and the quorum port between all (${firewallsFor(address)}).`;
       if (peerRuns)
         return `Open ${address} to the others (${firewallsFor(address)}), and compare server.${peer} in zoo.cfg with where S${peer} listens.`;
-      if (pinged && cause !== "refused" && !(unwalled && pinged === "all")) return pingHint(peers, pinged, open);
-      if (unwalled && cause !== "refused") return noFirewallHint(peers);
+      if (pinged && !mayBeRefused(cause) && !(unwalled && pinged === "all")) return pingHint(peers, pinged, open);
+      if (unwalled && !mayBeRefused(cause)) return noFirewallHint(peers);
       if (cause === "no-route") return noRouteHint(peers, unwalled, open);
       const self = loopbackOf(address);
       if (self)
         return `If S${peer} is another machine, correct /etc/hosts on ${servers(sids)}: it has the name of S${peer} at ${self}, which is that machine itself. If all run on one, start ${servers(peers)}.`;
-      return cause === "refused"
+      return mayBeRefused(cause)
         ? `Start ${servers(peers)}, or see ${pluralForm(peers, "its log", "their logs")} for why ${pluralForm(peers, "it", "they")} ended; if S${peer} runs, check that it listens on ${address}.`
         : `Check that ${servers(peers)} ${pluralForm(peers, "is", "are")} up and that nothing (firewall, network policy, route) stands between, as to ${address}.`;
     },

@@ -2,6 +2,7 @@
 
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { ConnectCause } from "../../model/findings/connections.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { isOfPod, loopbackOf } from "../../phrases/shared/addresses.ts";
 import {
@@ -166,17 +167,17 @@ export const messages: Messages<
       }
       if (movedTo !== null)
         return `确认在 ${servers(sids)} 上该主机名已解析到新地址，然后${restart(sids)}：Java 和较旧的版本会一直使用最初得到的地址（networkaddress.cache.ttl）。`;
-      if (peerRuns && cause !== "refused" && isMutual(sids, peers))
+      if (peerRuns && !mayBeRefused(cause) && isMutual(sids, peers))
         return `途中有东西丢弃了连接：在所有服务器之间放行选举端口和 quorum 端口（${firewallsFor(address)}）。`;
       if (peerRuns)
         return `让其他服务器能够连到 ${address}（${firewallsFor(address)}），并核对 zoo.cfg 中的 server.${peer} 与 S${peer} 实际监听的地址。`;
-      if (pinged && cause !== "refused" && !(unwalled && pinged === "all")) return pingHint(peers, pinged, open);
-      if (unwalled && cause !== "refused") return noFirewallHint(peers);
+      if (pinged && !mayBeRefused(cause) && !(unwalled && pinged === "all")) return pingHint(peers, pinged, open);
+      if (unwalled && !mayBeRefused(cause)) return noFirewallHint(peers);
       if (cause === "no-route") return noRouteHint(peers, unwalled, open);
       const self = loopbackOf(address);
       if (self)
         return `如果 S${peer} 在另一台机器上，改正 ${servers(sids)} 上的 /etc/hosts：那里把 S${peer} 的主机名写成了 ${self}，也就是本机。如果都在同一台机器上，启动 ${servers(peers)}。`;
-      return cause === "refused"
+      return mayBeRefused(cause)
         ? `启动 ${servers(peers)}，或在日志中查看退出的原因；如果 S${peer} 在运行，检查它是否监听 ${address}。`
         : `检查 ${servers(peers)} 是否在线，以及途中（例如到 ${address}）有没有阻断（防火墙、路由）。`;
     },

@@ -43,6 +43,11 @@ export const oneWayRule: Rule<"one-way"> = {
       forAll: (effect) => effect.peers,
     },
     {
+      kind: "ended",
+      because: "The server lost a thread that handles votes, and hears no peer.",
+      when: (effect, cause) => hasLostVoteThread(cause) && cause.sids.includes(effect.sids[0] ?? -1),
+    },
+    {
       kind: "standstill",
       because: "The peers were busy the whole time.",
       when: (effect, cause) => includesAll(cause.sids, effect.peers),

@@ -6,6 +6,7 @@ import { findingsOf } from "../../facts/cache.ts";
 import { graceMs } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import { durationMs, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const unreachableRule: Rule<"unreachable"> = {
   kind: "unreachable",
@@ -29,13 +30,13 @@ export const unreachableRule: Rule<"unreachable"> = {
     {
       kind: "loopback",
       because: "Unidentified hosts listen only on loopback, and may be these peers.",
-      when: (effect, cause) => effect.cause === "refused" && cause.sids.length === 0,
+      when: (effect, cause) => mayBeRefused(effect.cause) && cause.sids.length === 0,
     },
     {
       anyOf: ["config-error"],
       errorsOnly: true,
       because: "The peers' own configurations prevent them from starting.",
-      when: (effect) => effect.cause === "refused" && !effect.peerRuns,
+      when: (effect) => mayBeRefused(effect.cause) && !effect.peerRuns,
       forAll: (effect) => effect.peers,
     },
     {
@@ -57,7 +58,7 @@ export const unreachableRule: Rule<"unreachable"> = {
       when: (effect, cause) =>
         effect.peerRuns
           ? hasOtherAddress(effect.sids, effect.peers, cause)
-          : effect.cause === "refused" && listenAtOtherAddress(effect.peers, cause),
+          : mayBeRefused(effect.cause) && listenAtOtherAddress(effect.peers, cause),
     },
     {
       kind: "unreachable",

@@ -32,6 +32,12 @@ export const neverSynchronisedRule: Rule<"never-synchronised"> = {
       when: (_effect, cause) => !cause.observes && (cause.cause === "unreachable" || cause.cause === "no-address"),
     },
     {
+      anyOf: ["process-down"],
+      errorsOnly: true,
+      because: "The followers that connected failed before they were synchronized.",
+      forAll: (effect) => effect.late,
+    },
+    {
       anyOf: ["cannot-bind", "one-way", "disk-failed", "duplicate-sid"],
       because: "The leader has a fault of its own.",
       when: (effect, cause) => cause.sids.includes(effect.sids[0] ?? -1),

@@ -13,6 +13,7 @@ import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts
 import type { Evidence } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const standAloneRule: Rule<"stand-alone"> = {
   kind: "stand-alone",
@@ -103,7 +104,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
  */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>
-    [...unreachable].flatMap(([peer, { cause }]) => (cause === "refused" ? [peer] : [])),
+    [...unreachable].flatMap(([peer, { cause }]) => (mayBeRefused(cause) ? [peer] : [])),
   );
   const silent = [...new Set(refused)].filter((peer) => !logs.some(({ sid }) => sid === peer));
   return silent.length === 1 ? silent : [];

@@ -1,8 +1,8 @@
 /** English messages of the status rules. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { noRouteHint, Servers, verb } from "../../phrases/en/common.ts";
-import { oneAtATime } from "../../phrases/en/procedures.ts";
+import { noRouteHint, Servers, timeOf, verb } from "../../phrases/en/common.ts";
+import { nameServers, oneAtATime } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { chartValue, commandsFor } from "../../phrases/shared/containers.ts";
 
@@ -13,6 +13,13 @@ const roles: Readonly<Record<string, string>> = {
   standalone: "is stand-alone",
   "read-only": "is read-only: it has no leader",
 };
+
+/** Returns the fix for a server whose own log does not say why it rejects clients. */
+function notServingFix(name: string, restartedAt: string | undefined): string {
+  return restartedAt === undefined
+    ? `These lines do not show why. Check whether ${name} has a leader (echo srvr | nc HOST 2181), and add the logs of the other servers.`
+    : `At ${timeOf(restartedAt)}, ${name} restarted without logging an error. Check whether the process was killed, for example for lack of memory (dmesg), and whether a large snapshot makes the start slow. Add the logs of the other servers.`;
+}
 
 export const messages: Messages<
   | "answer"
@@ -107,10 +114,12 @@ export const messages: Messages<
         : `${who} ${isOne ? "does" : "do"} not serve, or not even run: zkServer.sh gets no answer.`;
     },
     effect: () => "Clients there are turned away.",
-    cure: ({ isUp }) =>
-      isUp
-        ? "See its log: it has no leader, still starts, or leads with leaderServes=no."
-        : "See whether it runs: jps shows QuorumPeerMain. If it does, it finds no leader: more than half of the servers must run, and it must reach them. If not, the end of its log (logs/zookeeper-*.out) says why. Give that log, too.",
+    cure: ({ isUp, sids, first, restartedAt }) =>
+      first
+        ? notServingFix(nameServers(sids), restartedAt)
+        : isUp
+          ? "See its log: it has no leader, still starts, or leads with leaderServes=no."
+          : "See whether it runs: jps shows QuorumPeerMain. If it does, it finds no leader: more than half of the servers must run, and it must reach them. If not, the end of its log (logs/zookeeper-*.out) says why. Give that log, too.",
   },
   probed: {
     what: ({ sids, ports }) =>
@@ -123,7 +132,7 @@ export const messages: Messages<
         : `Each time an exception is logged; elections and clients take no harm.${ports.includes("quorum") ? ` Only a leader listens at the quorum port: ${servers(sids)} led then.` : ""}`,
     cure: ({ ports }) =>
       ports.includes("client")
-        ? "Run 3.6.4, 3.7.1 or later: 3.6.0 to 3.6.3 and 3.7.0 do so with Netty (serverCnxnFactory)."
+        ? "This is probably ZOOKEEPER-3988, a bug of the Netty server in 3.6.0 to 3.6.3 and 3.7.0. Upgrade to 3.6.4, 3.7.1 or later. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory."
         : "None is needed. For quiet logs let a load balancer have the client port alone, and not 2888 and 3888; a health check may ask the AdminServer (from 3.5): http://HOST:8080/commands/ruok.",
   },
 };

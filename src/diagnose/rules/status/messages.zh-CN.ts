@@ -3,8 +3,15 @@
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { chartValue, commandsFor } from "../../phrases/shared/containers.ts";
-import { all, noRouteHint } from "../../phrases/zh-CN/common.ts";
-import { oneAtATime } from "../../phrases/zh-CN/procedures.ts";
+import { all, noRouteHint, timeOf } from "../../phrases/zh-CN/common.ts";
+import { nameServers, oneAtATime } from "../../phrases/zh-CN/procedures.ts";
+
+/** Returns the fix for a server whose own log does not say why it rejects clients. */
+function notServingFix(name: string, restartedAt: string | undefined): string {
+  return restartedAt === undefined
+    ? `这些日志没有说明原因。检查${name}是否有 Leader（echo srvr | nc HOST 2181），并提供其他服务器的日志。`
+    : `${name.trimStart()}在 ${timeOf(restartedAt)} 重启过，之前没有记录任何错误。检查进程是否被杀（例如内存不足，见 dmesg），以及快照是否太大、导致启动缓慢。请同时提供其他服务器的日志。`;
+}
 
 export const messages: Messages<
   | "answer"
@@ -87,10 +94,12 @@ export const messages: Messages<
       return isUp ? `${who}告诉客户端自己不提供服务。` : `${who}不提供服务，也可能没有运行：zkServer.sh 得不到应答。`;
     },
     effect: () => "连到那里的客户端会被拒绝。",
-    cure: ({ isUp }) =>
-      isUp
-        ? "查看它的日志：它没有 Leader、还在启动，或者是设置了 leaderServes=no 的 Leader。"
-        : "先用 jps 看有没有 QuorumPeerMain。有，就是它找不到 Leader：要有过半的服务器在运行，而且它能连上它们。没有，就看日志末尾（logs/zookeeper-*.out）写的原因。请把这份日志也一起给出。",
+    cure: ({ isUp, sids, first, restartedAt }) =>
+      first
+        ? notServingFix(nameServers(sids), restartedAt)
+        : isUp
+          ? "查看它的日志：它没有 Leader、还在启动，或者是设置了 leaderServes=no 的 Leader。"
+          : "先用 jps 看有没有 QuorumPeerMain。有，就是它找不到 Leader：要有过半的服务器在运行，而且它能连上它们。没有，就看日志末尾（logs/zookeeper-*.out）写的原因。请把这份日志也一起给出。",
   },
   probed: {
     what: ({ sids, ports }) =>
@@ -103,7 +112,7 @@ export const messages: Messages<
         : `每次都会留下一个异常；选举和客户端不受影响。${ports.includes("quorum") ? `只有 Leader 才监听 quorum 端口：当时 ${servers(sids)} 是 Leader。` : ""}`,
     cure: ({ ports }) =>
       ports.includes("client")
-        ? "请使用 3.6.4、3.7.1 或更高版本：3.6.0 到 3.6.3 和 3.7.0 使用 Netty（serverCnxnFactory）时会这样。"
+        ? "这很可能是 ZOOKEEPER-3988：3.6.0 到 3.6.3 以及 3.7.0 中 Netty 服务端的缺陷。请升级到 3.6.4、3.7.1 或更高版本；如果客户端不使用 TLS，也可以设置 serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory。"
         : "无需处理。想让日志清净，负载均衡器只开放客户端端口，不要开放 2888 和 3888；健康检查可以改问 AdminServer（3.5 起）：http://HOST:8080/commands/ruok。",
   },
 };

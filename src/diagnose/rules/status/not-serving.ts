@@ -7,6 +7,7 @@ import { isFragment } from "../../evidence/server-log/fragments.ts";
 import type { StatusResponse } from "../../evidence/status/status-response.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { electionPorts, serversOnHost } from "../../facts/hosts.ts";
+import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
 
 export const notServingRule: Rule<"not-serving"> = {
@@ -109,7 +110,8 @@ function isRunningOnHost(host: string, facts: Facts): boolean {
 }
 
 /** Finds servers that reject all clients until the end, although their logs do not say why. */
-function findNonServingByLogs({ tallies, logs }: Facts): FindingOf<"not-serving">[] {
+function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
+  const { tallies, logs } = facts;
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
     // The user gave only these lines, and so saw no others.
@@ -118,9 +120,18 @@ function findNonServingByLogs({ tallies, logs }: Facts): FindingOf<"not-serving"
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
     return !isServing && isNow && (last.ms ?? 0) - (first.ms ?? 0) >= graceMs;
   });
-  return idle.length === 0
-    ? []
-    : [findingFromLogs("error", sidsOf(idle), idle, { kind: "not-serving", isUp: true, hosts: [] })];
+  const [first, ...others] = idle;
+  if (!first) return [];
+  const finding = findingFromLogs("error", sidsOf(idle), idle, { kind: "not-serving", isUp: true, hosts: [] });
+  const restart = others.length === 0 ? findSilentRestart(first.stream, facts) : undefined;
+  return [restart?.at ? { ...finding, evidence: [restart, ...finding.evidence], restartedAt: restart.at } : finding];
+}
+
+/** Returns the last start of a server, if it served a client only before that, and logged no fatal error. */
+function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | undefined {
+  const { start, servedMs = Number.NaN } = logs.find((log) => log.stream === stream) ?? {};
+  const hasFailed = lives.some((one) => one.stream === stream && one.ends.size > 0);
+  return !hasFailed && Number.isFinite(servedMs) && servedMs < (start?.ms ?? servedMs) ? start : undefined;
 }
 
 /** Returns whether every server that does not serve has no process, or no disk space. */

@@ -37,7 +37,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
     seen.map((one) => ({ ...one, port }));
   const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];
   const many = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
-    (group) => group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
+    // The exception on the client port is a bug in the server, so one is enough.
+    (group) => group[0].port === "client" || group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
   );
   const isOfClients = ({ port }: Probed) => port === "client";
   return groupBy(many.flat(), (one) => String(isOfClients(one))).map((group) => {
