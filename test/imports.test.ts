@@ -50,13 +50,14 @@ const table: Record<string, string> = {
   "zookeeper/rounds": "trace",
   "zookeeper/timeline": "trace",
   "zookeeper/facts": "zookeeper/rounds trace",
+  "zookeeper/statements": "zookeeper/timeline zookeeper/facts trace",
   "zookeeper/explain": "zookeeper/timeline zookeeper/facts zookeeper/rounds trace",
   "zookeeper/what-if": "zookeeper/explain zookeeper/facts scenario trace",
   "zookeeper/teaching/content": "zookeeper/teaching/questions zookeeper/explain scenario",
   "zookeeper/teaching/questions": "zookeeper/explain zookeeper/facts trace",
-  "zookeeper/locales": `zookeeper/timeline zookeeper/explain zookeeper/facts zookeeper/what-if zookeeper/teaching/content
+  "zookeeper/locales": `zookeeper/statements zookeeper/timeline zookeeper/explain zookeeper/facts zookeeper/what-if zookeeper/teaching/content
     zookeeper/teaching/questions locales trace`,
-  "zookeeper/views": `zookeeper/timeline zookeeper/explain zookeeper/facts zookeeper/rounds zookeeper/what-if zookeeper/replay
+  "zookeeper/views": `zookeeper/statements zookeeper/timeline zookeeper/explain zookeeper/facts zookeeper/rounds zookeeper/what-if zookeeper/replay
     zookeeper/locales locales render scenario trace`,
   "zookeeper/teaching": `zookeeper/teaching/content zookeeper/teaching/questions zookeeper/explain zookeeper/facts
     zookeeper/views zookeeper/locales locales render scenario trace`,

@@ -147,6 +147,7 @@ function buildOpenLogs(
   const known: EnsembleInfo = {
     ...inferEnsemble(records, members, timeline.skew, configured, latest),
     isKnown: (sid) => members.isKnown(sid),
+    wasRefused: (sid) => members.refused.has(sid),
     files,
     skew: timeline.skew,
     timing,

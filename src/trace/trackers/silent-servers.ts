@@ -55,6 +55,8 @@ export function findSilentServers(
     const begun = sides.left().flatMap((sid): Silence[] => {
       if (silent.has(sid)) return [];
       const next = ahead.get(sid)?.at(-1);
+      // A leader that never had a quorum is waiting for followers, not frozen.
+      if (next?.reason === "quorum-never") return [];
       const until = next?.t ?? end;
       const isReplaced = elected.some((one) => one.sid !== sid && one.t > event.t && one.t < until);
       if (!isReplaced && until - event.t <= noticedMs) return [];
@@ -74,6 +76,8 @@ class Sides {
   /** The leaders that have had a quorum, and those that a follower has left. */
   readonly #followed = new Set<number>();
   readonly #deserted = new Set<number>();
+  /** Servers that were seen to be elected, and have not come to serve since. */
+  readonly #starting = new Set<number>();
   /** The followers that have not noticed that their leader stopped leading. */
   readonly #behind = new Set<number>();
 
@@ -89,7 +93,7 @@ class Sides {
   add(any: AnyEvent): boolean {
     const event = any as RoleEvent | DecideEvent | PhaseEvent;
     if (event.type === "decide") this.#follow(event);
-    else if (event.type === "phase") this.#leaders.set(event.sid, event.detail.leader);
+    else if (event.type === "phase") this.#enter(event);
     else if (any.type === "members") this.#cluster = applyMembershipToCluster(this.#cluster, any as never);
     else if (event.type === "state") this.#become(event);
     else return false;
@@ -101,7 +105,7 @@ class Sides {
   left(): number[] {
     const deserted = [...this.#followed].flatMap((leader) => {
       const side = this.#sideOf(leader);
-      return this.#deserted.has(leader) && !this.#isQuorum(side) ? side : [];
+      return this.#deserted.has(leader) && !this.#starting.has(leader) && !this.#isQuorum(side) ? side : [];
     });
     return [...this.#behind, ...deserted];
   }
@@ -109,6 +113,11 @@ class Sides {
   #follow({ sid, leader }: DecideEvent): void {
     this.#leaders.set(sid, leader);
     this.#behind.delete(sid);
+  }
+
+  #enter({ sid, phase, detail }: PhaseEvent): void {
+    this.#leaders.set(sid, detail.leader);
+    if (phase === "broadcast") this.#starting.delete(detail.leader);
   }
 
   #become({ sid, to, reason }: RoleEvent): void {
@@ -124,6 +133,8 @@ class Sides {
     this.#leaders.set(sid, sid);
     this.#followed.delete(sid);
     this.#deserted.delete(sid);
+    if (reason === "elected") this.#starting.add(sid);
+    else this.#starting.delete(sid);
     // After a reconfiguration, the others follow the new leader without a `decide` event.
     if (reason === "reconfigured") for (const other of this.#leaders.keys()) this.#leaders.set(other, sid);
   }

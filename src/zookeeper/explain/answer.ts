@@ -4,7 +4,7 @@ import { isBetterVote, sameVote } from "../../trace/cluster/vote-order.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
 import type { Answer, Field } from "../facts/explanation.ts";
 import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
-import { findFinalLeader, isFollowedByQuorum } from "../timeline/final-leader.ts";
+import { findFinalLeader, isFollowedByQuorum, mayHaveQuorum } from "../timeline/final-leader.ts";
 import { endsMidElection } from "../timeline/unfinished-election.ts";
 import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 
@@ -19,7 +19,8 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     const ofLog = header.source === "log" && { ofLog: true };
     if (ledFromTheStart(leader, ledger)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
     const last = ledger.standings.get(leader)?.changed;
-    return last?.event.reason === "reconfigured"
+    // After a gap in a log, a change of leader looks like a reconfiguration, although the members are the same.
+    return last?.event.reason === "reconfigured" && ledger.hasChangedMembers
       ? { kind: "unseen", leader, tookOver: true, events: [last.line, ...resultLines] }
       : { kind: "unseen", leader, events: resultLines };
   }
@@ -129,12 +130,12 @@ function noneOf(ledger: ElectionTracker): Answer {
       lastVote: votes.length === 0 ? undefined : Math.max(...votes),
       states: new Map(all.flatMap(({ sid, state, changed }) => (changed ? [[sid, state]] : []))),
     });
+  const hasNoElection = !ledger.hasElected && (!ledger.hasVotes || (looking.length === 0 && follows));
+  const isUnseen = header.source === "log" && (hasNoElection || (!isOpen && mayHaveQuorum(ledger, null)));
   return {
     kind: "none",
     ...(isOpen && { open: true }),
-    ...(header.source === "log" &&
-      !ledger.hasElected &&
-      (!ledger.hasVotes || (looking.length === 0 && follows)) && { unseen: true }),
+    ...(isUnseen && { unseen: true }),
     looking: sidsOf(looking),
     up,
     support: supportOf(header.cluster, up),

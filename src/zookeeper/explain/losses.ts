@@ -18,6 +18,11 @@ export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
     .map((server) =>
       won ? lossTo(server, won, isBack(server, ledger), ledger.header) : lossWithoutWinner(server, ledger, answer),
     )
+    .map((loss): Loss => {
+      // A server that the logs do not show yet is listed as DOWN, but it may have been running.
+      const isUnknown = ledger.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
+      return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
+    })
     .sort((a, b) => a.sid - b.sid);
 }
 

@@ -6,6 +6,7 @@ import type { DecideEvent, Header, ServerState } from "../../trace/format/events
 import { groupBy } from "../../trace/view/group-by.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "../facts/explanation.ts";
 import type { Proposal, Section } from "../rounds/model.ts";
+import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { canWin } from "./answer.ts";
 import { buildLoggedFacts, buildPhaseFacts } from "./phase-facts.ts";
 import { buildRoundFacts } from "./round-facts.ts";
@@ -19,6 +20,9 @@ export interface PartContext {
   readonly notes: EventIndex;
   readonly account: TransactionTracker;
   readonly sections: readonly Section[];
+  /** Servers that have an event of their own. */
+  readonly seen: ReadonlySet<number>;
+  readonly elections: ElectionTracker;
 }
 
 /** One section as facts: what started it, the rounds, the decisions, what came of it. */
@@ -36,12 +40,14 @@ export function buildPart(section: Section, index: number, whole: PartContext): 
     ...waitFacts(begins, ends, notes),
     ...decisionFacts(section, context),
     ...buildPhaseFacts(section, header, notes),
-    ...afterFacts(section, notes),
+    ...afterFacts(section, context),
     ...buildLoggedFacts(section, header, notes),
     ...account.facts.filter(({ line }) => line >= begins && line < ends).map(({ fact }) => fact),
     ...shortFacts(section, ends, context),
   ];
-  const down = [...states].filter(([, state]) => state === "DOWN").map(([sid]) => sid);
+  const down = [...states].flatMap(([sid, state]) =>
+    state === "DOWN" && !whole.elections.isUnknownAt(sid, ends - 1) ? [sid] : [],
+  );
   return {
     number: index + 1,
     step: step ? { index: step.index, action: step.action, events: [notes.lineOf(step)] } : null,
@@ -101,20 +107,21 @@ function decisionFacts(section: Section, context: PartContext): Fact[] {
       ...{ sid, t, electionEpoch, round, leader, vote, supporters },
       support: supportOf(header.cluster, supporters),
       waited: notes.quietBefore(event),
-      leaderState: leaderState(event, section, notes),
+      leaderState: leaderState(event, section, context),
       events: [notes.lineOf(event)],
     };
   });
 }
 
 /** What the chosen leader is: it may have crashed before it could lead. */
-function leaderState(event: DecideEvent, section: Section, notes: EventIndex): ServerState {
+function leaderState(event: DecideEvent, section: Section, { notes, seen, elections }: PartContext): ServerState {
   const { leader, electionEpoch } = event;
   const decides = section.decisions.some(
     (other) => other.sid === leader && other.leader === leader && other.electionEpoch === electionEpoch,
   );
   // Of a leader that the trace tells nothing of, nothing speaks against what others decided.
-  return decides || !notes.seen.has(leader) ? "LEADING" : notes.leaderStateAt(event);
+  const isUnknown = !seen.has(leader) || elections.isUnknownAt(leader, notes.lineOf(event));
+  return decides || isUnknown ? "LEADING" : notes.leaderStateAt(event);
 }
 
 function joinedFact(event: DecideEvent, { header, notes }: PartContext): JoinedFact {
@@ -133,7 +140,7 @@ function joinedFact(event: DecideEvent, { header, notes }: PartContext): JoinedF
 }
 
 /** Epochs that began, and what was written. */
-function afterFacts(section: Section, notes: EventIndex): Fact[] {
+function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
   const begun = section.phases.filter(({ phase }) => phase === "broadcast");
   const established = groupBy(begun, ({ detail }) => `${detail.leader} ${detail.epoch}`).flatMap((phases): Fact[] => {
     const [{ t, detail }] = phases;
@@ -141,7 +148,7 @@ function afterFacts(section: Section, notes: EventIndex): Fact[] {
     if (epoch === undefined) return [];
     const sids = sidsOf(phases);
     // Without the leader among them these have only joined, unless nothing of the leader is in the trace.
-    if (!sids.includes(leader) && notes.seen.has(leader)) return [];
+    if (!sids.includes(leader) && seen.has(leader)) return [];
     return [{ kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => notes.lineOf(phase)) }];
   });
   const committed = section.commits.map((event): Fact => {
@@ -152,14 +159,19 @@ function afterFacts(section: Section, notes: EventIndex): Fact[] {
 }
 
 /** How far the votes came that are left without a leader, and whether anything could have come of them. */
-function shortFacts({ proposals, end, states }: Section, ends: number, { header, notes }: PartContext): Fact[] {
+function shortFacts(
+  { proposals, end, states }: Section,
+  ends: number,
+  { header, notes, elections }: PartContext,
+): Fact[] {
   const observers = new Set(header.cluster.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
   const groups = groupBy(
     proposals.filter(({ sid, vote }) => vote?.leader != null && !observers.has(sid)),
     ({ vote }) => `${vote?.leader} ${vote?.zxid} ${vote?.peerEpoch}`,
   );
   const short = groups.flatMap((group) => shortFact(group, end, ends, header, notes));
-  return short.some(({ pending }) => !pending) ? [...short, ...tooFew(states, header)] : short;
+  const hasUnknown = header.cluster.servers.some(({ sid }) => elections.isUnknownAt(sid, ends - 1));
+  return short.some(({ pending }) => !pending) && !hasUnknown ? [...short, ...tooFew(states, header)] : short;
 }
 
 function shortFact(

@@ -85,7 +85,7 @@ export type Answer =
     })
   | (Proven & {
       readonly kind: "none";
-      /** Logs without an election: servers follow somebody, and it is not shown whom. */
+      /** The logs do not show whether there is a leader, or which server it is. */
       readonly unseen?: boolean;
       /** Logs that end in the middle of the election. */
       readonly open?: true;

@@ -70,7 +70,12 @@ export class SelectedElections implements ElectionListener {
     const stretch = { before: this.#before, events: this.#events, after };
     this.#events = [];
     this.#last = stretch;
-    if (!summary) return;
+    if (!summary) {
+      // The leader may go down after the last election, and no log may show another one.
+      const last = this.#wanted ? undefined : this.#kept.pop();
+      if (last) this.#kept.push({ before: last.before, events: [...last.events, ...stretch.events], after });
+      return;
+    }
     this.elections++;
     if (this.#wanted) {
       if (this.#wanted(summary)) this.#kept.push(stretch);

@@ -23,6 +23,8 @@ export const emptySnapshot: Snapshot = { servers: [], members: [] };
 export interface EnsembleInfo extends Ensemble {
   /** Checks whether the logs contain any information about this server's state. */
   readonly isKnown: (sid: number) => boolean;
+  /** Whether a connection to that server was ever refused, which shows that it was not running then. */
+  readonly wasRefused: (sid: number) => boolean;
   /** The files that were read, as the user named them. `skew` is how far each clock was ahead in ms, by sid. */
   readonly files: readonly string[];
   readonly skew: ReadonlyMap<number, number>;
@@ -64,19 +66,25 @@ function server(
   { inferred, ...member }: Member,
   before: Snapshot,
   events: readonly TraceEvent[],
-  { isKnown }: EnsembleInfo,
+  { isKnown, wasRefused }: EnsembleInfo,
 ): TraceServer {
   const was = before.servers.find(({ sid }) => sid === member.sid);
   const initial = events.find((event) => event.type === "vote" && event.sid === member.sid && event.by === "initial");
   const first = initial?.type === "vote" && initial.vote.leader !== null ? initial : undefined;
   // The server's zxid and epochs are known only from its initial vote or from an earlier election.
   const unknown = first === undefined && (was === undefined || was.leader === null);
+  const own = events.filter(
+    (event) => ("sid" in event && event.sid === member.sid) || (event.type === "receive" && event.from === member.sid),
+  );
+  // Its log may begin after these events. Then only a refused connection suggests that it was not running.
+  const isUnseen = unknown && (was?.state ?? "DOWN") === "DOWN" && !own.some(({ type }) => type === "state");
+  const isStateKnown = isKnown(member.sid) && !(isUnseen && (own.length > 0 || !wasRefused(member.sid)));
   const missing = [
     ...(inferred ? ["role"] : []),
     // Weights require groups, and only a configuration file lists the groups.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
-    ...(isKnown(member.sid) ? [] : ["state"]),
+    ...(isStateKnown ? [] : ["state"]),
   ];
   return {
     sid: member.sid,

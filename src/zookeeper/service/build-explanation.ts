@@ -9,6 +9,7 @@ import { toJson } from "../../trace/format/encode.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import { TraceView } from "../../trace/view/trace-view.ts";
 import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
+import { type Conclusion, ConclusionTracker } from "../explain/conclusion-tracker.ts";
 import { BriefExplainer, Explainer } from "../explain/explainer.ts";
 import type { Explanation } from "../facts/explanation.ts";
 import { simulate } from "../simulation/simulate.ts";
@@ -25,25 +26,29 @@ export async function buildExplanation(source: Source, options: { readonly conde
   return explainer.finish(end.result, end.line);
 }
 
-/** The same, and a view of the trace without its notifications. */
-export async function buildExplanationWithView(
+/** Returns how an election ended, and a view of its trace without notifications and timeouts. */
+export async function buildConclusionWithView(
   source: Source,
-): Promise<{ explanation: Explanation; view: ZooKeeperView }> {
+): Promise<{ conclusion: Conclusion; view: ZooKeeperView }> {
   const events: TraceEvent[] = [];
-  let told: { readonly header: Header; readonly explainer: Explainer } | undefined;
+  const lines: number[] = [];
+  let started: { readonly header: Header; readonly tracker: ConclusionTracker } | undefined;
   const { result, line } = await feed(source, (header) => {
-    const explainer = new Explainer(header, { condenses: true });
-    told = { header, explainer };
+    const tracker = new ConclusionTracker(header);
+    started = { header, tracker };
     return {
       add: (event, at) => {
-        explainer.add(event, at);
-        if (event.type !== "send" && event.type !== "receive") events.push(event);
+        tracker.add(event, at);
+        const { type } = event;
+        if (type === "send" || type === "receive" || type === "timeout") return;
+        events.push(event);
+        lines.push(at);
       },
     };
   });
-  if (!told) throw new Error("a trace was read to its end without a header");
-  const { header, explainer } = told;
-  return { explanation: explainer.finish(result, line), view: new TraceView({ header, events, result }) };
+  if (!started) throw new Error("a trace was read to its end without a header");
+  const { header, tracker } = started;
+  return { conclusion: tracker.finish(result, line), view: new TraceView({ header, events, result }, lines) };
 }
 
 /** A cluster simulated and explained, with its result. */

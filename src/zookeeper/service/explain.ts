@@ -8,7 +8,7 @@ import type { Explanation } from "../facts/explanation.ts";
 import { explainMessagesOf, shortExplanationMessagesOf, sourceTourMessagesOf } from "../locales/messages.ts";
 import { describeUnknown, renderFullExplanation, renderHeadline } from "../views/explain-full/explanation.ts";
 import { renderShortExplanation } from "../views/explain-short/index.ts";
-import { buildBriefExplanation, buildExplanation, buildExplanationWithView } from "./build-explanation.ts";
+import { buildBriefExplanation, buildConclusionWithView, buildExplanation } from "./build-explanation.ts";
 import { checkRounds, checkServers } from "./check-options.ts";
 import { renderExplanationJson } from "./explanation-json.ts";
 import { explainWithChanges } from "./what-if.ts";
@@ -34,24 +34,21 @@ function isShort({ format, full, server, round, source }: ExplainOptions): boole
 }
 
 async function short(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
-  const { explanation, view } = await buildExplanationWithView(source);
+  const { conclusion, view } = await buildConclusionWithView(source);
   checkStep(options.step, view);
   const look = style();
   const { language } = look.messages;
-  const blocks = renderShortExplanation(view, explanation, {
+  const blocks = renderShortExplanation(view, conclusion, {
     words: shortExplanationMessagesOf(language),
     board: boardMessagesOf(language),
     step: options.step,
-    // That large ensembles are summed up is what a short story is for.
-    unknown: explanation.unknown.flatMap((what) =>
-      what.kind === "condensed" ? [] : [describeUnknown(what, explainMessagesOf(language))],
-    ),
+    unknown: conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language))),
   });
   const text = renderBlocks(blocks, options.format, look);
   const { result } = view.trace;
   return {
     text,
-    met: explanation.expect?.met !== false,
+    met: conclusion.expect?.met !== false,
     ...(source.kind === "cluster" && result && { outcome: result }),
   };
 }

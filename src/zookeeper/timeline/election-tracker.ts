@@ -10,6 +10,7 @@ import type {
   VoteEvent,
 } from "../../trace/format/events.ts";
 import { NetworkSplit } from "../../trace/trackers/network-split.ts";
+import { hasGuessedState, wasAlreadyRunning } from "./unknown-stretches.ts";
 import { type EventAtLine, VoteTracker } from "./vote-tracker.ts";
 
 /** An election that was won: who stood where when the leader decided, and who came too late for it. */
@@ -53,10 +54,13 @@ export class ElectionTracker {
   /** By leader: the election of its present term, and that of the one before. */
   readonly #elections = new Map<number, Election>();
   readonly #former = new Map<number, Election>();
+  /** By sid: the line from which logs show the server's state, if they do not show it from the start. */
+  readonly #knownFrom = new Map<number, number>();
   #reach: NetworkReach;
   #result: EventAtLine<ResultEvent> | undefined;
   #hasElected = false;
   #hasVotes = false;
+  #hasChangedMembers = false;
   #lastDecision = 0;
 
   constructor(header: Header) {
@@ -65,6 +69,9 @@ export class ElectionTracker {
     this.#reach = { groups: null, partitioned: 0, links, linksCut: 0, paused: new Map() };
     for (const [sid, state] of initialServerStates(header.cluster))
       this.#standings.set(sid, new VoteTracker(sid, state));
+    if (header.source !== "log") return;
+    for (const { sid } of header.cluster.servers.filter(hasGuessedState))
+      this.#knownFrom.set(sid, Number.POSITIVE_INFINITY);
   }
 
   /** With those who are members now. */
@@ -94,6 +101,10 @@ export class ElectionTracker {
     return this.#hasVotes;
   }
 
+  get hasChangedMembers(): boolean {
+    return this.#hasChangedMembers;
+  }
+
   /** The line on which a server decided on a leader last; 0 where none did. */
   get lastDecision(): number {
     return this.#lastDecision;
@@ -103,14 +114,24 @@ export class ElectionTracker {
     return this.#elections.get(leader);
   }
 
+  /** Returns whether logs leave a server's state open just after a line. Call it after the last event. */
+  isUnknownAt(sid: number, line: number): boolean {
+    const known = this.#knownFrom.get(sid);
+    return known !== undefined && (line < known || known === Number.POSITIVE_INFINITY);
+  }
+
   add(event: TraceEvent, line: number): void {
     if (event.type === "receive") return;
     if (event.type === "members") {
+      this.#hasChangedMembers = true;
       this.#header = { ...this.#header, cluster: applyMembershipToCluster(this.#header.cluster, event) };
     }
     if (event.type === "step") this.#reach = reachAfter(this.#reach, event.action, line);
     if (!("sid" in event)) return;
     const standing = this.#standing(event.sid);
+    if (event.type === "state" && !standing.changed && this.#header.source === "log") {
+      this.#knownFrom.set(event.sid, wasAlreadyRunning(event) ? line : 0);
+    }
     standing.add(event, line);
     if (event.type === "state" && event.to !== "LEADING") this.#stopsLeading(event.sid);
     if (event.type === "vote" && event.vote.leader !== null) this.#hasVotes = true;

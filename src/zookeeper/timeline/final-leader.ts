@@ -31,3 +31,34 @@ export function isFollowedByQuorum({ header, standings }: ElectionTracker, leade
   );
   return isQuorum(supportOf(header.cluster, [leader, ...followers.map(({ sid }) => sid)]));
 }
+
+/**
+ * Returns whether logs leave it possible that a quorum follows a leader at the end. Servers whose state or leader is
+ * unknown count as its followers.
+ *
+ * @param leader null for any server that the logs do not rule out
+ */
+export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): boolean {
+  const { header, standings } = tracker;
+  if (header.source !== "log") return false;
+  // A leader that is missing from the member list counts its quorum by another list.
+  if (leader !== null && !header.cluster.servers.some(({ sid, member }) => sid === leader && member !== false))
+    return true;
+  const isUnknown = (sid: number) => tracker.isUnknownAt(sid, Number.POSITIVE_INFINITY);
+  const mayLead = (sid: number) =>
+    leader === null ? isUnknown(sid) || standings.get(sid)?.state === "LEADING" : sid === leader;
+  const possible = [...standings.values()].filter(({ sid, state, changed, decision }) => {
+    if (isUnknown(sid) || mayLead(sid)) return true;
+    // Logs show a crash only indirectly. A serving leader that had lost its quorum by it would log that itself.
+    const isGone = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
+    if (isGone) return leader !== null && standings.get(leader)?.hasServed === true;
+    const chosen = changed ? decision?.event.leader : header.cluster.leader;
+    // After a reconfiguration, servers follow the new leader without deciding on it.
+    return state === "FOLLOWING" && (chosen == null || mayLead(chosen) || tracker.hasChangedMembers);
+  });
+  const support = supportOf(
+    header.cluster,
+    possible.map(({ sid }) => sid),
+  );
+  return isQuorum(support) || (support.guessed !== undefined && possible.length > 0);
+}

@@ -79,6 +79,10 @@ export class ServerHistories {
     }
   }
 
+  leaderAt(sid: number, index: number): number | null {
+    return this.#roles.of(sid, index)?.leader ?? null;
+  }
+
   /** Returns the last vote that a server cast before the event at `index`, since it last became LOOKING. */
   voteAt(sid: number, index: number): Occurrence<VoteEvent> | undefined {
     const votes = this.#votes.get(sid) ?? [];
@@ -103,8 +107,9 @@ function roleAfter(
   switch (event.type) {
     case "state":
       if (event.to === "LOOKING") return { leader: null, serves: false, lookedAt: index };
-      // A log may begin with a leader that has served for a long time.
-      return event.reason === "heard" ? { ...role, serves: event.to === "LEADING" } : role;
+      if (event.reason !== "heard") return role;
+      // A log may begin with a leader that has served for a long time, or with a follower of an unknown leader.
+      return { ...role, serves: event.to === "LEADING", leader: event.from === "LOOKING" ? role.leader : null };
     case "decide":
       return { ...role, leader: event.leader };
     case "phase":

@@ -7,17 +7,16 @@
  * Each part is computed once, when it is first used.
  */
 
-import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { sameVote } from "../../trace/cluster/vote-order.ts";
-import type { DecideEvent, ResultEvent, VoteEvent } from "../../trace/format/events.ts";
+import type { DecideEvent, ResultEvent, ServerState, VoteEvent } from "../../trace/format/events.ts";
 import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
 import { findSilentServers } from "../../trace/trackers/silent-servers.ts";
 import type { Span } from "../../trace/view/leaderships.ts";
 import type { Occurrence } from "../../trace/view/occurrence.ts";
 import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 import { ElectionTracker } from "./election-tracker.ts";
-import { findFinalLeader } from "./final-leader.ts";
+import { findFinalLeader, mayHaveQuorum } from "./final-leader.ts";
 import { findLeaderTerms, type LeaderTerm } from "./leader-terms.ts";
 import { type ServerActivity, ServerHistories, votersOf } from "./server-histories.ts";
 import { isElectionUnfinished } from "./unfinished-election.ts";
@@ -83,6 +82,16 @@ export class Timeline {
   serverAt(sid: number, moment: number): ServerSituation {
     const isUnknown = this.unknownStretches.some((one) => one.sid === sid && one.from <= moment && moment <= one.to);
     return isUnknown ? { kind: "unknown" } : this.#servers.activityAt(sid, moment);
+  }
+
+  /** Returns a server's state in ZooKeeper's terms, also if it is paused or silent. Undefined if the state is unknown. */
+  stateAt(sid: number, moment: number): ServerState | undefined {
+    return this.serverAt(sid, moment).kind === "unknown" ? undefined : this.view.servers.of(sid, moment)?.state;
+  }
+
+  /** Returns the leader that a server has chosen, also if it is paused or silent. Undefined if the trace shows none. */
+  leaderOf(sid: number, moment: number): number | undefined {
+    return this.#servers.leaderAt(sid, moment) ?? undefined;
   }
 
   /** Returns the last vote that a server cast in its current or last election. It stays after the server has decided. */
@@ -182,22 +191,16 @@ export class Timeline {
     const tracker = new ElectionTracker(header);
     events.forEach((event, index) => {
       const { type } = event;
-      if (type === "state" || type === "decide" || type === "members") tracker.add(event, view.lineOf(index));
+      if (type === "state" || type === "decide" || type === "phase" || type === "members")
+        tracker.add(event, view.lineOf(index));
     });
     if (result) tracker.finish(result as ResultEvent, view.lineBefore(end) + 1);
     const leader = findFinalLeader(tracker);
     if (leader !== null && result?.leader === leader) return { kind: "leader", leader, quorum: "shown" };
-    const cluster = view.clusterAt(end);
-    const mayFollow = sidsOf(cluster.servers).filter((sid) => {
-      const now = this.serverAt(sid, end);
-      if (now.kind === "follows") return leader === null || now.leader === null || now.leader === leader;
-      return now.kind === "unknown" || now.kind === "leads" || sid === leader;
-    });
-    const support = supportOf(cluster, mayFollow);
-    const isPossible = isQuorum(support) || (support.guessed !== undefined && mayFollow.length > 0);
+    const isPossible = mayHaveQuorum(tracker, leader);
     if (leader !== null) return { kind: "leader", leader, quorum: isPossible ? "unknown" : "missing" };
     if (isElectionUnfinished(view)) return { kind: "open" };
-    return { kind: header.source === "log" && isPossible ? "unknown" : "none" };
+    return { kind: isPossible ? "unknown" : "none" };
   }
 }
 

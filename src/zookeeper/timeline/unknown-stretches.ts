@@ -1,4 +1,4 @@
-import type { ServerState } from "../../trace/format/events.ts";
+import type { ServerState, StateEvent, TraceServer } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 
 /** A part of a trace in which the state of one server is unknown. Only traces from logs have such parts. */
@@ -32,8 +32,7 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
     if (event.type === "state") {
       const before = states.get(sid);
       const end = { sid, to: index, events: [view.lineOf(index)] };
-      const isStart = event.reason === "start" || event.reason === "restart";
-      if (before === undefined && event.from === "DOWN" && !isStart) {
+      if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
         // The last event before the gap still shows the old state, so the moment after it is known.
@@ -45,9 +44,20 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
     // Traces are shown with and without their notifications, and the stretches must be the same in both.
     if (event.type !== "send" && event.type !== "receive" && event.type !== "timeout") lastSeen.set(sid, index);
   });
-  for (const { sid, inferred = [] } of header.cluster.servers) {
-    if (states.has(sid) || !inferred.includes("state")) continue;
+  for (const server of header.cluster.servers) {
+    const { sid } = server;
+    if (states.has(sid) || !hasGuessedState(server)) continue;
     stretches.push({ sid, reason: "no-events", from: 0, to: events.length, events: [] });
   }
   return stretches;
+}
+
+/** Returns whether a server's first `state` event in a log shows that it started at some earlier, unknown time. */
+export function wasAlreadyRunning({ from, reason }: StateEvent): boolean {
+  return from === "DOWN" && reason !== "start" && reason !== "restart";
+}
+
+/** Returns whether the header lists a server as DOWN only because no log shows its state. */
+export function hasGuessedState({ inferred = [] }: TraceServer): boolean {
+  return inferred.includes("state");
 }

@@ -30,6 +30,8 @@ export class VoteTracker {
   vote: EventAtLine<VoteEvent> | undefined;
   tally: EventAtLine<TallyEvent> | undefined;
   decision: EventAtLine<DecideEvent> | undefined;
+  /** It has entered the broadcast phase in its current state, or a log first shows it in that state. */
+  hasServed = false;
   /** Of its search before this one: its vote for itself, and its last vote. */
   before:
     | { readonly initial: EventAtLine<VoteEvent> | undefined; readonly vote: EventAtLine<VoteEvent> | undefined }
@@ -53,6 +55,10 @@ export class VoteTracker {
         if (event.to === "LOOKING" || event.to === "DOWN") this.#forget();
         this.state = event.to;
         this.changed = { event, line };
+        this.hasServed = event.reason === "heard";
+        break;
+      case "phase":
+        this.hasServed ||= event.phase === "broadcast";
         break;
       case "vote":
         if (event.by === "initial") this.initial = { event, line };

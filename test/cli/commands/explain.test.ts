@@ -107,7 +107,7 @@ describe("the input of explain", () => {
     ["zoo.cfg", "zoo.cfg", "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n"],
   ])("%s from a file and from standard input", async (_, file, text) => {
     const fromFile = await run(["explain", file], { files: { [file]: text } });
-    expect(fromFile.out).toMatch(/^S3 leads: all 3 vote for it/);
+    expect(fromFile.out).toMatch(/^S3 leads: S1, S2 and S3 voted for it/);
     const { code, out, err } = fromFile;
     expect(await run(["explain", "-"], { stdin: text })).toMatchObject({ code, out, err });
     expect(await run(["explain"], { stdin: text })).toMatchObject({ code, out, err });
@@ -130,7 +130,7 @@ describe("a truncated trace", async () => {
   test("is explained up to the cut, with a note", async () => {
     const { code, out, err } = await run(["explain"], { stdin: `${lines.slice(0, 30).join("\n")}\n` });
     expect({ code, err }).toEqual({ code: 0, err: "" });
-    expect(out).toMatch(/^Nobody leads/);
+    expect(out).toMatch(/^No server leads where the trace is cut off/);
     expect(out).toContain("The trace is cut after line 30");
     expect(out).not.toContain("Decision");
   });

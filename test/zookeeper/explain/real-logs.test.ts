@@ -93,13 +93,13 @@ describe("a server that comes when another leads already", () => {
     (await run(["explain", "join.log", ...options], { files: { "join.log": log } })).out.replace(/\s+/g, " ");
 
   test.each([
-    ["a newer write", "0x100000005", "0x1", "S3 newer last write (5 > 3), but came when the leader was decided"],
-    ["a newer epoch", "0x200000001", "0x2", "S3 higher epoch (2 > 1), but came when the leader was decided"],
-    ["an older write", "0x100000001", "0x1", "S3 came when the leader was decided"],
+    ["a newer write", "0x100000005", "0x1", "S3 higher zxid (5 > 3), but too late for the election"],
+    ["a newer epoch", "0x200000001", "0x2", "S3 higher epoch (2 > 1), but too late for the election"],
+    ["an older write", "0x100000001", "0x1", "S3 too late for the election"],
   ])("is told by its own vote: %s", async (_, zxid, epoch, expected) => {
     const text = await explained(begins(zxid, epoch) + joins);
     expect(text).toContain(expected);
-    expect(text).toContain("S1 follows the leader; how it voted before is not in the trace");
+    expect(text).toContain("S1 FOLLOWING; the trace does not show its vote");
   });
 
   test("loses to the vote that is reported to it", async () => {
@@ -110,7 +110,7 @@ describe("a server that comes when another leads already", () => {
   });
 
   test("looks still where the log ends before it has found that one", async () => {
-    expect(await explained(begins("0x100000005", "0x1"))).toContain("S3 still looking when the trace ends");
+    expect(await explained(begins("0x100000005", "0x1"))).toContain("S3 still LOOKING when the trace ends");
   });
 });
 
@@ -119,23 +119,23 @@ describe("a log without votes shows what its server does, and calls nobody down"
   const cause = "java.net.ConnectException: Connection refused\n";
   const unreachable = `${line("Exception when following the leader")}${cause}`;
 
-  const nothing = "Nobody votes in these logs, and they do not show who leads.";
+  const nothing = "These logs contain no votes, and they do not show which server leads.";
   test.each([
     ["gives up its leader", unreachable, nothing],
     ["gives up its followers", line("Shutdown called. For the reason Not sufficient followers synced"), nothing],
     ["looks", line("LOOKING"), nothing],
-    ["follows", line("FOLLOWING"), "S2 follows a leader; which one is not said."],
+    ["follows", line("FOLLOWING"), "S2 is FOLLOWING."],
     ["exits", `${line("FOLLOWING")}${line("Exiting JVM with code 1")}`, "S2 stops."],
     [
       "hears an observer look",
       `${line("FOLLOWING")}${line("Notification: my state:FOLLOWING; n.sid:4, n.state:LOOKING, n.leader:-9223372036854775808, n.round:0x1, n.peerEpoch:0x8000000000000000, n.zxid:0x8000000000000000, message format version:0x2, n.config version:0x0")}`,
-      "S4 looks for a leader. ",
+      "S4 is LOOKING. ",
     ],
     ["reaches nobody", `${line("Cannot open channel to 3 at election address zk3/10.0.0.3:3888")}${cause}`, nothing],
   ])("%s", async (_, log, expected) => {
     const { out } = await run(["explain", "a.log"], { files: { "a.log": log } });
     expect(out.replace(/\s+/g, " ")).toContain(expected);
-    expect(out).not.toMatch(/down|Nobody leads/);
+    expect(out).not.toMatch(/down|There is no leader/);
     const full = await run(["explain", "a.log", "--full"], { files: { "a.log": log } });
     expect(full.out).not.toContain("no server that may vote is up");
   });
@@ -145,7 +145,7 @@ test("of a leader whose election is not in its log nothing is made up", async ()
   const line = (text: string) => `2024-05-06 10:00:00,100 [myid:2] - INFO  [QuorumPeer:QuorumPeer@1] - ${text}\n`;
   const log = `${line("LEADING")}${line("Shutdown called. For the reason Not sufficient followers synced")}`;
   const { out } = await run(["explain", "a.log"], { files: { "a.log": log } });
-  expect(out).toBe("S2 leads when this part of the logs begins, and nobody is elected in it.\n");
+  expect(out).toBe("S2 leads when this part of the logs begins, and no election follows.\n");
 });
 
 test("pasted notifications are read as a log, of the server whose vote comes first", async () => {
@@ -156,7 +156,7 @@ test("pasted notifications are read as a log, of the server whose vote comes fir
   expect(code).toBe(0);
   expect(err).toContain("assumed to be the log of S3");
   expect(out).toContain("S2 leads");
-  expect(out).toContain("S3  still looking when the trace ends");
+  expect(out).toContain("S3  still LOOKING when the trace ends");
 });
 
 describe("a majority that has agreed and does not decide", () => {
@@ -167,12 +167,12 @@ describe("a majority that has agreed and does not decide", () => {
     [
       "waits for a better vote",
       log([0.3, "Notification time out: 400"]),
-      "Nobody leads yet: 2 of 3 vote for S3, and wait",
+      "There is no leader yet: S3 has 2 of 3 votes, and the logs end during the wait",
     ],
     [
       "may count votes otherwise",
       log([9, "Notification time out: 6400"]),
-      "2 of 3 vote for S3, and none of them decides",
+      "S3 has 2 of 3 votes, but no server decides",
     ],
   ])("%s", async (_, text, expected) => {
     const files = { "a.log": text, "zoo.cfg": cfg([1, 2, 3]) };

@@ -150,7 +150,8 @@ function checkCount({ header, events }: RawTrace, { count, cells }: BoardRow): s
   const tallies = [...new Set(votes)].map((vote) => ({ vote, n: votes.filter((other) => other === vote).length }));
   if (count === "1 each") return tallies.every(({ n }) => n === 1) ? [] : ["some candidate has more than one vote"];
   const shown = [...count.matchAll(/S(\d+): (\d+)( ✔)?/g)];
-  const isSplit = JSON.stringify([header.cluster["steps"], header.cluster["network"]]).match(/"partition"|"cut"|"loss":1\b/) !== null;
+  const isSplit =
+    JSON.stringify([header.cluster["steps"], header.cluster["network"]]).match(/"partition"|"cut"|"loss":1\b/) !== null;
   const isGuessed = voters.some(({ inferred = [] }) => inferred.includes("role") || inferred.includes("weight"));
   const isTrue = shown.every(([, sid, n, check]) => {
     const isMajority = Number(n) * 2 > voters.length;

@@ -35,16 +35,18 @@ test("who waits for a server that died before it led does not look again", async
   const after = (steps: string) =>
     said("explain", "c.yaml", { "c.yaml": `{ servers: 3, leader: 1, steps: ${steps} }` });
   const isBackInTime = "[{ fail: [1], for: 100 }, { fail: [3], for: 200 }, { restart: [1, 3] }]";
-  expect(await after(isBackInTime)).toContain("majority for S3, which does not lead: it waits for it.");
+  expect(await after(isBackInTime)).toContain(
+    "S2 counts a quorum for S3 and becomes FOLLOWING, but S3 is down. step 3",
+  );
   const isGone = "[{ fail: [1], for: 100 }, { fail: [3] }]";
-  expect(await after(isGone)).toContain("majority for S3, which does not lead: it looks again.");
+  expect(await after(isGone)).toContain("S2 cannot connect to S3 as a leader and becomes LOOKING again.");
 });
 
 test.each([
   ["--servers 5 --leader 1 --partition 1,2/3,4,5", "S1, S2 cut off: the others could not hear them"],
   ["--servers 5 --leader 5 --pause 1 --fail 5 --resume 1", "S1 paused: the others could not hear it"],
   // S2 hears both sides.
-  ["--servers 5 --leader 1 --partition 1,2/2,3,4,5", "S1-S4 same last write, smaller id"],
+  ["--servers 5 --leader 1 --partition 1,2/2,3,4,5", "S1-S4 same zxid, lower sid"],
 ])("a vote that nobody heard lost by no number: %s", async (flags, words) => {
   expect(await said("explain", flags)).toContain(words);
 });

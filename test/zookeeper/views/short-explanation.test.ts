@@ -27,9 +27,10 @@ describe("the story of any simulation", () => {
         const { leader } = lines.at(-1) as ResultEvent;
         const text = await explained(lines);
         expect(text).not.toMatch(/undefined|NaN|null|\[object/);
-        if (leader === null) expect(text).toMatch(/^Nobody leads/);
-        else expect(text).toMatch(new RegExp(`^S${leader}( |$)`));
-        const [, names] = /^S\d+ leads: (S[^:]*) vote for it/.exec(text) ?? [];
+        if (leader === null)
+          expect(text).toMatch(/^(S[^.]* at the same time when the trace ends. )?There is no leader/);
+        else expect(text).toMatch(new RegExp(`(^|the trace ends. )S${leader} (leads|was the leader)`));
+        const [, names] = /^S\d+ leads: (S[^:]*) voted for it/.exec(text) ?? [];
         for (const [, sid] of names?.matchAll(/S(\d+)(?!-|\d)/g) ?? []) {
           const votes = lines.filter((line): line is VoteEvent => line.type === "vote" && line.sid === Number(sid));
           expect(votes.some(({ vote }) => vote.leader === leader)).toBe(true);
@@ -43,26 +44,24 @@ describe("the story of any simulation", () => {
 test("a better vote that comes while a majority waits is what the wait is for", async () => {
   const servers = [8, 8, 9].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, steps: [{ start: [1, 2], for: 100 }, { start: [3] }] });
-  expect(text).toMatch(/A majority agreed already, but \d+ ms into the wait a better vote came/);
+  expect(text).toMatch(/S\d has a quorum for S2, but a better vote arrives \d+ ms into the wait/);
 });
 
 test("a server that has accepted a newer epoch than the leader's cannot follow it, which is told once", async () => {
   const servers = ["1:1", "1:1", "2:1"].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { wait: 100 }] });
-  expect(text.match(/S3 has accepted a newer epoch than that of S1, and cannot follow/g)).toHaveLength(1);
-  expect(text).not.toContain("not enough");
+  expect(text.match(/S3 has a newer epoch or newer data than S1, cannot follow it/g)).toHaveLength(1);
+  expect(text).not.toContain("not a quorum");
 });
 
 test("of a leader that was paused for a moment it says why nobody replaced it", async () => {
   const text = await told({ servers: 5, leader: 5, steps: [{ pause: [5], for: 5000 }, { resume: [5] }] });
-  expect(text).toContain("followers do after 10,000 ms of silence (syncLimit 5 × tickTime 2000)");
+  expect(text).toContain("Followers start an election only after 10,000 ms of silence (syncLimit 5 × tickTime 2000)");
 });
 
 test("an ensemble of one elects itself, in the singular", async () => {
   const text = await told({ servers: 1 });
-  expect(text).toContain(
-    "Only one server is configured: its own vote is enough. S1 votes for itself: (1, 0). It waits",
-  );
+  expect(text).toContain("S1 starts. It votes for itself: (1, 0). Its own vote is a quorum.");
 });
 
 test("where half of the servers cannot reach the others, nobody leads, and nobody lost by its vote", async () => {
@@ -78,27 +77,27 @@ test("where half of the servers cannot reach the others, nobody leads, and nobod
       },
     ],
   });
-  expect(text).toContain("Nobody leads: the best vote has 2 of 4, and 3 are needed.");
+  expect(text).toContain("There is no leader: the best vote has 2 of 4 votes, and a quorum is 3.");
   for (const side of ["S1, S2", "S3, S4"])
     expect(text).toContain(`${side} their side of the network has only 2 of 4 votes`);
 });
 
 test("a server that was down and is back is not called down", async () => {
   const text = await told({ servers: 3, leader: 3, steps: [{ fail: [3] }, { restart: [3] }] });
-  expect(text).toContain("S3 down during the election; back since, and follows");
+  expect(text).toContain("S3 down during the election, and came back later");
 });
 
 test("servers that came too late for different reasons are told apart", async () => {
   const servers = [8, 8, 8, 9, 8].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, steps: [1, 2, 3, 4, 5].map((sid) => ({ start: [sid] })) });
-  expect(text).toContain("S4 newer last write (9 > 8), but came when the leader was decided");
-  expect(text).toContain("S5 same last write, larger id (5 > 3), but came when the leader was decided");
+  expect(text).toContain("S4 higher zxid (9 > 8), but too late for the election");
+  expect(text).toContain("S5 same zxid, higher sid (5 > 3), but too late for the election");
 });
 
 test("a trace that is cut short says so", async () => {
   const lines = linesOf(await readScenario("servers: 5", "test"));
   const text = await explained(lines.slice(0, 40));
-  expect(text).toMatch(/^Nobody leads where the trace breaks off\./);
+  expect(text).toMatch(/^No server leads where the trace is cut off\./);
   expect(text).toContain("The trace is cut after line 40; this explanation covers only that part.");
   expect(text).not.toContain("Why");
 });

@@ -19,9 +19,14 @@ async function fixture(folder: string, ...options: string[]): Promise<string> {
 
 test.each([
   ["paused-leader", "Leader S3 falls silent: S2 becomes the leader.", "S3 silent: the others"],
-  ["deposed-leader", "Leader S3 falls silent: S2 becomes the leader.", "exactly 2 vote", "S3 silent: the others"],
-  ["leader-crash", "Leader S3 goes down: S5 becomes the leader.", "4 are up", "S3 down"],
-  ["removed-member", "Leader S2 goes down: there is no leader.", "exactly 2 are up", "S2 down"],
+  [
+    "deposed-leader",
+    "Leader S3 falls silent: S2 becomes the leader.",
+    "S1 and S2 hear nothing from S3",
+    "S3 silent: the others",
+  ],
+  ["leader-crash", "Leader S3 goes down: S5 becomes the leader.", "Leader S3 goes down.", "S3 down"],
+  ["removed-member", "Leader S2 goes down: there is no leader.", "S2 down"],
 ])("why there was an election, and who had no part in it: %s", async (folder, ...texts) => {
   const told = await fixture(folder);
   for (const text of texts) expect(told).toContain(text);
@@ -56,8 +61,8 @@ function frozenMajority(...later: readonly object[]): string {
 test("followers that do not notice that their leader is gone are silent, and lose by no number", async () => {
   const told = await toldOf(frozenMajority());
   expect(told).toContain("Leader S3 loses its majority: there is no leader.");
-  expect(told).toContain("it hears nothing from S1 and S2, which are frozen or cut off");
-  expect(told).toContain("only 1 votes");
+  expect(told).toContain("S1 and S2 are frozen or cut off");
+  expect(told).toContain("1 of 3 votes is not a quorum");
   expect(told).toContain("S1, S2 silent: the others heard nothing from them");
 });
 
@@ -98,7 +103,7 @@ test("a follower that is well looks at once", async () => {
     to: "LOOKING",
     reason: "leader-lost",
   };
-  expect(await toldOf(frozenMajority(looks))).toContain("it hears nothing from S1, which is frozen or cut off");
+  expect(await toldOf(frozenMajority(looks))).toContain("S1 is frozen or cut off");
 });
 
 test("of a part of the logs in which nobody is elected it says just that", async () => {

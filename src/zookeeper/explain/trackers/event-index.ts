@@ -31,11 +31,6 @@ export class EventIndex {
   readonly looked = new Map<number, WaitState[]>();
   /** By server: its votes. */
   readonly votes = new Map<number, { readonly line: number }[]>();
-  sends = 0;
-  receives = 0;
-  /** Servers that something was heard from, and those with an event of their own. */
-  readonly heardFrom = new Set<number>();
-  readonly seen = new Set<number>();
   readonly #lines: Map<object, number> | WeakMap<object, number>;
   readonly #broken = new WeakMap<VoteEvent, AbandonedQuorum>();
   /** By leader: the vote with which it was elected last. */
@@ -128,21 +123,13 @@ export class EventIndex {
   }
 
   add(event: TraceEvent, line: number): void {
-    if (event.type === "send") {
-      this.sends++;
-      this.seen.add(event.sid);
-      return;
-    }
+    if (event.type === "send") return;
     // A large election has millions of notifications, and a WeakMap of that size is very slow.
     if (!this.#condensed || event.type !== "receive" || mayChangeVote(event)) this.#lines.set(event, line);
     if (!("sid" in event)) return;
     const { sid } = event;
-    this.seen.add(sid);
     switch (event.type) {
       case "receive":
-        // Its own comes back to it without being sent.
-        if (event.from !== sid) this.receives++;
-        this.heardFrom.add(event.from);
         this.#lastReceived.set(sid, event);
         // The receiving thread answers an observer by itself: lookForLeader never hears of it.
         if (event.by !== "observer") this.#lastNews.set(sid, event.t);

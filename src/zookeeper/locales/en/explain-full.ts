@@ -234,11 +234,11 @@ export const en = {
     ofLog
       ? `S${leader} is LEADING since before this trace begins; nobody is elected in it.`
       : `S${leader} leads: it was the leader at the start, and nobody was elected since.`,
-  noElection: "No election is in these logs, and they do not show who leads.",
+  noElection: "These logs do not show which server leads.",
   unseen: (leader: number) => `S${leader} leads; the trace does not show how it was elected.`,
   tookOver: (leader: number) => `S${leader} leads: it took over when the members changed, without an election.`,
   nobodyAtCut: "Nobody leads when the trace breaks off.",
-  open: "The logs end before anybody is elected.",
+  open: "The logs end before a leader is elected.",
   nobodyUp: "Nobody leads: no server that may vote is up.",
   tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
     support.unit === "votes"
@@ -447,9 +447,10 @@ export const en = {
 
   unknown: {
     cut: frame.cut,
-    silent: (sids: readonly number[]) => `Nothing of what ${servers(sids)} did; only what others heard.`,
-    "no-sends": "What was sent; so what was lost on the way is not known.",
-    condensed: (servers: number) => `Single notifications: ${servers} servers are told in groups (--json has each).`,
+    silent: (sids: readonly number[]) =>
+      `The logs show no events of ${servers(sids)}, only what other servers received.`,
+    "no-sends": "The logs do not show sent votes, so lost votes cannot be seen.",
+    condensed: (servers: number) => `With ${servers} servers, single notifications are left out. Use --json for all.`,
   },
 
   /** Steps of a notification from the vote to the count, with the Java names as they are. */

@@ -1,6 +1,7 @@
 import { en as frame } from "../../../locales/en/explanation.ts";
 import {
   capitalize,
+  duration,
   explainUnknownQuorum,
   formatSupport,
   list,
@@ -13,289 +14,280 @@ import { formatSpan, formatThousands } from "../../../locales/shared/numbers.ts"
 import type { SyncTimeout } from "../../../locales/shared/outages.ts";
 import { parseWriteStep } from "../../../locales/shared/steps.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
-import type { ServerState } from "../../../trace/format/events.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
+import type { AnswerClaim } from "../../statements/answer-statements.ts";
+import type { LossStatement } from "../../statements/loss-statements.ts";
+import type { StepClaim, VoteRule } from "../../statements/step-statement.ts";
 
-/** By which number the winner's vote was the best; `first`: who shared the numbers before it. */
-export type WinReason =
-  | { readonly by: "peerEpoch"; readonly epoch: number }
-  /** `isWrite`: whether a write has that zxid. */
-  | { readonly by: "zxid"; readonly zxid: string; readonly isWrite: boolean }
-  | {
-      readonly by: "sid";
-      readonly zxid: string | undefined;
-      readonly isWrite: boolean;
-      readonly among: readonly number[];
-      readonly all: boolean;
-    }
-  | { readonly by: "only" };
+type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 
-/** Why one server did not win. Numbers are as they are written: own first. */
-export interface LossReason {
-  readonly criterion:
-    | "down"
-    | "observer"
-    | "member"
-    | "weight"
-    | "peerEpoch"
-    | "zxid"
-    | "sid"
-    | "late"
-    | "follows"
-    | "partition"
-    /** With `side`: on no side of a split network are there enough votes. */
-    | "side"
-    | "link"
-    | "pause"
-    | "loss"
-    | "away"
-    /** In a log: it went on as it was, and nobody heard it. */
-    | "silent"
-    /** It took itself for the leader still. */
-    | "led"
-    | "short"
-    | "unknown"
-    /** It follows the leader, and the trace does not show how it voted before. */
-    | "follower"
-    /** It looks for a leader still, and the trace does not show how the one that leads was elected. */
-    | "looking"
-    | "no-election";
-  readonly own: string | undefined;
-  readonly winner: string | undefined;
-  /** Whether the zxid of the winner's vote is that of a write. */
-  readonly isWrite: boolean;
-  /** It was ahead in a number that comes after the one that decided. */
-  readonly ahead: "zxid" | "sid" | undefined;
-  /** With `late`: by which number its vote was the better one, if it was. */
-  readonly better?: "peerEpoch" | "zxid" | "sid" | undefined;
-  /** With `late`: how long its vote took, in ms, where the link is not as others. */
-  readonly latency?: readonly [min: number, max: number] | undefined;
-  /** With `late`: it voted before the one that was elected looked for a leader. */
-  readonly isEarly?: boolean;
-  /** With `side`: what its side of the network has. */
-  readonly side?: Support;
+/** A subject and its verb: "S1 votes", "S1 and S2 vote". */
+const act = (sids: readonly number[], one: string, many: string) =>
+  `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
+
+/** "3 of 5 votes", "2 of 3 groups", or "3 votes" if the number of servers is unknown. */
+const votesOf = (support: Support) =>
+  `${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
+
+/** Why servers become LOOKING, as a sentence. */
+function describeLooking({ sids, from, reason, leader }: Claim<"looking">): string {
+  const whom = leader === undefined ? pluralForm(sids, "its leader", "their leader") : `S${leader}`;
+  const become = `${pluralForm(sids, "becomes", "become")} LOOKING`;
+  switch (reason) {
+    case "start":
+      return `${act(sids, "starts", "start")} and ${become}.`;
+    case "restart":
+      return `${act(sids, "restarts", "restart")} and ${become}.`;
+    case "leader-lost":
+      return `${act(sids, "loses", "lose")} the connection to ${whom} and ${become}.`;
+    case "leader-silent":
+      return `${act(sids, "hears", "hear")} nothing from ${whom} for syncLimit ticks and ${become}.`;
+    case "leader-unreachable":
+      return `${shortServers(sids)} cannot connect to ${whom} as a leader and ${become} again.`;
+    case "quorum-lost":
+      return `${act(sids, "loses its", "lose their")} quorum of followers and ${become}.`;
+    case "quorum-never":
+      return `${act(sids, "gets", "get")} no quorum of followers within initLimit ticks, never ${pluralForm(sids, "serves", "serve")}, and ${become}.`;
+    case "sync-timeout":
+      return `${shortServers(sids)} cannot synchronize with ${whom} in time and ${become}.`;
+    case "leader-behind":
+      return `${act(sids, "has", "have")} a newer epoch or newer data than ${whom}, cannot follow it, and ${become} again.`;
+    case "zxid-rollover":
+      return `${act(sids, "has", "have")} used up the zxid counter and ${become} to start a new epoch.`;
+    default:
+      if (from === "DOWN" || reason === "heard") return `${act(sids, "is", "are")} LOOKING.`;
+      if (from === "LEADING") return `${act(sids, "stops", "stop")} leading and ${become}.`;
+      return `${act(sids, "stops", "stop")} following ${whom} and ${become}.`;
+  }
 }
 
-function whyText(why: LossReason, servers: number): string {
-  const { criterion, own, winner, isWrite, ahead, better, latency, isEarly, side } = why;
-  const [it, its] = servers === 1 ? ["it", "its"] : ["them", "their"];
-  const sign = own === undefined || winner === undefined ? "" : ` (${own} < ${winner})`;
-  const aside = ahead ? `; ${its} ${ahead === "sid" ? "larger id does" : "newer last write does"} not matter` : "";
+/** @param numbers the two numbers that decided, such as `7 < 8` */
+function describeLoss(
+  { criterion, sids, ahead, better, latency, isEarly, side }: LossStatement,
+  numbers: string | undefined,
+): string {
+  const [them, their] = sids.length === 1 ? ["it", "its"] : ["them", "their"];
+  const compared = numbers === undefined ? "" : ` (${numbers})`;
+  const aside = ahead ? `; ${their} higher ${ahead} does not matter` : "";
   switch (criterion) {
     case "down":
       return "down";
     case "observer":
-      return "no vote: an observer cannot lead";
+      return "an observer has no vote and cannot lead";
     case "member":
-      return servers === 1 ? "no member" : "no members";
+      return pluralForm(sids, "not a member", "not members");
     case "weight":
-      return "weight 0: cannot lead";
+      return "a server with weight 0 cannot lead";
     case "peerEpoch":
-      return `lower epoch${sign}${aside}`;
+      return `lower epoch${compared}${aside}`;
     case "zxid":
-      return `${isWrite ? "older last write" : "lower zxid"}${sign}${aside}`;
+      return `lower zxid${compared}${aside}`;
     case "sid":
-      return `same ${isWrite ? "last write" : "zxid"}, smaller id${sign}`;
-    case "late":
-      if (isEarly) return "voted too early: the others still had a leader, and counted no votes";
+      return `same zxid, lower sid${compared}`;
+    case "late": {
+      if (isEarly) return `voted before the winner was LOOKING, and the election ended without ${their} vote`;
       if (latency)
-        return `had a better vote, but it took ${formatSpan(latency, " to ")} ms: the leader was decided by then`;
-      return better === undefined
-        ? "came when the leader was decided"
-        : `${betterText(better, isWrite)}${sign.replace("<", ">")}, but came when the leader was decided`;
-    case "follows":
-      return `down during the election; back since, and ${servers === 1 ? "follows" : "follow"}`;
+        return `had a better vote, but it took ${formatSpan(latency, " to ")} ms and arrived after the election`;
+      const field = better && { peerEpoch: "higher epoch", zxid: "higher zxid", sid: "same zxid, higher sid" }[better];
+      return field ? `${field}${compared}, but too late for the election` : "too late for the election";
+    }
+    case "back":
+      return "down during the election, and came back later";
     case "partition":
-      return `cut off: the others could not hear ${it}`;
+      return `cut off: the others could not hear ${them}`;
     case "side":
-      return `${its} side of the network has only ${side ? formatSupport(side) : "some"}${side?.unit === "groups" ? "" : " votes"}`;
+      return `${their} side of the network has only ${side ? votesOf(side) : "a minority"}`;
     case "link":
-      return `${its} messages to the leader did not arrive`;
+      return `${their} messages to the leader did not arrive`;
     case "pause":
-      return `paused: the others could not hear ${it}`;
+      return `paused: the others could not hear ${them}`;
     case "loss":
-      return `${its} votes were lost on the way`;
+      return `${their} votes were lost in the network`;
     case "away":
-      return "followed another leader at that time";
+      return "not LOOKING at that time, but already following a leader";
     case "silent":
-      return `silent: the others heard nothing from ${servers === 1 ? "it" : "them"}`;
+      return `silent: the others heard nothing from ${them}`;
     case "led":
-      return "was still the leader, as far as it knew";
+      return "still LEADING at that time, so not part of this election";
+    case "leading":
+      return "also LEADING";
     case "short":
       return "not enough votes";
     case "unknown":
-      return `the trace does not show what ${servers === 1 ? "it" : "they"} voted`;
+      return `the trace does not show ${their} vote`;
     case "looking":
-      return "still looking when the trace ends";
+      return "still LOOKING when the trace ends";
     case "follower":
-      return `${servers === 1 ? "follows" : "follow"} the leader; how ${servers === 1 ? "it" : "they"} voted before is not in the trace`;
+      return `FOLLOWING; the trace does not show ${their} vote`;
     case "no-election":
       return "there was no election";
   }
 }
 
-function betterText(better: NonNullable<LossReason["better"]>, isWrite: boolean): string {
-  if (better === "peerEpoch") return "higher epoch";
-  const write = isWrite ? "last write" : "zxid";
-  return better === "zxid" ? `${isWrite ? "newer" : "higher"} ${write}` : `same ${write}, larger id`;
-}
-
-/** The words of a short explanation, in English. */
+/** The messages of the short explanation, in English. */
 export const en = {
   ...frame,
-  leftOut: (steps: number) => `${steps} steps are left out here; --step tells one by its number, --full all of them.`,
 
-  leads: (leader: number, voters: readonly number[], support: Support, all: boolean) => {
-    const others = voters.filter((sid) => sid !== leader);
-    const who =
-      others.length === 0
-        ? "it votes for itself"
-        : `${all ? `all ${voters.length}` : shortServers(voters)} vote for it`;
-    const enough = support.have > support.need && !support.guessed ? `; ${support.need} were enough` : "";
-    return `S${leader} leads: ${who}${all || support.guessed ? "" : `, ${formatSupport(support)}`}${enough}.`;
+  // The answer.
+  leads: ({ leader, voters, support, hasQuorum, isContested }: Claim<"leads">) => {
+    const who = shortServers(voters);
+    const count = support.guessed ? "" : ` (${formatSupport(support)})`;
+    if (!hasQuorum) return `S${leader} was elected by ${who}${count}, but no quorum follows it, so it does not serve.`;
+    if (isContested) return `S${leader} was elected by ${who}${count}.`;
+    return `S${leader} leads: ${voters.length === 1 ? "it voted for itself" : `${who} voted for it`}${count}.`;
   },
-  best: (best: WinReason) => {
-    switch (best.by) {
-      case "peerEpoch":
-        return `It had the highest epoch, ${best.epoch}.`;
-      case "zxid":
-        return `It had the ${best.isWrite ? "newest last write" : "highest zxid"}, ${best.zxid}.`;
-      case "sid":
-        if (best.zxid === undefined) return "Nobody had any writes; then the larger server id wins.";
-        if (best.all)
-          return `All had the same ${best.isWrite ? "last write" : "zxid"}, ${best.zxid}; of equals, the larger server id wins.`;
-        return `${shortServers(best.among)} had the ${best.isWrite ? "newest last write" : "highest zxid"}, ${best.zxid}; of equals, the larger server id wins.`;
-      case "only":
-        return "Nobody else could be elected.";
-    }
+  wonBy: ({ vote, by, tied, isAllTied }: Claim<"won-by">, zxid: string) => {
+    if (by === "peerEpoch") return `Among them, it had the highest epoch (${vote.peerEpoch}).`;
+    if (by === "zxid") return `Among them, it had the highest zxid (${zxid}).`;
+    if (!isAllTied) return `${shortServers(tied)} tied on the highest zxid (${zxid}), so the higher sid won.`;
+    return `${vote.zxid === 0n ? "They had no data" : `They had the same zxid (${zxid})`}, so the highest sid among them won.`;
   },
-  /** @param ofLog what became of it after the last line is not known */
-  wasLeader: (leader: number, ofLog: boolean) =>
-    ofLog
-      ? `S${leader} leads when this part of the logs begins, and nobody is elected in it.`
-      : `S${leader} was the leader at the start, and still is.`,
-  returned: (leader: number) => `S${leader} leads: it came back, and the others still followed it.`,
-  unseen: (leader: number) => `S${leader} leads; the trace does not show how it was elected.`,
-  tookOver: (leader: number) => `S${leader} leads: it took over when the members changed, without an election.`,
-  nobody: ({ have, need, of, unit }: Support) =>
-    unit === "votes"
-      ? `Nobody leads: ${need} of ${of} votes are needed, and only ${have} ${pluralForm(have, "server is", "servers are")} up.`
-      : `Nobody leads: ${need} of ${of} groups are needed, and only ${have} can agree.`,
-  nobodyYet: "Nobody leads.",
-  nobodyAtCut: "Nobody leads where the trace breaks off.",
-  open: "The logs end before anybody is elected.",
-  nobodySplit: ({ have, need, of }: Support) =>
-    `Nobody leads: the best vote has ${have} of ${of}, and ${need} are needed.`,
-  /** In a log: a quorum has agreed. `isLong`: for longer than servers wait for a better vote. */
-  undecided: (leader: number, { have, of, unit }: Support, isLong: boolean) => {
-    const agreed = `${have} of ${of} ${unit === "votes" ? "vote" : "groups are"} for S${leader}`;
-    return isLong
-      ? `Nobody leads: ${agreed}, and none of them decides on it. Votes may count by groups or weights: give zoo.cfg with the logs.`
-      : `Nobody leads yet: ${agreed}, and wait for a better vote where the logs end.`;
+  leadsUnelected: ({ leader, how, hasQuorum }: Claim<"leads-unelected">) => {
+    if (!hasQuorum) return `S${leader} is LEADING, but no quorum follows it, so it does not serve.`;
+    return {
+      returned: `S${leader} leads: it learned that the other servers were already following it.`,
+      "from-start": `S${leader} was the leader at the start, and still is.`,
+      "from-log-start": `S${leader} leads when this part of the logs begins, and no election follows.`,
+      "took-over": `S${leader} leads: it took over when the members changed, without an election.`,
+      unseen: `S${leader} leads. The trace does not show how it was elected.`,
+    }[how];
   },
-  /** Why those that are left do not go on alone. */
+  twoLeadersAnswer: ({ sids, ms, isOver }: Claim<"two-leaders">) =>
+    isOver
+      ? `For ${duration(ms)}, ${shortServers(sids)} were LEADING at the same time.`
+      : `${shortServers(sids)} are LEADING at the same time when the trace ends.`,
+  leaderUnknown: {
+    cut: "No server leads where the trace is cut off.",
+    open: "The logs end before a leader is elected.",
+    "no-votes": "These logs contain no votes, and they do not show which server leads.",
+    "not-shown": "These logs do not show which server leads.",
+  },
+  noLeader: (claim: Claim<"no-leader">) => {
+    if (claim.why === "other") return "There is no leader.";
+    const { have, need, of, unit } = claim.support;
+    if (claim.why === "split")
+      return `There is no leader: the best vote has ${votesOf(claim.support)}, and a quorum is ${need}.`;
+    if (unit === "groups")
+      return `There is no leader: a quorum is ${need} of ${of} groups, and only ${have} can agree.`;
+    if (have === 0)
+      return `There is no leader: ${of === 1 ? "the only voting server is" : "all voting servers are"} down.`;
+    return `There is no leader: a quorum is ${need} of ${of} votes, and only ${plural(have, "voter is", "voters are")} up.`;
+  },
   whyMajority:
-    "Those that are left cannot know whether the others are dead or only cut off. If both sides went on, they could accept different writes; only one side can be more than half.",
+    "A minority cannot tell whether the other servers are down or only cut off. If both sides continued, they could accept different writes. Only one side can have more than half.",
+  undecided: ({ candidate, support, isOverdue }: Claim<"undecided">) =>
+    isOverdue
+      ? `There is no leader: S${candidate} has ${votesOf(support)}, but no server decides on it. The quorum may use groups or weights, so pass zoo.cfg with the logs.`
+      : `There is no leader yet: S${candidate} has ${votesOf(support)}, and the logs end during the wait for a better vote.`,
+  lastSeen: ({ sids, state }: Claim<"last-seen">) =>
+    state === "DOWN" ? `${act(sids, "stops", "stop")}.` : `${act(sids, "is", "are")} ${state}.`,
+  diagnose: "Run zk-elect diagnose to see what else the logs contain.",
 
-  /** @param write as the step has it */
+  // What happened.
+  stepLabel: (step: number) => `step ${step}`,
+  duration,
+  /** @param canSelect whether the trace has steps that `--step` can select */
+  leftOut: (items: number, canSelect: boolean) =>
+    `${items} items are left out. ${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
+  shortened: "Earlier steps are shortened. Use --step N to see their votes.",
+  step: (text: string) => `${capitalize(text)}.`,
+  /** @param write the value of a `write` step */
   writes: (write: unknown, leader: number | undefined) => {
     const { count, reach } = parseWriteStep(write);
-    const writes = plural(count, "write");
-    if (leader === undefined) return `Clients send ${writes}, but nobody leads: nothing is written.`;
-    if (!reach)
-      return `Clients send ${writes}, and S${leader} passes ${pluralForm(count, "it", "them")} on to those that follow.`;
+    const [writes, them] = [plural(count, "write"), pluralForm(count, "it", "them")];
+    if (leader === undefined) return `Clients send ${writes}, but there is no leader, so nothing is written.`;
+    if (!reach) return `Clients send ${writes} to the leader, S${leader}.`;
     return reach.length === 0
-      ? `S${leader} logs ${writes}, and no other server gets ${pluralForm(count, "it", "them")}.`
-      : `S${leader} logs ${writes}; only ${shortServers(reach)} ${pluralForm(reach, "gets", "get")} ${pluralForm(count, "it", "them")}.`;
+      ? `S${leader} logs ${writes}, and no other server receives ${them}.`
+      : `S${leader} logs ${writes}, and only ${act(reach, "receives", "receive")} ${them}.`;
   },
-  step: (text: string) => `${capitalize(text)}.`,
-  /** @param text of a leader that falls silent */
-  becauseSilent: (text: string) => `${text}: the others hear nothing from it.`,
-  /** @param text of a leader that loses its majority */
-  becauseUnheard: (text: string, silent: readonly number[]) =>
-    `${text}: it hears nothing from ${shortServers(silent)}, which ${pluralForm(silent, "is", "are")} frozen or cut off.`,
-  /** Of logs without a single vote. */
-  noVotes: "Nobody votes in these logs, and they do not show who leads.",
-  /** What they show of servers, as they end. */
-  seen: (sids: readonly number[], state: ServerState) => {
-    if (state === "LOOKING") return `${shortServers(sids)} ${pluralForm(sids, "looks", "look")} for a leader.`;
-    if (state === "DOWN") return `${shortServers(sids)} ${pluralForm(sids, "stops", "stop")}.`;
-    return `${shortServers(sids)} ${pluralForm(sids, "follows", "follow")} a leader; which one is not said.`;
+  looking: describeLooking,
+  silent: (sids: readonly number[]) => `${act(sids, "is", "are")} frozen or cut off.`,
+  /**
+   * @param sids the servers that vote, or undefined if the previous sentence names exactly these
+   * @param votes empty if there are too many to list
+   */
+  firstVotes: (sids: readonly number[] | undefined, count: number, votes: readonly string[]) => {
+    const subject = sids ? act(sids, "votes", "each vote") : pluralForm(count, "It votes", "Each votes");
+    return `${subject} for itself${votes.length > 0 ? `: ${list(votes)}` : ""}.`;
   },
-  diagnose: "zk-elect diagnose tells what else they say, and what is wrong.",
-  later: (ms: string, sids: readonly number[]) =>
-    `${capitalize(ms)} ${shortServers(sids)} ${pluralForm(sids, "looks", "look")} for a leader.`,
-  /** @param known whether it has been told why */
-  ahead: (sids: readonly number[], leader: number | undefined, known: boolean) => {
-    const [who, whom] = [shortServers(sids), leader === undefined ? "the leader" : `S${leader}`];
-    return known
-      ? `Again ${who} cannot follow.`
-      : `But ${who} ${pluralForm(sids, "has", "have")} accepted a newer epoch than that of ${whom}, and cannot follow: ${pluralForm(sids, "it looks", "they look")} again, and so on for as long as ${whom} leads.`;
-  },
-  /** @param others whether there are some that run, and that nobody hears */
-  needed: ({ need, of, unit, guessed }: Support, up: number, others: boolean) => {
+  quorumSize: ({ need, of, unit, guessed }: Support) => {
     if (guessed) return explainUnknownQuorum(of, guessed);
-    if (unit === "groups") return `The votes of ${need} of ${of} groups are needed.`;
-    if (of === 1) return "Only one server is configured: its own vote is enough.";
-    const count = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
-    const left = others ? `${count} ${pluralForm(up, "votes", "vote")}` : `${count} ${pluralForm(up, "is", "are")} up`;
-    return `${of} servers are configured, so ${need} votes are needed; ${left}.`;
+    return of === 1 && unit === "votes" ? "Its own vote is a quorum." : `A quorum is ${need} of ${of} ${unit}.`;
   },
-  firstVotes: (votes: readonly { readonly sid: number; readonly text: string }[]) => {
-    const [first, second] = votes;
-    if (first && !second) return `S${first.sid} votes for itself: ${first.text}.`;
-    return `Each votes for itself first: ${list(votes.map(({ text }) => text))}.`;
-  },
-  eachItself: "Each votes for itself first.",
-  changes: (
-    sids: readonly number[],
-    vote: string | undefined,
-    rule: "peerEpoch" | "zxid" | "sid" | "restart",
-    sign: string | undefined,
-    known: boolean,
-    isWrite: boolean,
+  /** @param numbers the two numbers that decided, such as `8 > 7` */
+  voteChanged: (
+    { sids, was, rule, newerElection }: Claim<"vote-changed">,
+    vote: string,
+    numbers: string | undefined,
   ) => {
-    const who = `${shortServers(sids)} ${pluralForm(sids, "changes", "change")} to ${vote ?? "the better votes"}`;
-    const why = {
+    const joins =
+      newerElection === undefined ? "" : `${pluralForm(sids, "moves", "move")} to election ${newerElection} and `;
+    const subject = `${shortServers(sids)} ${joins}`;
+    if (!rule) return `${subject}${pluralForm(sids, "votes", "vote")} ${was.length > 0 ? "again " : ""}for ${vote}.`;
+    const why: Record<VoteRule, string> = {
       peerEpoch: "higher epoch",
-      zxid: isWrite ? "newer last write" : "higher zxid",
-      sid: `same ${isWrite ? "last write" : "zxid"}, larger id`,
-      restart: "a newer election makes them begin again",
-    }[rule];
-    if (known) return `${who}${rule === "sid" ? ", the larger id" : `: ${why}`}.`;
-    return `${who}: ${why}${sign === undefined ? "" : `, ${sign}`}.`;
+      zxid: "higher zxid",
+      sid: "same zxid, higher sid",
+      restart: "a newer election discards earlier votes",
+    };
+    return `${subject}${pluralForm(sids, "changes its vote", "change their votes")} to ${vote}: ${why[rule]}${numbers ? ` (${numbers})` : ""}.`;
   },
-  /** @param servers how many are configured */
-  waits: (ms: number, servers: number) =>
-    `${pluralForm(servers, "It waits", "They wait")} ${formatThousands(ms)} ms for a better vote; none comes.`,
-  broken: (ms: number) =>
-    `A majority agreed already, but ${formatThousands(ms)} ms into the wait a better vote came: that is what the wait is for.`,
-  /** @param looksAgain whether they have given up waiting for it */
-  astray: (sids: readonly number[], leader: number, looksAgain: boolean) =>
-    `${shortServers(sids)} ${pluralForm(sids, "has", "have")} counted a majority for S${leader}, which does not lead: ${looksAgain ? `${pluralForm(sids, "it looks", "they look")} again` : `${pluralForm(sids, "it waits", "they wait")} for it`}.`,
-  elected: (leader: number) => `S${leader} leads.`,
-  /** @param known whether it has been told what joining takes */
-  startsAndJoins: (subject: string, servers: number, leader: number | undefined, known: boolean) => {
-    const [hears, follows] = servers === 1 ? ["hears", "follows"] : ["hear", "follow"];
-    const whom = leader === undefined ? "the leader" : `S${leader}`;
-    return known
-      ? `${subject}, and ${follows} ${whom}.`
-      : `${subject}, ${hears} that ${whom} leads, and ${follows} it: there is no new election.`;
+  electionNumber: "The election number (electionEpoch, n.round in logs) does not decide who wins.",
+  votesChanged: (sids: readonly number[]) => `${act(sids, "changes its vote", "change their votes")}.`,
+  waitBroken: ({ sid, candidate, ms }: Claim<"wait-broken">) =>
+    `S${sid} has a quorum for S${candidate}, but a better vote arrives ${duration(ms)} into the wait before it decides.`,
+  waited: ({ sid, ms }: Claim<"waited">) =>
+    `S${sid} has a quorum and waits ${duration(ms)} for a better vote. None arrives.`,
+  waitedLonger: ({ sid, ms }: Claim<"waited">, finalizeWait: number) =>
+    `S${sid} has a quorum, and no better vote arrives. The ${duration(finalizeWait)} wait for one restarts with each message, so it takes ${duration(ms)}.`,
+  elected: ({ leader, via, voters, support, outdated, followers }: Claim<"elected">) => {
+    const how =
+      via === "quorum"
+        ? `S${leader} is elected ${voters.length > 1 ? `by ${shortServers(voters)}` : "by its own vote"}${support.guessed ? "" : ` (${formatSupport(support)})`} and becomes LEADING.`
+        : `S${leader} learns that a quorum has already chosen it, and becomes LEADING.`;
+    const stale = outdated.length > 0 ? ` But ${act(outdated, "has", "have")} already stopped supporting it.` : "";
+    return `${how}${stale}${followers.length > 0 ? ` ${act(followers, "is", "are")} FOLLOWING it.` : ""}`;
   },
-  joins: (sids: readonly number[], leader: number | undefined) =>
-    `${shortServers(sids)} ${pluralForm(sids, "hears", "hear")} that ${leader === undefined ? "there is a leader" : `S${leader} leads`}, and ${pluralForm(sids, "follows", "follow")} it: there is no new election.`,
-  /** A reconfiguration; `leader`: who takes over with it. */
-  members: (at: string | undefined, sids: readonly number[], leader: number | undefined) =>
-    `${at === undefined ? "Then" : `At ${at}`} the members change to ${shortServers(sids)}${leader === undefined ? "" : `, and S${leader} takes over as leader`}.`,
-  tooFew: (support: Support) =>
-    support.guessed
-      ? `The best vote has ${formatSupport(support)}: nobody is elected.`
-      : `${formatSupport(support)} ${pluralForm(support.have, "is", "are")} not enough: nobody is elected.`,
-  outage: (outage: Outage, patience: SyncTimeout | undefined) => `${capitalize(service.outage(outage, patience))}.`,
-  /** A leader that was paused came back before anybody looked for another. */
-  inTime: (outage: Outage, { syncLimit, tickTime }: SyncTimeout) =>
-    `${capitalize(service.noService([outage]))}. Nobody looked for another leader: followers do after ${formatThousands(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
-  why: whyText,
+  follows: ({ sids, leader, leaderState, observes, isCounted }: Claim<"follows">) => {
+    const decides = `${isCounted ? `${act(sids, "counts", "count")} a quorum for` : act(sids, "chooses", "choose")} S${leader} and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}`;
+    if (leaderState === undefined || leaderState === "LEADING") return `${decides}.`;
+    return `${decides}, but S${leader} is ${leaderState === "LOOKING" ? "still LOOKING" : leaderState === "DOWN" ? "down" : `itself ${leaderState}`}.`;
+  },
+  joins: ({ sids, leader, observes }: Claim<"joins">) =>
+    `${act(sids, "learns", "learn")} that S${leader} is the leader and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}.`,
+  whyJoins: "A leader with a quorum is not replaced, even by a better vote.",
+  serves: ({ leader }: Claim<"serves">) => `S${leader} has synchronized a quorum and serves clients.`,
+  noServiceBefore: (ms: number) => `No leader served for the first ${duration(ms)}.`,
+  outage: (outage: Outage, timeout: SyncTimeout | undefined) => `${capitalize(service.outage(outage, timeout))}.`,
+  /** A paused leader continued before any server looked for another. */
+  resumedInTime: (outage: Outage, { syncLimit, tickTime }: SyncTimeout) =>
+    `${capitalize(service.noService([outage]))}. Followers start an election only after ${formatThousands(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
+  twoLeaders: ({ sids, ms, isOver }: Claim<"two-leaders">) =>
+    `${shortServers(sids)} are now ${sids.length === 2 ? "both" : "all"} LEADING${isOver ? `, for ${duration(ms)}` : ""}.`,
+  /** @param isLog real servers may be misconfigured, which simulated ones cannot be */
+  whyTwoLeaders: (isLog: boolean): string =>
+    isLog
+      ? "If all servers have the same member list and unique ids, only one leader can have a quorum of followers and commit writes. Run zk-elect diagnose to check."
+      : "Only one leader can have a quorum of followers and commit writes. One without a quorum gives up after initLimit ticks, or after syncLimit ticks if it has served.",
+  noQuorum: ({ sids, support }: Claim<"no-quorum">) =>
+    `${act(sids, "stays", "stay")} LOOKING: ${support.guessed ? `the best vote has only ${votesOf(support)}` : `${votesOf(support)} ${pluralForm(support.have, "is", "are")} not a quorum`}.`,
+  down: ({ sids, reason, wasLeading }: Claim<"down">) => {
+    const verb = reason === "crash" ? act(sids, "goes down", "go down") : act(sids, "exits", "exit");
+    return `${wasLeading ? "Leader " : ""}${verb}.`;
+  },
+  seen: ({ sids, state }: Claim<"seen">) =>
+    `${act(sids, "is", "are")} ${state}. The logs do not show how this came about.`,
+  members: (sids: readonly number[]) => `The members change to ${shortServers(sids)}.`,
+  takesOver: (leader: number) => `S${leader} takes over as the leader, without an election.`,
+  repeats: (ms: number) => `Left alone, this repeats for ever, every ${duration(ms)}.`,
+
+  // Why not the others.
+  loss: describeLoss,
+
+  // What the trace does not show.
+  unknownUntil: (sids: readonly number[], at: string | undefined) =>
+    `The state of ${shortServers(sids)} is unknown${at === undefined ? "" : ` before ${at}`}.`,
 };
 
 export type ShortExplanationMessages = typeof en;

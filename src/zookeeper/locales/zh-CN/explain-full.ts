@@ -177,7 +177,7 @@ export const zhCN: ExplainMessages = {
     ofLog
       ? `S${leader} 在 trace 开始之前就处于 LEADING；trace 中没有选举。`
       : `S${leader} 是 Leader：开始时就是它，此后没有选出新的 Leader。`,
-  noElection: "这些日志中没有选举，也看不出谁是 Leader。",
+  noElection: "从这些日志看不出谁是 Leader。",
   unseen: (leader) => `S${leader} 是 Leader；trace 中没有它当选的经过。`,
   tookOver: (leader) => `S${leader} 是 Leader：成员变更时由它接任，没有经过选举。`,
   nobodyAtCut: "trace 中断时还没有 Leader。",
@@ -328,9 +328,9 @@ export const zhCN: ExplainMessages = {
 
   unknown: {
     cut: frame.cut,
-    silent: (sids) => `${servers(sids)} 做了什么：只知道其他服务器从它那里收到的。`,
-    "no-sends": "发出了哪些通知，因此也不知道哪些在途中丢失。",
-    condensed: (count) => `每一条通知：${count} 台服务器合并讲述（逐条见 --json）。`,
+    silent: (sids) => `日志中没有 ${servers(sids)} 自己的事件，只有其他服务器收到的内容。`,
+    "no-sends": "日志不记录发出的选票，所以看不出哪些选票丢失了。",
+    condensed: (count) => `共 ${count} 台服务器，单条通知已略去；逐条内容见 --json。`,
   },
 
   way: [

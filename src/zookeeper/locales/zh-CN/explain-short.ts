@@ -1,17 +1,57 @@
 import { formatSpan, formatThousands } from "../../../locales/shared/numbers.ts";
 import { parseWriteStep } from "../../../locales/shared/steps.ts";
 import { zhCN as frame } from "../../../locales/zh-CN/explanation.ts";
-import { explainUnknownQuorum, list, servers } from "../../../locales/zh-CN/grammar.ts";
+import {
+  duration,
+  explainUnknownQuorum,
+  formatSupport,
+  list,
+  padBeforeChinese,
+  servers,
+} from "../../../locales/zh-CN/grammar.ts";
 import { zhCN as service } from "../../../locales/zh-CN/outages.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
-import type { LossReason, ShortExplanationMessages } from "../en/explain-short.ts";
+import type { ShortExplanationMessages } from "../en/explain-short.ts";
 
-const votes = ({ have, of, unit, guessed }: Support) =>
-  guessed ? `${have} 票` : unit === "votes" ? `${of} 票中的 ${have} 票` : `${of} 组中的 ${have} 组`;
+const votesOf = (support: Support) =>
+  `${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " 票" : ""}`;
 
-function whyText({ criterion, own, winner, isWrite, ahead, better, latency, isEarly, side }: LossReason): string {
-  const sign = own === undefined || winner === undefined ? "" : `（${own} < ${winner}）`;
-  const aside = ahead ? `；${ahead === "sid" ? "ID 再大" : "写入再新"}也不比较` : "";
+const describeLooking: ShortExplanationMessages["looking"] = ({ sids, from, reason, leader }) => {
+  const who = servers(sids);
+  const whom = leader === undefined ? "Leader" : `S${leader}`;
+  switch (reason) {
+    case "start":
+      return `${who} 启动，进入 LOOKING。`;
+    case "restart":
+      return `${who} 重启，进入 LOOKING。`;
+    case "leader-lost":
+      return `${who} 与 ${whom} 的连接断开，进入 LOOKING。`;
+    case "leader-silent":
+      return `${who} 在 syncLimit 内没有收到 ${whom} 的消息，进入 LOOKING。`;
+    case "leader-unreachable":
+      return `${who} 连不上所选的 ${whom}，重新进入 LOOKING。`;
+    case "quorum-lost":
+      return `${who} 失去过半支持，进入 LOOKING。`;
+    case "quorum-never":
+      return `${who} 在 initLimit 内没有等到过半服务器跟随，未能提供服务，进入 LOOKING。`;
+    case "sync-timeout":
+      return `${who} 与 ${whom} 同步超时，进入 LOOKING。`;
+    case "leader-behind":
+      return `${who} 的 epoch 或数据比 ${whom} 新，不能跟随它，重新进入 LOOKING。`;
+    case "zxid-rollover":
+      return `${who} 的 zxid 计数器用尽，进入 LOOKING，以开始新的 epoch。`;
+    default:
+      if (from === "DOWN" || reason === "heard") return `${who} 处于 LOOKING。`;
+      return from === "LEADING" ? `${who} 不再担任 Leader，进入 LOOKING。` : `${who} 不再跟随 ${whom}，进入 LOOKING。`;
+  }
+};
+
+const describeLoss: ShortExplanationMessages["loss"] = (
+  { criterion, ahead, better, latency, isEarly, side },
+  numbers,
+) => {
+  const compared = numbers === undefined ? "" : `（${numbers}）`;
+  const aside = ahead ? `；${ahead} 再大也不比较` : "";
   switch (criterion) {
     case "down":
       return "已宕机";
@@ -22,23 +62,23 @@ function whyText({ criterion, own, winner, isWrite, ahead, better, latency, isEa
     case "weight":
       return "权重为 0，不能当选";
     case "peerEpoch":
-      return `epoch 较小${sign}${aside}`;
+      return `epoch 较小${compared}${aside}`;
     case "zxid":
-      return `${isWrite ? "写入较旧" : "zxid 较小"}${sign}${aside}`;
+      return `zxid 较小${compared}${aside}`;
     case "sid":
-      return `${isWrite ? "写入" : "zxid "}相同，ID 较小${sign}`;
-    case "late":
-      if (isEarly) return "投得太早：其他服务器还有 Leader，不统计选票";
-      if (latency) return `选票更优，但途中用了 ${formatSpan(latency, " 至 ")} ms，那时 Leader 已选出`;
-      return better === undefined
-        ? "来时 Leader 已选出"
-        : `${betterText(better, isWrite)}${sign.replace("<", ">")}，但来时 Leader 已选出`;
-    case "follows":
-      return "选举时已宕机；此后重启，跟随 Leader";
+      return `zxid 相同，sid 较小${compared}`;
+    case "late": {
+      if (isEarly) return "投票时当选者还没有进入 LOOKING，选举结束时没有计入它的选票";
+      if (latency) return `选票更优，但途中用了 ${formatSpan(latency, " 至 ")} ms，到达时选举已结束`;
+      const field = better && { peerEpoch: "epoch 更大", zxid: "zxid 更大", sid: "zxid 相同，sid 更大" }[better];
+      return field ? `${field}${compared}，但没有赶上选举` : "没有赶上选举";
+    }
+    case "back":
+      return "选举时已宕机，之后才恢复";
     case "partition":
       return "网络不通，其他服务器收不到选票";
     case "side":
-      return side ? `所在一侧只有 ${votes(side)}` : "所在一侧票数不够";
+      return side ? `所在一侧只有 ${votesOf(side)}` : "所在一侧票数不够";
     case "link":
       return "发给 Leader 的消息无法送达";
     case "pause":
@@ -46,145 +86,159 @@ function whyText({ criterion, own, winner, isWrite, ahead, better, latency, isEa
     case "loss":
       return "选票在途中丢失";
     case "away":
-      return "当时跟随另一个 Leader";
+      return "当时已在跟随某个 Leader，不处于 LOOKING";
     case "silent":
       return "无响应，其他服务器收不到它的消息";
     case "led":
-      return "当时仍以为自己是 Leader";
+      return "当时仍处于 LEADING，没有参加这次选举";
+    case "leading":
+      return "也处于 LEADING";
     case "short":
       return "票数不够";
     case "unknown":
       return "trace 中没有它的选票";
     case "looking":
-      return "trace 结束时还在寻找 Leader";
+      return "trace 结束时仍处于 LOOKING";
     case "follower":
-      return "跟随 Leader；trace 中没有它此前的选票";
+      return "处于 FOLLOWING；trace 中没有它的选票";
     case "no-election":
       return "没有选举";
   }
-}
+};
 
-function betterText(better: NonNullable<LossReason["better"]>, isWrite: boolean): string {
-  if (better === "peerEpoch") return "epoch 更大";
-  if (better === "zxid") return isWrite ? "写入较新" : "zxid 更大";
-  return `${isWrite ? "写入" : "zxid "}相同，ID 更大`;
-}
-
-/** The words of a short explanation, in simplified Chinese. */
+/** The messages of the short explanation, in simplified Chinese. */
 export const zhCN: ShortExplanationMessages = {
   ...frame,
-  leftOut: (steps) => `此处略去 ${steps} 步；--step 可按编号查看一步，--full 可查看全部。`,
 
-  leads: (leader, voters, support, all) => {
-    const others = voters.filter((sid) => sid !== leader);
-    const who = others.length === 0 ? "它投自己" : `${all ? `${voters.length} 台` : `${servers(voters)} `}都投给它`;
-    const enough =
-      support.have > support.need && !support.guessed
-        ? `；${support.need} ${support.unit === "votes" ? "票" : "组"}就够`
-        : "";
-    return `S${leader} 当选 Leader：${who}${all || support.guessed ? "" : `，${votes(support)}`}${enough}。`;
+  leads: ({ leader, voters, support, hasQuorum, isContested }) => {
+    const who = voters.length === 1 ? "它投给自己" : `${servers(voters)} 都投给它`;
+    const count = support.guessed ? "" : `（${formatSupport(support)}）`;
+    if (!hasQuorum) return `S${leader} 得票过半：${who}${count}。但跟随它的服务器不过半，所以它不能提供服务。`;
+    if (isContested) return `S${leader} 得票过半：${who}${count}。`;
+    return `S${leader} 当选 Leader：${who}${count}。`;
   },
-  best: (best) => {
-    switch (best.by) {
-      case "peerEpoch":
-        return `它的 epoch 最大（${best.epoch}）。`;
-      case "zxid":
-        return `它的${best.isWrite ? "写入最新" : " zxid 最大"}（${best.zxid}）。`;
-      case "sid":
-        if (best.zxid === undefined) return "大家都没有写入，这时服务器 ID 大者胜出。";
-        if (best.all)
-          return `大家${best.isWrite ? "最后的写入" : "的 zxid "}相同（${best.zxid}），相同时服务器 ID 大者胜出。`;
-        return `${servers(best.among)} 的${best.isWrite ? "写入最新" : " zxid 最大"}（${best.zxid}），相同时服务器 ID 大者胜出。`;
-      case "only":
-        return "没有其他服务器可以当选。";
-    }
+  wonBy: ({ vote, by, tied, isAllTied }, zxid) => {
+    if (by === "peerEpoch") return `其中它的 epoch 最大（${vote.peerEpoch}）。`;
+    if (by === "zxid") return `其中它的 zxid 最大（${zxid}）。`;
+    if (!isAllTied) return `${servers(tied)} 的 zxid 并列最大（${zxid}），所以 sid 大的胜出。`;
+    return `${vote.zxid === 0n ? "它们都没有数据" : `它们的 zxid 相同（${zxid}）`}，所以其中 sid 最大的胜出。`;
   },
-  wasLeader: (leader, ofLog) =>
-    ofLog ? `这段日志开始时 S${leader} 已是 Leader；其中没有选举。` : `S${leader} 一开始就是 Leader，现在仍是。`,
-  returned: (leader) => `S${leader} 是 Leader：它回来时，其他服务器仍跟随它。`,
-  unseen: (leader) => `S${leader} 是 Leader；trace 中没有它当选的经过。`,
-  tookOver: (leader) => `S${leader} 是 Leader：成员变更时由它接任，没有经过选举。`,
-  nobody: ({ have, need, of, unit }) =>
-    unit === "votes"
-      ? `没有 Leader：${of} 票中需要 ${need} 票，而只有 ${have} 台服务器在线。`
-      : `没有 Leader：${of} 组中需要 ${need} 组，而只有 ${have} 组能达成一致。`,
-  nobodyYet: "没有 Leader。",
-  nobodyAtCut: "trace 中断时还没有 Leader。",
-  open: "日志结束时选举还在进行。",
-  nobodySplit: ({ have, need, of }) => `没有 Leader：得票最多的只有 ${have}/${of}，需要 ${need} 票。`,
-  undecided: (leader, { have, of, unit }, isLong) => {
-    const agreed = `${of} ${unit === "votes" ? "票" : "组"}中有 ${have} ${unit === "votes" ? "票" : "组"}投给 S${leader}`;
-    return isLong
-      ? `没有 Leader：${agreed}，但没有服务器作出决定。票数可能按组或权重计算：请把 zoo.cfg 和日志一起给出。`
-      : `还没有 Leader：${agreed}，日志结束时还在等待更好的选票。`;
+  leadsUnelected: ({ leader, how, hasQuorum }) => {
+    if (!hasQuorum) return `S${leader} 处于 LEADING，但跟随它的服务器不过半，所以它不能提供服务。`;
+    return {
+      returned: `S${leader} 是 Leader：它得知其他服务器已在跟随它。`,
+      "from-start": `S${leader} 一开始就是 Leader，现在仍是。`,
+      "from-log-start": `这段日志开始时 S${leader} 已是 Leader，此后没有选举。`,
+      "took-over": `S${leader} 是 Leader：成员变更时由它接任，没有经过选举。`,
+      unseen: `S${leader} 是 Leader；trace 中没有它当选的经过。`,
+    }[how];
+  },
+  twoLeadersAnswer: ({ sids, ms, isOver }) =>
+    isOver
+      ? `${servers(sids)} 曾同时处于 LEADING，持续 ${duration(ms)}。`
+      : `trace 结束时 ${servers(sids)} 同时处于 LEADING。`,
+  leaderUnknown: {
+    cut: "trace 中断时还没有 Leader。",
+    open: "日志结束时选举还在进行。",
+    "no-votes": "这些日志中没有选票，也看不出谁是 Leader。",
+    "not-shown": "从这些日志看不出谁是 Leader。",
+  },
+  noLeader: (claim) => {
+    if (claim.why === "other") return "没有 Leader。";
+    const { have, need, of, unit } = claim.support;
+    if (claim.why === "split")
+      return `没有 Leader：得票最多的只有 ${votesOf(claim.support)}，过半需要 ${need} ${unit === "votes" ? "票" : "组"}。`;
+    if (unit === "groups") return `没有 Leader：${of} 组中需要 ${need} 组，而只有 ${have} 组能达成一致。`;
+    if (have === 0) return "没有 Leader：有投票权的服务器都已宕机。";
+    return `没有 Leader：${of} 票中需要 ${need} 票，而只有 ${have} 台有投票权的服务器在线。`;
   },
   whyMajority:
-    "剩下的服务器无法知道其他服务器是宕机了，还是只是网络不通。如果两边都继续服务，就可能各自接受不同的写入；而只有一边能过半。",
+    "少数派无法知道其他服务器是宕机了，还是只是网络不通。如果两边都继续服务，就可能各自接受不同的写入；而只有一边能过半。",
+  undecided: ({ candidate, support, isOverdue }) =>
+    isOverdue
+      ? `没有 Leader：S${candidate} 得到 ${votesOf(support)}，但没有服务器作出决定。票数可能按组或权重计算，请把 zoo.cfg 和日志一起给出。`
+      : `还没有 Leader：S${candidate} 得到 ${votesOf(support)}，日志结束时还在等待更优的选票。`,
+  lastSeen: ({ sids, state }) => (state === "DOWN" ? `${servers(sids)} 已退出。` : `${servers(sids)} 处于 ${state}。`),
+  diagnose: "运行 zk-elect diagnose 可查看日志中的其他信息。",
 
+  stepLabel: (step) => `第 ${step} 步`,
+  duration,
+  leftOut: (items, canSelect) =>
+    `此处略去 ${items} 条；${canSelect ? "用 --step N 查看某一步，" : ""}用 --full 查看全部。`,
+  shortened: "较早的步骤已简写；用 --step N 查看其中的选票。",
+  step: (text) => `${text}。`,
   writes: (write, leader) => {
     const { count, reach } = parseWriteStep(write);
     if (leader === undefined) return `客户端发来 ${count} 次写入，但没有 Leader，什么也没有写入。`;
-    if (!reach) return `客户端发来 ${count} 次写入，S${leader} 转发给跟随它的服务器。`;
+    if (!reach) return `客户端向 Leader S${leader} 发来 ${count} 次写入。`;
     return reach.length === 0
       ? `S${leader} 记录了 ${count} 次写入，其他服务器都没有收到。`
       : `S${leader} 记录了 ${count} 次写入，只有 ${servers(reach)} 收到。`;
   },
-  step: (text) => `${text}。`,
-  becauseSilent: (text) => `${text}：其他服务器收不到它的消息。`,
-  becauseUnheard: (text, silent) => `${text}：它收不到 ${servers(silent)} 的消息，它们停顿了，或网络不通。`,
-  noVotes: "这些日志中没有选票，也看不出谁是 Leader。",
-  seen: (sids, state) => {
-    if (state === "LOOKING") return `${servers(sids)} 在寻找 Leader。`;
-    return state === "DOWN" ? `${servers(sids)} 已退出。` : `${servers(sids)} 跟随某个 Leader，日志没有说是哪个。`;
-  },
-  diagnose: "zk-elect diagnose 会说明日志中还有什么，哪里有问题。",
-  later: (ms, sids) => `${ms} ${servers(sids)} 开始寻找 Leader。`,
-  ahead: (sids, leader, known) => {
-    const whom = leader === undefined ? "Leader" : `S${leader}`;
-    if (known) return `${servers(sids)} 仍然不能跟随。`;
-    return `但 ${servers(sids)} 接受过比 ${whom} 更新的 epoch，不能跟随它，于是重新寻找；只要 ${whom} 还是 Leader，就一直如此。`;
-  },
-  needed: ({ need, of, unit, guessed }, up, others) => {
+  looking: describeLooking,
+  silent: (sids) => `${servers(sids)} 停顿了，或网络不通。`,
+  firstVotes: (sids, count, votes) =>
+    `${sids ? `${servers(sids)} ` : ""}${count === 1 ? "" : "各自"}先投自己${votes.length > 0 ? `：${list(votes)}` : ""}。`,
+  quorumSize: ({ need, of, unit, guessed }) => {
     if (guessed) return explainUnknownQuorum(of, guessed);
-    if (unit === "groups") return `${of} 组中需要 ${need} 组的票。`;
-    if (of === 1) return "只配置了一台服务器，它自己的一票就够了。";
-    const count = `${up < need ? "只" : up === need ? "正好" : ""}有 ${up} 台`;
-    const left = `${count}${others ? "投票" : "在线"}`;
-    return `集群配置了 ${of} 台服务器，需要 ${need} 票，${left}。`;
+    if (unit === "groups") return `共 ${of} 组，过半需要 ${need} 组。`;
+    return of === 1 ? "它自己的一票就已过半。" : `共 ${of} 票，过半需要 ${need} 票。`;
   },
-  firstVotes: (votes) => {
-    const [first, second] = votes;
-    if (first && !second) return `S${first.sid} 先投自己：${first.text}。`;
-    return `各自先投自己：${list(votes.map(({ text }) => text))}。`;
-  },
-  eachItself: "各自先投自己。",
-  changes: (sids, vote, rule, sign, known, isWrite) => {
+  voteChanged: ({ sids, was, rule, newerElection }, vote, numbers) => {
+    const subject = `${servers(sids)} ${newerElection === undefined ? "" : `进入选举轮次 ${newerElection}，`}`;
+    if (!rule) return `${subject}${was.length > 0 ? "仍投" : "投给"} ${vote}。`;
     const why = {
       peerEpoch: "epoch 更大",
-      zxid: isWrite ? "写入较新" : "zxid 更大",
-      sid: known ? "ID 更大" : `${isWrite ? "写入" : "zxid "}相同，ID 更大`,
-      restart: "加入较新的选举，重新开始",
+      zxid: "zxid 更大",
+      sid: "zxid 相同，sid 更大",
+      restart: "新的选举轮次作废了之前的选票",
     }[rule];
-    return `${servers(sids)} 改投 ${vote ?? "更优的选票"}：${why}${sign === undefined || known ? "" : `，${sign}`}。`;
+    return `${subject}改投 ${vote}：${why}${numbers ? `（${numbers}）` : ""}。`;
   },
-  waits: (ms, count) => `${count === 1 ? "它" : "它们"}等待 ${formatThousands(ms)} ms，没有收到更优的选票。`,
-  broken: (ms) => `选票本已过半，但等待了 ${formatThousands(ms)} ms 后来了更优的选票：等待正是为此。`,
-  astray: (sids, leader, looksAgain) =>
-    `${servers(sids)} 统计到 S${leader} 过半，但 S${leader} 不是 Leader，${looksAgain ? "于是重新寻找" : "只好等它"}。`,
-  elected: (leader) => `S${leader} 成为 Leader。`,
-  startsAndJoins: (subject, _servers, leader, known) => {
-    const whom = leader === undefined ? "Leader" : ` S${leader}`;
-    if (known) return `${subject}，跟随${whom}。`;
-    return `${subject}，得知${leader === undefined ? "已有 Leader" : `${whom} 是 Leader`}，便跟随它，没有重新选举。`;
+  electionNumber: "选举轮次（electionEpoch，日志中的 n.round）不决定谁胜出。",
+  votesChanged: (sids) => `${servers(sids)} 改投其他选票。`,
+  waitBroken: ({ sid, candidate, ms }) =>
+    `S${sid} 统计到 S${candidate} 过半，但在作出决定前，等了 ${padBeforeChinese(duration(ms))}就收到更优的选票。`,
+  waited: ({ sid, ms }) => `S${sid} 得票过半，再等 ${duration(ms)}，没有收到更优的选票。`,
+  waitedLonger: ({ sid, ms }, finalizeWait) =>
+    `S${sid} 得票过半，没有收到更优的选票。每收到一条消息，${padBeforeChinese(duration(finalizeWait))}的等待就重新计时，所以共等了 ${duration(ms)}。`,
+  elected: ({ leader, via, voters, support, outdated, followers }) => {
+    const how =
+      via === "quorum"
+        ? `S${leader} 以${voters.length > 1 ? ` ${servers(voters)} ` : "自己"}的选票当选${support.guessed ? "" : `（${formatSupport(support)}）`}，进入 LEADING。`
+        : `S${leader} 得知过半服务器已选定它，进入 LEADING。`;
+    const stale = outdated.length > 0 ? `但此时 ${servers(outdated)} 已不再支持它。` : "";
+    return `${how}${stale}${followers.length > 0 ? `${servers(followers)} 跟随它（FOLLOWING）。` : ""}`;
   },
-  joins: (sids, leader) =>
-    `${servers(sids)} 得知${leader === undefined ? "已有 Leader" : ` S${leader} 是 Leader`}，便跟随它，没有重新选举。`,
-  members: (at, sids, leader) =>
-    `${at === undefined ? "随后" : `${at} `}成员变为 ${servers(sids)}${leader === undefined ? "" : `，由 S${leader} 接任 Leader`}。`,
-  tooFew: (support) =>
-    support.guessed ? `得票最多的有 ${votes(support)}，无人当选。` : `${votes(support)}不够，无人当选。`,
-  outage: (outage, patience) => `${service.outage(outage, patience)}。`,
-  inTime: (outage, { syncLimit, tickTime }) =>
-    `${service.noService([outage])}。没有服务器去找新的 Leader：要 ${formatThousands(syncLimit * tickTime)} ms 没有消息才会（syncLimit ${syncLimit} × tickTime ${tickTime}）。`,
-  why: whyText,
+  follows: ({ sids, leader, leaderState, observes, isCounted }) => {
+    const decides = `${servers(sids)} ${isCounted ? `统计到 S${leader} 过半` : `选定 S${leader}`}，进入 ${observes ? "OBSERVING" : "FOLLOWING"}`;
+    if (leaderState === undefined || leaderState === "LEADING") return `${decides}。`;
+    return `${decides}，但 S${leader} ${leaderState === "DOWN" ? "已宕机" : `此时处于 ${leaderState}`}。`;
+  },
+  joins: ({ sids, leader, observes }) =>
+    `${servers(sids)} 得知 S${leader} 是 Leader，进入 ${observes ? "OBSERVING" : "FOLLOWING"}。`,
+  whyJoins: "已有过半支持的 Leader 不会被更优的选票取代。",
+  serves: ({ leader }) => `S${leader} 与过半服务器完成同步，开始提供服务。`,
+  noServiceBefore: (ms) => `最初的 ${padBeforeChinese(duration(ms))}内没有 Leader 提供服务。`,
+  outage: (outage, timeout) => `${service.outage(outage, timeout)}。`,
+  resumedInTime: (outage, { syncLimit, tickTime }) =>
+    `${service.noService([outage])}。跟随者要 ${formatThousands(syncLimit * tickTime)} ms 收不到消息才会发起选举（syncLimit ${syncLimit} × tickTime ${tickTime}）。`,
+  twoLeaders: ({ sids, ms, isOver }) =>
+    `此时 ${servers(sids)} 同时处于 LEADING${isOver ? `，持续 ${duration(ms)}` : ""}。`,
+  whyTwoLeaders: (isLog) =>
+    isLog
+      ? "只要各服务器的成员列表一致、sid 不重复，就只有一个 Leader 能得到过半跟随并提交写入。可运行 zk-elect diagnose 检查。"
+      : "只有一个 Leader 能得到过半跟随并提交写入。得不到过半跟随的会在 initLimit 后放弃；已提供过服务的则在 syncLimit 后放弃。",
+  noQuorum: ({ sids, support }) =>
+    `${servers(sids)} 仍处于 LOOKING：${support.guessed ? `得票最多的只有 ${votesOf(support)}` : `${votesOf(support)}不过半`}。`,
+  down: ({ sids, reason, wasLeading }) =>
+    `${wasLeading ? "Leader " : ""}${servers(sids)} ${reason === "crash" ? "宕机" : "退出"}。`,
+  seen: ({ sids, state }) => `${servers(sids)} 处于 ${state}；日志中没有此前的经过。`,
+  members: (sids) => `成员变为 ${servers(sids)}。`,
+  takesOver: (leader) => `S${leader} 接任 Leader，没有经过选举。`,
+  repeats: (ms) => `如果不干预，这个过程每 ${padBeforeChinese(duration(ms))}重复一次，永不结束。`,
+
+  loss: describeLoss,
+
+  unknownUntil: (sids, at) => `${servers(sids)} ${at === undefined ? "" : `在 ${at} 之前`}的状态未知。`,
 };

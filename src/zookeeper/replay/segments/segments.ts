@@ -77,6 +77,7 @@ export class Segmenter {
   #opens({ record: { sid, entry }, died, claimant }: TimedRecord): boolean {
     if (claimant > 0) return false;
     if (entry.kind === "look" || entry.kind === "left") return true;
+    if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#known.has(sid);
     // If all servers were stopped, the next election begins when one of them starts LOOKING.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;

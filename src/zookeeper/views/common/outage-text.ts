@@ -1,20 +1,15 @@
 import type { SyncTimeout } from "../../../locales/shared/outages.ts";
+import type { Timing } from "../../../scenario/model/cluster.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 
-/** What it took to notice a leader that fell silent; undefined where it did not, and of real servers, which may be set otherwise. */
-export function findDetectionTimeout(
-  { reason }: Outage,
-  { trace: { header } }: ZooKeeperView,
-): SyncTimeout | undefined {
-  return reason === "leader-silent" && header.source === "simulation"
-    ? detectionTimeoutOf(header.cluster["timing"])
-    : undefined;
+/** Returns the timeout after which followers noticed a silent leader. Real servers may be configured differently. */
+export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): SyncTimeout | undefined {
+  return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;
 }
 
-/** How long followers wait for a silent leader: syncLimit ticks. */
-export function detectionTimeoutOf(timing: unknown): SyncTimeout {
-  const { syncLimit, tickTime } = { ...defaultTiming, ...(timing as Partial<SyncTimeout> | undefined) };
-  return { syncLimit, tickTime };
+/** Returns the timing in a trace's header, completed with the defaults. */
+export function timingOf({ trace }: ZooKeeperView): Timing {
+  return { ...defaultTiming, ...(trace.header.cluster["timing"] as Partial<Timing> | undefined) };
 }

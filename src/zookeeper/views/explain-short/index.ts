@@ -1,150 +1,111 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
-import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
-import type { Explanation } from "../../facts/explanation.ts";
-import type { LossReason, ShortExplanationMessages } from "../../locales/en/explain-short.ts";
-import { buildChapters, type Chapter, votesIn } from "../board/frames.ts";
+import type { Conclusion } from "../../explain/conclusion-tracker.ts";
+import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
+import { describeAnswer } from "../../statements/answer-statements.ts";
+import { describeLosses } from "../../statements/loss-statements.ts";
+import { describeWhatHappened, shortenEarlierSteps } from "../../statements/what-happened.ts";
+import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
+import { describeIdleCluster } from "../board/footer.ts";
+import { buildChapters, votesIn } from "../board/frames.ts";
 import { timeOfDay } from "../board/rows.ts";
 import { describeWrites } from "../board/write-notes.ts";
-import { type BoardNotation, chooseBoardNotation } from "../common/notation.ts";
-import { describeShortAnswer, findDecisionIndex, toLossReason } from "./answer.ts";
-import { describeChapter } from "./chapter.ts";
+import { chooseBoardNotation } from "../common/notation.ts";
+import { renderAnswerStatement, renderLossStatement } from "./answer.ts";
+import type { SentenceContext } from "./context.ts";
+import { renderStepItems } from "./step-items.ts";
 
 export interface ShortExplanationOptions {
   readonly words: ShortExplanationMessages;
   readonly board: BoardMessages;
-  /** Only this step; the first is 1. */
+  /** Explain only this step. The first is 1. */
   readonly step: number | undefined;
-  /** What the trace does not show, in words. */
+  /** Sentences about what the trace does not show. */
   readonly unknown: readonly string[];
 }
 
-/** A longer story leaves out its middle: so many steps are told at its beginning and at its end. */
-const atFirst = 3;
-const atLast = 8;
+/** A long list keeps this many items at its start and at its end. */
+const keptItems = { first: 8, last: 20 };
 
-/**
- * Why an election ended as it did: first the answer, then what happened, step by step, and why not the others. Each rule
- * is told once, with its numbers.
- */
+/** Renders the short explanation: the answer, what happened, and why the other servers did not win. */
 export function renderShortExplanation(
   view: ZooKeeperView,
-  explanation: Explanation,
+  conclusion: Conclusion,
   options: ShortExplanationOptions,
 ): Block[] {
-  const { words, board, step, unknown } = options;
-  const chapters = buildChapters(view);
-  const notation = chooseBoardNotation(
-    view,
-    chapters.flatMap(({ frames }) => frames.map(votesIn)),
-  );
-  const isCut =
-    view.trace.result === undefined || (explanation.answer.kind === "none" && explanation.answer.open === true);
-  if (step === undefined && hasNoVotes(view, explanation)) return withoutVotes(view, words);
-  const context = { words, board, notation, view, isCut, known: new Set<string>() };
-  const told = chapters.map((chapter) => ({ chapter, text: words.sentences(describeChapter(chapter, context)) }));
-  const shown = told.filter(
-    ({ chapter, text }) => text !== "" && (step === undefined || chapter.segment.number === step),
-  );
-  const isOne = told.length === 1;
-  const entryOf = ({ chapter, text }: (typeof told)[number]): Block => {
-    return { kind: "entry", ...(!isOne && { label: labelOf(chapter) }), text };
-  };
-  const isLong = shown.length > atFirst + atLast + 1;
-  const left = isLong ? shown.slice(atFirst, -atLast) : [];
-  const entries = isLong
-    ? [
-        ...shown.slice(0, atFirst).map(entryOf),
-        { kind: "entry", label: "", text: words.leftOut(left.length) } as const,
-        ...shown.slice(-atLast).map(entryOf),
-      ]
-    : shown.map(entryOf);
+  const { words, board, step } = options;
+  const timeline = timelineOf(view);
+  // Votes are written as on the board, so that the two can be read side by side.
+  const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
+  const context = { words, board, view, notation: chooseBoardNotation(view, rows) };
+  const answer = describeAnswer(conclusion.answer, timeline);
+  const headline = answer.filter(({ kind }) => kind !== "last-seen").map((one) => renderAnswerStatement(one, context));
+  const heading: Block[] =
+    step === undefined ? [{ kind: "line", text: words.sentences(headline), tone: "strong" }] : [];
+  const why = answer.find((one) => one.kind === "leader-unknown")?.why;
+  if (why === "no-votes") {
+    const seen = answer.filter(({ kind }) => kind === "last-seen").map((one) => renderAnswerStatement(one, context));
+    return [...heading, ...seen.map(toEntry), { kind: "line", text: words.diagnose }];
+  }
+  const { expect } = conclusion;
+  // If the end of the election is not in the trace, no server has lost yet.
+  const isOpen = why !== undefined || (conclusion.answer.kind === "none" && conclusion.answer.open);
+  const losses = step === undefined && !isOpen ? describeLosses(conclusion, timeline) : [];
+  return [
+    ...heading,
+    ...(expect?.met === false ? [{ kind: "line", text: board.expected(expect.leader), tone: "bad" } as const] : []),
+    ...section(words.happened, renderWhatHappened(timeline, step, context)),
+    ...section(
+      conclusion.answer.kind === "none" ? words.whyNobody : words.whyNot,
+      losses.map((loss) => ({
+        kind: "entry",
+        label: words.servers(loss.sids),
+        text: renderLossStatement(loss, context),
+      })),
+    ),
+    ...section(words.unknown, [...renderUnknownStretches(timeline, words), ...options.unknown].map(toEntry)),
+  ];
+}
+
+function toEntry(text: string): Block {
+  return { kind: "entry", text };
+}
+
+function section(heading: string, entries: readonly Block[]): Block[] {
+  return entries.length === 0 ? [] : [{ kind: "subheading", text: heading }, ...entries];
+}
+
+function renderWhatHappened(timeline: Timeline, step: number | undefined, context: SentenceContext): Block[] {
+  const { words, board, notation, view } = context;
+  const idle = describeIdleCluster(view, board);
+  if (idle !== undefined) return [toEntry(idle)];
+  const all = describeWhatHappened(timeline);
+  const statements = step === undefined ? shortenEarlierSteps(all) : all.filter((one) => one.step === step);
+  const items = renderStepItems(statements, context).map(({ label, text }): Block => ({ kind: "entry", label, text }));
+  const leftOut = items.length - keptItems.first - keptItems.last;
+  if (step === undefined && leftOut > 1) {
+    items.splice(keptItems.first, leftOut, {
+      kind: "entry",
+      label: "",
+      text: words.leftOut(leftOut, view.steps.length > 0),
+    });
+  }
+  const network = board.network(view.trace.header.cluster["network"]);
   const writes = step === undefined ? describeWrites(view, { words: board, notation }) : [];
-  return [
-    ...(step === undefined
-      ? [
-          {
-            kind: "line",
-            text: words.sentences(describeShortAnswer(explanation, chapters, view, context)),
-            tone: "strong",
-          } as const,
-        ]
-      : []),
-    ...(explanation.expect?.met === false
-      ? [{ kind: "line", text: board.expected(explanation.expect.leader), tone: "bad" } as const]
-      : []),
-    ...(entries.length + writes.length > 0 ? [{ kind: "subheading", text: words.happened } as const] : []),
-    ...entries,
-    ...writes.map((text): Block => ({ kind: "entry", ...(!isOne && { label: "" }), text })),
-    // Where the trace breaks off, nobody has lost yet.
-    ...(step === undefined && !(isCut && explanation.answer.kind === "none")
-      ? otherBlocks(explanation, view, context)
-      : []),
-    ...(unknown.length > 0 ? [{ kind: "subheading", text: words.unknown } as const] : []),
-    ...unknown.map((text): Block => ({ kind: "entry", text })),
-  ];
+  const toNote = (text: string): Block => ({ kind: "entry", label: "", text });
+  const notes = [network, step === undefined && statements.length < all.length ? words.shortened : ""];
+  return [...notes.filter((note) => note !== "").map(toNote), ...items, ...writes.map(toNote)];
 }
 
-/** Whether these are logs in which nobody votes and nobody leads: not seen is not down. */
-function hasNoVotes(view: ZooKeeperView, { answer }: Explanation): boolean {
-  const { header, result } = view.trace;
-  if (header.source !== "log" || result === undefined || answer.kind !== "none") return false;
-  // An observer's vote is for nobody.
-  return view.ofType("vote").every(({ event }) => event.vote.leader === null);
-}
-
-/** What logs without a vote show of each server, as they end. */
-function withoutVotes(view: ZooKeeperView, words: ShortExplanationMessages): Block[] {
-  const last = new Map(view.ofType("state").map(({ event }) => [event.sid, event]));
-  const texts = groupBy([...last.values()], ({ to }) => to).map((same) => words.seen(sidsOf(same), same[0].to));
-  return [
-    { kind: "line", text: words.noVotes, tone: "strong" },
-    ...texts.map((text): Block => ({ kind: "entry", text })),
-    { kind: "line", text: words.diagnose },
-  ];
-}
-
-/** The number of a step; in a real log, which has none, the time of day. */
-function labelOf({ segment: { step, number }, frames }: Chapter): string {
-  const logged = frames.map(({ cause }) => (cause.kind === "looking" ? timeOfDay(cause.at) : undefined));
-  return (step ? undefined : logged.find((time) => time !== undefined)) ?? String(number);
-}
-
-/** Why a server could not have led on any side. */
-const unable: ReadonlySet<LossReason["criterion"]> = new Set(["observer", "member", "weight", "down"]);
-
-function otherBlocks(
-  { answer, others }: Explanation,
-  view: ZooKeeperView,
-  { words, notation }: { readonly words: ShortExplanationMessages; readonly notation: BoardNotation },
-): Block[] {
-  const at = findDecisionIndex(answer, view);
-  const best = answer.kind === "none" ? answer.best?.support : undefined;
-  const isAgreed = best !== undefined && best.have >= best.need;
-  const isSplit = answer.kind === "none" && others.some(({ how }) => how === "partition");
-  const cluster = view.clusterAt(at);
-  const reasons = others.map((loss): { sid: number; why: LossReason; reaches?: readonly number[] } => {
-    const why = toLossReason(loss, view, at, notation);
-    // What its vote lacks against one on another side says nothing: no side has enough.
-    const { presence, reaches } = view.servers.of(loss.sid, at) ?? {};
-    const side = isSplit && presence === "up" && reaches ? supportOf(cluster, reaches) : undefined;
-    if (reaches && side && side.have < side.need && !unable.has(why.criterion))
-      return { sid: loss.sid, why: { ...why, criterion: "side", side, ahead: undefined }, reaches };
-    // With enough votes it lacks nothing but the decision.
-    return { sid: loss.sid, why: isAgreed && why.criterion === "short" ? { ...why, criterion: "looking" } : why };
+/** Names the servers that the logs first show after the trace has begun. */
+function renderUnknownStretches({ unknownStretches, view }: Timeline, words: ShortExplanationMessages): string[] {
+  const first = view.trace.events[0];
+  const late = unknownStretches.flatMap(({ sid, reason, to }) => {
+    const at = timeOfDay(view.trace.events[to]?.at);
+    return reason === "before-log" && at !== timeOfDay(first?.at) ? [{ sid, at }] : [];
   });
-  const saidOf = ({ criterion, ahead, better, latency, isEarly }: LossReason) =>
-    [criterion, ahead, better, latency, isEarly].join(" ");
-  const entries = groupBy(reasons, ({ why, reaches }) => `${saidOf(why)} ${reaches}`).map((same): Block => {
-    const [{ why }] = same;
-    // Of several, numbers are told where all have the same.
-    const isOne = same.every((other) => other.why.own === why.own);
-    const text = words.why(isOne ? why : { ...why, own: undefined }, same.length);
-    return { kind: "entry", label: words.servers(same.map(({ sid }) => sid)), text };
-  });
-  if (entries.length === 0) return [];
-  return [{ kind: "subheading", text: answer.kind === "none" ? words.whyNobody : words.whyNot }, ...entries];
+  return groupBy(late, ({ at }) => String(at)).map((same) => words.unknownUntil(sidsOf(same), same[0].at));
 }

@@ -1,0 +1,134 @@
+/** The first lines of the short explanation: which server leads and why, or why none does. */
+
+import { isQuorum, type Support, supportOf } from "../../trace/cluster/quorum.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import type { ServerState, Vote } from "../../trace/format/events.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import type { Answer, Proven } from "../facts/explanation.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import { describeOverlap } from "./step-narrator.ts";
+import type { TwoLeadersClaim } from "./step-statement.ts";
+
+export type AnswerClaim =
+  /** `hasQuorum` is false if too few servers follow it, so that it cannot serve. */
+  | {
+      readonly kind: "leads";
+      readonly leader: number;
+      readonly voters: readonly number[];
+      readonly support: Support;
+      readonly hasQuorum: boolean;
+      /** Another server is LEADING too, and the logs show no quorum behind either. */
+      readonly isContested: boolean;
+    }
+  /** The field by which the winning vote beat the first votes of its voters. `tied` had the same epoch and zxid. */
+  | {
+      readonly kind: "won-by";
+      readonly vote: Vote;
+      readonly by: "peerEpoch" | "zxid" | "sid";
+      readonly tied: readonly number[];
+      /** All voters are in `tied`. */
+      readonly isAllTied: boolean;
+    }
+  /** The trace shows no election that the leader won. */
+  | {
+      readonly kind: "leads-unelected";
+      readonly leader: number;
+      readonly how: "returned" | "from-start" | "from-log-start" | "took-over" | "unseen";
+      readonly hasQuorum: boolean;
+    }
+  | TwoLeadersClaim
+  /** `cut`: the trace is truncated. `open`: the logs end during the election. `no-votes`: they contain no vote. */
+  | { readonly kind: "leader-unknown"; readonly why: "cut" | "open" | "no-votes" | "not-shown" }
+  /** `too-few`: `support` counts the running voters. `split`: it counts the supporters of the best vote. */
+  | { readonly kind: "no-leader"; readonly why: "too-few" | "split"; readonly support: Support }
+  | { readonly kind: "no-leader"; readonly why: "other" }
+  /** In logs, a quorum agrees and has not decided. `isOverdue`: for much longer than finalizeWait. */
+  | { readonly kind: "undecided"; readonly candidate: number; readonly support: Support; readonly isOverdue: boolean }
+  /** The last state that logs without votes show. */
+  | { readonly kind: "last-seen"; readonly sids: readonly number[]; readonly state: ServerState };
+
+export type AnswerStatement = AnswerClaim & Proven;
+
+/** Real servers with a quorum of votes decide within finalizeWait, which is 200 ms, unless better votes keep coming. */
+const overdueMs = 2000;
+
+/** Returns the answer. Several LEADING servers are always part of it, and come first if they last to the end. */
+export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatement[] {
+  const { events } = answer;
+  const claims = answer.kind === "none" ? describeNoLeader(answer, timeline) : describeLeader(answer, timeline);
+  const statements = claims.map((claim) => ({ events, ...claim }));
+  const { overlaps } = timeline;
+  const longest = [...overlaps].sort((a, b) => b.ms - a.ms)[0];
+  const overlap = overlaps.find(({ ended }) => !ended) ?? longest;
+  if (!overlap) return statements;
+  const twoLeaders = { ...describeOverlap(overlap), events: overlap.events };
+  return overlap.ended ? [...statements, twoLeaders] : [twoLeaders, ...statements];
+}
+
+/** Returns the decision by which the final leader was elected. */
+export function findWinningDecision(answer: Answer, { view }: Timeline) {
+  return answer.kind === "elected" ? view.ofType("decide").find(({ line }) => answer.events.includes(line)) : undefined;
+}
+
+function describeLeader(answer: Exclude<Answer, { kind: "none" }>, timeline: Timeline): AnswerClaim[] {
+  const { leader } = answer;
+  const { outcome, view } = timeline;
+  const hasQuorum = outcome.kind !== "leader" || outcome.quorum !== "missing" || !view.trace.result;
+  const decision = findWinningDecision(answer, timeline);
+  if (answer.kind !== "elected" || !decision)
+    return [{ kind: "leads-unelected", leader, how: howOf(answer), hasQuorum }];
+  const voters = timeline.votersFor(decision);
+  const support = supportOf(view.clusterAt(decision.index), voters);
+  const { by, vote, field } = answer;
+  const isShown = outcome.kind === "leader" && outcome.quorum === "shown";
+  const isContested = !isShown && timeline.overlaps.some(({ ended }) => !ended);
+  const leads = { kind: "leads", leader, voters, support, hasQuorum, isContested } as const;
+  if (by === null || by === "only") return [leads];
+  const tied = field.highestZxid;
+  return [leads, { kind: "won-by", vote, by, tied, isAllTied: voters.every((sid) => tied.includes(sid)) }];
+}
+
+function howOf(answer: Answer): Extract<AnswerClaim, { kind: "leads-unelected" }>["how"] {
+  if (answer.kind === "reported") return "returned";
+  if (answer.kind === "in-office") return answer.ofLog ? "from-log-start" : "from-start";
+  return answer.kind === "unseen" && answer.tookOver ? "took-over" : "unseen";
+}
+
+function describeNoLeader(
+  answer: Extract<Answer, { kind: "none" }>,
+  timeline: Timeline,
+): (AnswerClaim | AnswerStatement)[] {
+  const { view, outcome, end } = timeline;
+  const { header, result } = view.trace;
+  if (!result) return [{ kind: "leader-unknown", why: "cut" }];
+  // An observer's vote is for no server.
+  if (header.source === "log" && view.ofType("vote").every(({ event }) => event.vote.leader === null)) {
+    return [{ kind: "leader-unknown", why: "no-votes" }, ...describeLastStates(timeline)];
+  }
+  const { support, best, open } = answer;
+  const isAgreed = best !== null && !best.support.guessed && isQuorum(best.support);
+  if (open && !isAgreed) return [{ kind: "leader-unknown", why: "open" }];
+  if (outcome.kind === "unknown" || answer.unseen) return [{ kind: "leader-unknown", why: "not-shown" }];
+  const hasUnknown = timeline.unknownStretches.some(({ to }) => to === end);
+  if (support.guessed) return [{ kind: "no-leader", why: "other" }];
+  if (!isQuorum(support) && !hasUnknown) return [{ kind: "no-leader", why: "too-few", support }];
+  if (best && !isQuorum(best.support)) return [{ kind: "no-leader", why: "split", support: best.support }];
+  const candidate = best?.vote.leader;
+  if (!best || candidate == null || header.source !== "log") return [{ kind: "no-leader", why: "other" }];
+  const from = view.ofType("decide").at(-1)?.index ?? 0;
+  const agreed = view
+    .ofType("tally", { from, to: end })
+    .find(({ event }) => event.quorum && event.vote.leader === candidate);
+  const isOverdue = agreed !== undefined && result.t - agreed.event.t > overdueMs;
+  return [{ kind: "undecided", candidate, support: best.support, isOverdue }];
+}
+
+function describeLastStates({ view }: Timeline): AnswerStatement[] {
+  const last = new Map(view.ofType("state").map(({ event: { sid, to }, line }) => [sid, { sid, to, line }]));
+  return groupBy([...last.values()], ({ to }) => to).map((same) => ({
+    kind: "last-seen",
+    sids: sidsOf(same),
+    state: same[0].to,
+    events: sortUnique(same.map(({ line }) => line)),
+  }));
+}

@@ -1,0 +1,45 @@
+/** How each leader was elected, read from the timeline. */
+
+import { supportOf } from "../../trace/cluster/quorum.ts";
+import type { DecideEvent } from "../../trace/format/events.ts";
+import type { Occurrence } from "../../trace/view/occurrence.ts";
+import type { LeaderTerm } from "../timeline/leader-terms.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import type { StepClaim } from "./step-statement.ts";
+
+/** Servers that count the same quorum decide within this time, unless messages are very slow. */
+const sameElectionMs = 1000;
+
+/**
+ * Returns the decision that shows how a leader was elected. If the logs lack its own decision, this is the decision that
+ * a follower made at about the same time. Returns undefined if the trace shows no votes for it.
+ */
+export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occurrence<DecideEvent> | undefined {
+  const { sid, began, decision } = term;
+  if (decision) return decision.event.supporters.length > 0 ? decision : undefined;
+  if (began?.event.reason !== "heard") return undefined;
+  return view.ofType("decide").find(({ event: { leader, via, supporters, t } }) => {
+    return leader === sid && via === "quorum" && supporters.length > 0 && Math.abs(t - began.event.t) <= sameElectionMs;
+  });
+}
+
+/** @param moment when to list the leader's followers */
+export function describeElection(
+  decision: Occurrence<DecideEvent>,
+  moment: number,
+  timeline: Timeline,
+): Extract<StepClaim, { kind: "elected" }> {
+  const { leader, via, supporters } = decision.event;
+  const voters = timeline.votersFor(decision);
+  const outdated = supporters.filter((sid) => {
+    const now = timeline.serverAt(sid, decision.index);
+    if (sid === leader || sid === decision.event.sid) return false;
+    if (now.kind === "vote") return now.vote.leader !== leader;
+    return now.kind === "follows" && now.leader !== null && now.leader !== leader;
+  });
+  const support = supportOf(timeline.view.clusterAt(decision.index), voters);
+  // Clocks of real servers differ, so logs do not prove that one server moved on before another decided.
+  const isOrdered = timeline.view.trace.header.source === "simulation";
+  const followers = timeline.followersAt(leader, moment);
+  return { kind: "elected", leader, via, voters, support, outdated: isOrdered ? outdated : [], followers };
+}

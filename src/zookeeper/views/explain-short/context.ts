@@ -1,0 +1,30 @@
+import type { BoardMessages } from "../../../locales/en/board.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
+import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
+
+/** What is needed to turn statements into sentences. */
+export interface SentenceContext {
+  readonly words: ShortExplanationMessages;
+  readonly board: BoardMessages;
+  readonly notation: BoardNotation;
+  readonly view: ZooKeeperView;
+}
+
+/** Formats one field of several votes against another vote, as `7 < 8`. Returns undefined if the votes differ in it. */
+export function formatFieldComparison(
+  field: "peerEpoch" | "zxid" | "sid",
+  left: readonly Vote[],
+  sign: "<" | ">",
+  right: readonly Vote[],
+  notation: BoardNotation,
+): string | undefined {
+  const format = (vote: Vote) => {
+    return field === "zxid"
+      ? formatBoardZxid(vote.zxid, notation)
+      : String(field === "sid" ? vote.leader : vote.peerEpoch);
+  };
+  const sides = [left, right].map((votes) => [...new Set(votes.map(format))]);
+  return sides.every((numbers) => numbers.length === 1) ? sides.join(` ${sign} `) : undefined;
+}

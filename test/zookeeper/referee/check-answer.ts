@@ -1,0 +1,134 @@
+/** Checks the answer, "Why not the others" and the finished text against the raw events. */
+import type { AnswerStatement } from "../../../src/zookeeper/statements/answer-statements.ts";
+import type { LossStatement } from "../../../src/zookeeper/statements/loss-statements.ts";
+import {
+  type Conditions,
+  checkElection,
+  checkTwoLeaders,
+  findCertainOverlaps,
+  isCountTrue,
+  listFaults,
+} from "./check-steps.ts";
+import { isSameVote, type RawTrace, winningField } from "./raw-trace.ts";
+
+export function checkAnswer(statements: readonly AnswerStatement[], raw: RawTrace): string[] {
+  const isOmitted = findCertainOverlaps(raw).length > 0 && !statements.some(({ kind }) => kind === "two-leaders");
+  const each = statements.flatMap((one) => listFaults(one, checkClaim(one, raw)));
+  return isOmitted ? [...each, "omitted from the answer: two servers were LEADING together"] : each;
+}
+
+function checkClaim(statement: AnswerStatement, raw: RawTrace): Conditions {
+  const end = raw.lastLine;
+  const inState = (...states: string[]) => raw.sids.filter((sid) => states.includes(raw.stateAt(sid, end)));
+  const isQuorum = (sids: readonly number[]) =>
+    sids.filter((sid) => raw.votersAt(end).includes(sid)).length * 2 > raw.votersAt(end).length;
+  switch (statement.kind) {
+    case "leads":
+    case "leads-unelected": {
+      const { leader, hasQuorum } = statement;
+      const mayFollow = [
+        leader,
+        ...inState("unknown", "FOLLOWING").filter((sid) => (raw.leaderOf(sid, end) ?? leader) === leader),
+      ];
+      return {
+        ...(statement.kind === "leads" && checkElection(statement, raw)),
+        "it is the leader at the end":
+          raw.result.leader === leader || (raw.isLog && ["LEADING", "unknown"].includes(raw.stateAt(leader, end))),
+        "its quorum is described rightly": raw.result.leader === leader ? hasQuorum : hasQuorum || !isQuorum(mayFollow),
+      };
+    }
+    case "won-by": {
+      const { vote, by, tied } = statement;
+      const others = raw.on("vote", statement.events).filter(({ sid }) => sid !== vote.leader);
+      const fields = others.map((one) => winningField(vote, one.vote));
+      const last = (["sid", "zxid", "peerEpoch"] as const).find((field) => fields.includes(field));
+      return {
+        "it beat every cited vote": !fields.includes(undefined),
+        "this field decided last": last === by,
+        "the tied servers lost by sid":
+          by !== "sid" || others.every(({ sid }, at) => tied.includes(sid) === (fields[at] === "sid")),
+      };
+    }
+    case "two-leaders":
+      return checkTwoLeaders(statement, raw);
+    case "leader-unknown":
+      return { "the trace names no leader": raw.isLog && raw.result.leader === null };
+    case "no-leader":
+      return {
+        "the trace names no leader": raw.result.leader === null,
+        "servers in an unknown state are no quorum": !isQuorum(inState("unknown")),
+        "only these voters are up":
+          statement.why !== "too-few" ||
+          (inState("unknown").length === 0 &&
+            isCountTrue(statement.support, inState("LOOKING", "FOLLOWING", "LEADING"), end, raw)),
+        "a server counted this many votes":
+          statement.why !== "split" ||
+          raw.on("tally", statement.events).some((one) => isCountTrue(statement.support, one.supporters, end, raw)),
+      };
+    case "undecided":
+      return {
+        "a quorum agrees": raw
+          .on("tally", statement.events)
+          .some(({ quorum, vote }) => quorum && vote.leader === statement.candidate),
+      };
+    case "last-seen":
+      return { "they end in this state": statement.sids.every((sid) => raw.stateAt(sid, end) === statement.state) };
+  }
+}
+
+/** @param line the line on which the final leader was elected, or the last line */
+export function checkLosses(statements: readonly LossStatement[], line: number, raw: RawTrace): string[] {
+  return statements.flatMap((statement) => {
+    const { sids, criterion, own, winner, better } = statement;
+    const all = (holds: (sid: number) => boolean) => sids.every(holds);
+    // A log shows a crash only later.
+    const wasDown = (sid: number) =>
+      raw.stateAt(sid, line) === "DOWN" ||
+      (raw.isLog && raw.all("state", sid).find((one) => one.line > line)?.reason === "crash");
+    const checks: Partial<Record<LossStatement["criterion"], () => boolean>> = {
+      down: () => all(wasDown),
+      back: () => all((sid) => wasDown(sid) && raw.stateAt(sid, raw.lastLine) !== "DOWN"),
+      observer: () => all((sid) => !raw.votersAt(line).includes(sid)),
+      pause: () => all((sid) => raw.isPausedAt(sid, line)),
+      led: () => all((sid) => raw.stateAt(sid, line) === "LEADING"),
+      leading: () => all((sid) => raw.stateAt(sid, raw.lastLine) === "LEADING"),
+      away: () => all((sid) => raw.stateAt(sid, line) === "FOLLOWING"),
+      follower: () => all((sid) => raw.stateAt(sid, raw.lastLine) === "FOLLOWING"),
+      looking: () => all((sid) => raw.stateAt(sid, raw.lastLine) === "LOOKING"),
+    };
+    const isCompared = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
+    return listFaults(
+      { ...statement, kind: `loss of ${sids}` },
+      {
+        [`the reason is "${criterion}"`]: checks[criterion]?.() ?? true,
+        "they cast these votes": own.every((vote) =>
+          raw.all("vote").some((one) => sids.includes(one.sid) && isSameVote(one.vote, vote)),
+        ),
+        "this field decided":
+          !isCompared || own.every((vote) => winner !== null && winningField(winner, vote) === criterion),
+        "their votes were better":
+          !better || own.every((vote) => winner !== null && winningField(vote, winner) === better),
+      },
+    );
+  });
+}
+
+/** Checks what the English sentences add to their statements. */
+export function checkText(text: string, raw: RawTrace): string[] {
+  const line = text.replace(/\s+/g, " ");
+  const waits = [...line.matchAll(/waits? ([\d.]+) (m?s) for a better vote/g)].map(
+    ([, n, unit]) => Number(n) * (unit === "s" ? 1000 : 1),
+  );
+  const { finalizeWait = 200 } = (raw.header.cluster["timing"] ?? {}) as { finalizeWait?: number };
+  const hasCrashPoint = raw.all("step").some(({ action }) => action["at"] !== undefined);
+  return listFaults(
+    { kind: "text", events: [] },
+    {
+      "no value is missing": !/undefined|NaN|\bnull\b|\[object/.test(line),
+      "a wait is about as long as finalizeWait, unless the text says why not": waits.every(
+        (ms) => ms <= finalizeWait * 1.1,
+      ),
+      "a crash during synchronization is in the trace": hasCrashPoint || !/ had [^.]*and crashed/.test(line),
+    },
+  );
+}

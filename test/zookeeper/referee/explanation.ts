@@ -1,0 +1,44 @@
+/** Runs the short explanation on a trace, and hands its statements to the referee. */
+import { boardMessagesOf } from "../../../src/locales/index.ts";
+import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
+import { ConclusionTracker } from "../../../src/zookeeper/explain/conclusion-tracker.ts";
+import { shortExplanationMessagesOf } from "../../../src/zookeeper/locales/messages.ts";
+import { describeAnswer } from "../../../src/zookeeper/statements/answer-statements.ts";
+import { describeLosses } from "../../../src/zookeeper/statements/loss-statements.ts";
+import { describeWhatHappened } from "../../../src/zookeeper/statements/what-happened.ts";
+import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
+import { renderShortExplanation } from "../../../src/zookeeper/views/explain-short/index.ts";
+import { checkAnswer, checkLosses, checkText } from "./check-answer.ts";
+import { checkSteps } from "./check-steps.ts";
+import { RawTrace } from "./raw-trace.ts";
+import { viewOfLines } from "./runs.ts";
+
+export type Explained = ReturnType<typeof explainLines>;
+
+export function explainLines(lines: readonly TraceLine[]) {
+  const raw = new RawTrace(lines);
+  const view = viewOfLines(lines);
+  const tracker = new ConclusionTracker(raw.header);
+  for (const [at, event] of lines.slice(1, -1).entries()) tracker.add(event as TraceEvent, at + 2);
+  const conclusion = tracker.finish(raw.result, raw.lastLine);
+  const timeline = timelineOf(view);
+  const words = { words: shortExplanationMessagesOf("en"), board: boardMessagesOf("en") };
+  const blocks = renderShortExplanation(view, conclusion, { ...words, step: undefined, unknown: [] });
+  return {
+    raw,
+    answer: describeAnswer(conclusion.answer, timeline),
+    steps: describeWhatHappened(timeline),
+    losses: describeLosses(conclusion, timeline),
+    text: blocks.map((block) => ("text" in block ? block.text : "")).join(" "),
+  };
+}
+
+export function findExplanationFaults({ raw, answer, steps, losses, text }: Explained): string[] {
+  const decided = raw.on("decide", answer.find(({ kind }) => kind.startsWith("leads"))?.events ?? [])[0]?.line;
+  return [
+    ...checkAnswer(answer, raw),
+    ...checkSteps(steps, raw),
+    ...checkLosses(losses, decided ?? raw.lastLine, raw),
+    ...checkText(text, raw),
+  ];
+}

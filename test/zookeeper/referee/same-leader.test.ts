@@ -1,0 +1,52 @@
+/** The table, both explanations, the list of elections and diagnose never disagree about the leader. */
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { recorded } from "../replay/support/trace-logs.ts";
+import { cutsOf, type LogSet } from "./runs.ts";
+
+/** A leader's sid, or what a command says if it names no leader with a quorum. */
+type Verdict = number | "none" | "unknown";
+
+/** Reads the verdict from the first paragraph of English output. */
+function readVerdict(text: string): Verdict {
+  const [first = ""] = text.split(/\n\n|\n\d+ servers?\b|\nWhat happened/);
+  const line = first.replace(/\s+/g, " ");
+  if (/no quorum (follows|is following)|no leader|nobody leads/i.test(line)) return "none";
+  const named = /S(\d+) (?:leads|was the leader|(?:is|becomes|stays) the leader|is elected again)/.exec(line);
+  if (named) return Number(named[1]);
+  if (/unknown|do not show|logs end before|at the same time/i.test(line)) return "unknown";
+  throw new Error(`no verdict in: ${line}`);
+}
+
+async function collectVerdicts({ logs, config }: LogSet): Promise<Record<string, Verdict>> {
+  const files = { ...logs, ...(config && { "zoo.cfg": config }) };
+  const names = [...Object.keys(logs), ...(config ? ["--config", "zoo.cfg"] : [])];
+  const trace = await run(["trace", ...names, "--json"], { files });
+  // Some cuts leave nothing that a server logged about an election.
+  if (trace.code === 2) return {};
+  const show = async (...argv: string[]) => (await run([...argv, "-", "--lang", "en"], { stdin: trace.out })).out;
+  const { answer } = JSON.parse(await show("explain", "--brief", "--json"));
+  const { service: leadership } = JSON.parse((await run(["diagnose", ...Object.keys(files), "--json"], { files })).out);
+  const list = (await run(["trace", ...names, "--list", "--json"], { files })).out;
+  const listed = (JSON.parse(list) as { outcome: { leader?: number } }[]).at(-1)?.outcome.leader;
+  const explain = readVerdict(await show("explain"));
+  return {
+    table: readVerdict(await show("table")),
+    explain,
+    diagnose: leadership?.leader ?? "unknown",
+    // These two name a server that was elected, also if it has no quorum or has gone down since.
+    ...(explain !== "none" && { json: answer.leader ?? "unknown", list: listed ?? "unknown" }),
+  };
+}
+
+test.each(
+  recorded,
+)("all commands name the same leader in %s and its cuts, or say that it is unknown", async (recording) => {
+  const disagreements: string[] = [];
+  for (const cut of cutsOf(recording)) {
+    const verdicts = await collectVerdicts(cut);
+    const definite = new Set(Object.values(verdicts).filter((verdict) => verdict !== "unknown"));
+    if (definite.size > 1) disagreements.push(`${cut.name}: ${JSON.stringify(verdicts)}`);
+  }
+  expect(disagreements).toEqual([]);
+});
