@@ -19,7 +19,7 @@ test("a page is one small file with an animation in every language", async () =>
   expect(html).not.toMatch(/<(?:script|link|img|iframe)[^>]* (?:src|href)=/);
   expect(Object.keys(data.films)).toEqual(["en", "zh-CN", "zh-TW"]);
   const captions = data.films["en"]?.scenes.map(({ caption }) => caption) ?? [];
-  expect(captions).toContain("S2 leads. S1 and S4 follow.");
+  expect(captions).toContain("S2 is elected. S1 and S4 follow it.");
   for (const caption of captions) expect(caption.split(" ").length, caption).toBeLessThanOrEqual(25);
 });
 
@@ -40,8 +40,8 @@ test("the compared votes match the votes in the cells", async () => {
 
 test.each([
   ["8,8,9", "S1 leads. S3 has later writes."],
-  ["8,7,9", "S1 leads. S2 lacks its last write, 8. S3 has later writes."],
-  ["8,8,8", "S1 leads, and all have the same writes."],
+  ["8,7,9", "S1 leads. S2 lacks its last write, zxid 8. S3 has later writes."],
+  ["8,8,8", "S1 leads, and all servers have the same data."],
   // Where an epoch begins is no write: what is before it is not known.
   ["0:8,1:0,0:8", "S1 leads."],
   ["1:0,0:8,1:0", "S1 leads."],

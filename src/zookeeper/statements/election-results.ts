@@ -43,3 +43,17 @@ export function describeElection(
   const followers = timeline.followersAt(leader, moment);
   return { kind: "elected", leader, via, voters, support, outdated: isOrdered ? outdated : [], followers };
 }
+
+/**
+ * Returns how long a leader waited between its quorum and its own decision. Returns undefined if the trace does not show
+ * that, or if a step lies in between, which may have paused it.
+ */
+export function findWait({ event, index, line }: Occurrence<DecideEvent>, timeline: Timeline) {
+  const { sid, leader, via, t } = event;
+  const from = timeline.voteAt(sid, index)?.index;
+  if (sid !== leader || via !== "quorum" || from === undefined) return undefined;
+  const tallies = timeline.view.ofType("tally", { from, to: index }).filter((tally) => tally.event.sid === sid);
+  const quorum = tallies[tallies.findLastIndex((tally) => !tally.event.quorum) + 1];
+  if (!quorum || timeline.view.ofType("step", { from: quorum.index, to: index }).length > 0) return undefined;
+  return { kind: "waited", sid, ms: t - quorum.event.t, events: [quorum.line, line] } as const;
+}

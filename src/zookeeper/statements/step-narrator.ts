@@ -11,7 +11,7 @@ import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/view/zookeeper
 import type { LeaderTerm } from "../timeline/leader-terms.ts";
 import { votersOf } from "../timeline/server-histories.ts";
 import type { LeaderOverlap, Timeline } from "../timeline/timeline.ts";
-import { describeElection, findElectingDecision } from "./election-results.ts";
+import { describeElection, findElectingDecision, findWait } from "./election-results.ts";
 import { type Draft, StatementList, togetherMs } from "./statement-list.ts";
 import type { StepClaim, StepStatement, TwoLeadersClaim } from "./step-statement.ts";
 import { VoteChanges } from "./vote-changes.ts";
@@ -127,7 +127,7 @@ class StepNarrator {
     } else if (to === "DOWN") {
       const isStep = t === segment.start && parseSidList(segment.step?.action["fail"]).includes(sid);
       if (!isStep) this.#stateTogether({ kind: "down", sids, reason, wasLeading: from === "LEADING" }, here);
-    } else if (to === "LEADING") this.#lead(here, segment);
+    } else if (to === "LEADING") this.#lead(here);
     else if (!inferred && this.#view.trace.events[here.index - 1]?.type !== "decide" && reason !== "reconfigured") {
       this.#stateTogether({ kind: "seen", sids, state: to }, here);
     }
@@ -169,7 +169,7 @@ class StepNarrator {
     else if (!this.#quorums.has(sid)) this.#quorums.set(sid, here);
   }
 
-  #lead(here: Occurrence<StateEvent>, segment: ZooKeeperSegment): void {
+  #lead(here: Occurrence<StateEvent>): void {
     const { sid, reason } = here.event;
     const term = this.#terms.get(here.index);
     const decision = term && findElectingDecision(term, this.#timeline);
@@ -182,11 +182,8 @@ class StepNarrator {
       );
       return;
     }
-    const quorum = decision.event.via === "quorum" && decision.event.sid === sid ? this.#quorums.get(sid) : undefined;
-    // If a step lies in between, the server may have been paused.
-    if (quorum && quorum.index >= segment.from) {
-      this.#state({ kind: "waited", sid, ms: decision.event.t - quorum.event.t }, here, [quorum.line, decision.line]);
-    }
+    const wait = findWait(decision, this.#timeline);
+    if (wait) this.#state(wait, here, wait.events);
     this.#state(describeElection(decision, here.index + 1, this.#timeline), here, [decision.line, here.line]);
   }
 
@@ -214,7 +211,8 @@ class StepNarrator {
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
     // The state change that comes next would drop the server's last vote change.
-    if (!this.#isLarge) this.#changes.flush(this.#list);
+    // A large ensemble gets one statement about them, not one per follower.
+    if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
     return true;
   }
 

@@ -123,15 +123,8 @@ function checkClaim(statement: StepStatement, before: readonly StepStatement[], 
         "the time is right": cast.t - tally.t === statement.ms,
       };
     }
-    case "waited": {
-      const [[tally], [decision]] = [raw.on("tally", events), decisions];
-      if (!tally || !decision) return { "a tally and a decision are cited": false };
-      return {
-        "it had a quorum": tally.sid === statement.sid && tally.quorum && decision.sid === statement.sid,
-        "it kept its vote": (raw.last("vote", statement.sid, decision.line)?.line ?? 0) < tally.line,
-        "the time is right": decision.t - tally.t === statement.ms,
-      };
-    }
+    case "waited":
+      return checkWait(statement, raw);
     case "elected": {
       const { leader, followers, outdated } = statement;
       const began = states.find(({ sid, to }) => sid === leader && to === "LEADING");
@@ -256,6 +249,19 @@ function checkVoteChange(
     ),
     "they are in this election":
       newerElection === undefined || casts.every((one) => one.electionEpoch === newerElection),
+  };
+}
+
+export function checkWait(
+  { sid, ms, events }: Pick<Statement<"waited">, "sid" | "ms" | "events">,
+  raw: RawTrace,
+): Conditions {
+  const [[tally], [decision]] = [raw.on("tally", events), raw.on("decide", events)];
+  if (!tally || !decision) return { "a tally and a decision are cited": false };
+  return {
+    "it had a quorum": tally.sid === sid && tally.quorum && decision.sid === sid,
+    "it kept its vote": (raw.last("vote", sid, decision.line)?.line ?? 0) < tally.line,
+    "the time is right": decision.t - tally.t === ms,
   };
 }
 

@@ -1,4 +1,4 @@
-/** Every statement of the short explanation is true of the raw events. */
+/** Every statement of the short explanation, and every caption of the page, is true of the raw events. */
 import { expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/scenarios.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
@@ -6,24 +6,26 @@ import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { recorded, traced } from "../replay/support/trace-logs.ts";
-import { explainLines, findExplanationFaults } from "./explanation.ts";
+import { checkCaptions } from "./check-captions.ts";
+import { captionsOf, explainLines, findExplanationFaults } from "./explanation.ts";
 import { cutsOf, randomScenario, seeds, simulateScenario } from "./runs.ts";
 
 function findFaults(name: string, lines: readonly TraceLine[]): string[] {
-  return findExplanationFaults(explainLines(lines)).map((fault) => `${name}: ${fault}`);
+  const faults = [...findExplanationFaults(explainLines(lines)), ...checkCaptions(captionsOf(lines), lines)];
+  return faults.map((fault) => `${name}: ${fault}`);
 }
 
-test("the explanations of random runs are true", async () => {
+test("the explanations and captions of random runs are true", async () => {
   const faults: string[] = [];
   for (const seed of seeds) faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomScenario(seed))));
   expect(faults).toEqual([]);
 }, 0);
 
-test("the explanations of the built-in scenarios are true", () => {
+test("the explanations and captions of the built-in scenarios are true", () => {
   expect(zookeeperScenarios.flatMap(({ name }) => findFaults(name, linesOf(builtin(name) as Cluster)))).toEqual([]);
 });
 
-test.each(recorded)("the explanations of the recording %s and its cuts are true", async (recording) => {
+test.each(recorded)("the explanations and captions of the recording %s and its cuts are true", async (recording) => {
   const faults: string[] = [];
   for (const { name, logs, config } of cutsOf(recording))
     faults.push(...findFaults(name, (await traced(logs, { config })).lines));

@@ -1,12 +1,16 @@
-/** Runs the short explanation on a trace, and hands its statements to the referee. */
+/** Runs the short explanation and the page on a trace, and hands their statements to the referee. */
 import { boardMessagesOf } from "../../../src/locales/index.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/conclusion-tracker.ts";
-import { shortExplanationMessagesOf } from "../../../src/zookeeper/locales/messages.ts";
+import { animationMessagesOf, shortExplanationMessagesOf } from "../../../src/zookeeper/locales/messages.ts";
 import { describeAnswer } from "../../../src/zookeeper/statements/answer-statements.ts";
+import type { CaptionStatement } from "../../../src/zookeeper/statements/caption-statement.ts";
 import { describeLosses } from "../../../src/zookeeper/statements/loss-statements.ts";
 import { describeWhatHappened } from "../../../src/zookeeper/statements/what-happened.ts";
 import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
+import { planScenes } from "../../../src/zookeeper/views/animation/election-animation.ts";
+import { buildChapters } from "../../../src/zookeeper/views/board/frames.ts";
 import { renderShortExplanation } from "../../../src/zookeeper/views/explain-short/index.ts";
 import { checkAnswer, checkLosses, checkText } from "./check-answer.ts";
 import { checkSteps } from "./check-steps.ts";
@@ -31,6 +35,18 @@ export function explainLines(lines: readonly TraceLine[]) {
     losses: describeLosses(conclusion, timeline),
     text: blocks.map((block) => ("text" in block ? block.text : "")).join(" "),
   };
+}
+
+export function captionsOf(lines: readonly TraceLine[]): CaptionStatement[] {
+  const view = viewOfLines(lines, true);
+  const context = {
+    words: boardMessagesOf("en"),
+    signs: symbolsFor(false),
+    notation: { split: true, withEpoch: true },
+  };
+  return planScenes(view, buildChapters(view), context, animationMessagesOf("en")).flatMap(
+    ({ statement }) => statement ?? [],
+  );
 }
 
 export function findExplanationFaults({ raw, answer, steps, losses, text }: Explained): string[] {

@@ -96,11 +96,11 @@ export function cutsOf(name: string): LogSet[] {
   ];
 }
 
-/** Returns the view that the program's views get: without notifications, and with the original line numbers. */
-export function viewOfLines(lines: readonly TraceLine[]): ZooKeeperView {
+/** Returns a view as the program builds it, with the original line numbers. Only the page keeps `receive` events. */
+export function viewOfLines(lines: readonly TraceLine[], keepsReceived = false): ZooKeeperView {
   const [header, result] = [lines[0], lines.at(-1)];
   if (header?.type !== "trace" || result?.type !== "result") throw new Error("the trace is incomplete");
-  const skipped = ["trace", "result", "send", "receive", "timeout"];
+  const skipped = ["trace", "result", "send", "timeout", ...(keepsReceived ? [] : ["receive"])];
   const kept = lines.flatMap((event, at) => (skipped.includes(event.type) ? [] : [{ event, line: at + 1 }]));
   const events = kept.map(({ event }) => event as TraceEvent);
   return new TraceView(

@@ -12,7 +12,9 @@ function readVerdict(text: string): Verdict {
   const [first = ""] = text.split(/\n\n|\n\d+ servers?\b|\nWhat happened/);
   const line = first.replace(/\s+/g, " ");
   if (/no quorum (follows|is following)|no leader|nobody leads/i.test(line)) return "none";
-  const named = /S(\d+) (?:leads|was the leader|(?:is|becomes|stays) the leader|is elected again)/.exec(line);
+  const named = /S(\d+) (?:leads|was the leader|(?:is|becomes|stays) (?:and stays )?the leader|is elected again)/.exec(
+    line,
+  );
   if (named) return Number(named[1]);
   if (/unknown|do not show|logs end before|at the same time/i.test(line)) return "unknown";
   throw new Error(`no verdict in: ${line}`);
@@ -49,4 +51,10 @@ test.each(
     if (definite.size > 1) disagreements.push(`${cut.name}: ${JSON.stringify(verdicts)}`);
   }
   expect(disagreements).toEqual([]);
+});
+
+test("all commands name the leader in the last 200 lines of each log", async () => {
+  const tails = cutsOf("leader-crash").filter(({ name }) => name.endsWith("last 200 lines"));
+  const verdicts = await Promise.all(tails.map(collectVerdicts));
+  expect(verdicts).toEqual([{ table: 5, explain: 5, diagnose: 5, json: 5, list: 5 }]);
 });

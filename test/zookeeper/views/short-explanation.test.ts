@@ -44,7 +44,7 @@ describe("the story of any simulation", () => {
 test("a better vote that comes while a majority waits is what the wait is for", async () => {
   const servers = [8, 8, 9].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, steps: [{ start: [1, 2], for: 100 }, { start: [3] }] });
-  expect(text).toMatch(/S\d has a quorum for S2, but a better vote arrives \d+ ms into the wait/);
+  expect(text).toMatch(/S\d counts a quorum for S2, but a better vote arrives \d+ ms later, before it decides/);
 });
 
 test("a server that has accepted a newer epoch than the leader's cannot follow it, which is told once", async () => {
@@ -100,6 +100,18 @@ test("a trace that is cut short says so", async () => {
   expect(text).toMatch(/^No server leads where the trace is cut off\./);
   expect(text).toContain("The trace is cut after line 40; this explanation covers only that part.");
   expect(text).not.toContain("Why");
+});
+
+test("a long list leaves out votes, but no leader", async () => {
+  const network = { latency: [1, 600], seed: 7 };
+  const steps = [{ start: [1, 2, 3, 4, 5] }, { pause: [1] }, { resume: [1] }, { pause: [2] }, { resume: [2] }];
+  const lines = linesOf(
+    await readScenario(JSON.stringify({ servers: 5, network, steps: [...steps, ...steps.slice(1)] }), "test"),
+  );
+  const text = await explained(lines);
+  const leaders = lines.filter((line) => line.type === "state" && line.to === "LEADING");
+  expect(text).toMatch(/items are left out/);
+  expect(text.match(/becomes LEADING/g)).toHaveLength(leaders.length);
 });
 
 test("--step tells that step alone", async () => {

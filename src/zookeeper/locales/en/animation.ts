@@ -1,48 +1,46 @@
-import { duration, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { Support } from "../../../trace/cluster/quorum.ts";
+import { duration, formatSupport, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import type { CaptionClaim } from "../../statements/caption-statement.ts";
 
-/** The last writes while there is a leader before the first step. */
-export interface InitialWrites {
-  /** Who lacks the leader's last write. */
-  readonly behind: readonly number[];
-  /** Who has later ones. */
-  readonly ahead: readonly number[];
-  readonly isSame: boolean;
-  /** The leader's last one. */
-  readonly write: string;
-}
+type Claim<Kind> = CaptionClaim & { readonly kind: Kind };
 
-/** Captions of the film: at most 25 words. */
+/** A subject and its verb: "S1 votes", "S1 and S2 vote". */
+const act = (sids: readonly number[], one: string, many: string) => `${servers(sids)} ${pluralForm(sids, one, many)}`;
+
+/** The captions of the page. Each has at most 25 words. */
 export const en = {
-  first(leader: number, { behind, ahead, isSame, write }: InitialWrites): string {
-    if (isSame) return `S${leader} leads, and all have the same writes.`;
-    const lack =
-      behind.length > 0 ? ` ${servers(behind)} ${pluralForm(behind, "lacks", "lack")} its last write, ${write}.` : "";
-    return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${servers(ahead)} ${pluralForm(ahead, "has", "have")} later writes.` : ""}`;
+  initial({ leader, behind, ahead, isSame }: Claim<"initial">, zxid: string): string {
+    if (isSame) return `S${leader} leads, and all servers have the same data.`;
+    const lack = behind.length > 0 ? ` ${act(behind, "lacks", "lack")} its last write, zxid ${zxid}.` : "";
+    return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${act(ahead, "has", "have")} later writes.` : ""}`;
   },
-  enough: ({ have, need, unit }: Support) =>
-    `${have} ${unit === "votes" ? "" : "groups "}${pluralForm(have, "is", "are")} up; ${need} ${pluralForm(need, "is", "are")} needed.`,
-  looking: (sids: readonly number[]) =>
-    `${servers(sids)} ${pluralForm(sids, "looks", "look")} for a leader. Each votes for itself first.`,
-  sent: "Each sends its vote to all others.",
-  taken: (sids: readonly number[], to: number, vote: string, rule: "peerEpoch" | "zxid" | "sid" | "restart") => {
+  looking: ({ sids, support }: Claim<"looking">) =>
+    `${plural(sids.length, "voter is", "voters are")} LOOKING; a quorum is ${support.need}.`,
+  ownVotes: (sids: readonly number[]) => `First, ${act(sids, "votes for itself", "vote for themselves")}.`,
+  sent: (sids: readonly number[]) =>
+    `${sids.length === 1 ? servers(sids) : "Each"} sends its vote to all other voters.`,
+  taken: ({ sids, rule }: Claim<"taken">, vote: string) => {
     const why = {
-      peerEpoch: `S${to} has the higher epoch`,
-      zxid: `S${to} has the newer last write`,
-      sid: `the last writes are the same, and S${to} has the larger id`,
-      restart: "they begin again, in a newer election",
+      peerEpoch: "higher epoch",
+      zxid: "higher zxid",
+      sid: "same zxid, higher sid",
+      restart: "a newer election discards earlier votes",
     }[rule];
-    return `${servers(sids)} ${pluralForm(sids, "changes", "change")} to S${to}'s vote ${vote}: ${why}.`;
+    return `${act(sids, "changes its vote", "change their votes")} to ${vote}: ${why}.`;
   },
-  refused: (keeps: readonly number[], sid: number, rule: "peerEpoch" | "zxid") =>
-    `${servers(keeps)} ${pluralForm(keeps, "keeps its vote", "keep their votes")}: S${sid} has ${rule === "zxid" ? "an older last write" : "a lower epoch"}. Its larger id is never compared.`,
-  majority: (sids: readonly number[], vote: string, count: string) =>
-    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}: ${count}, which is enough.`,
-  wait: (ms: number) => `They wait ${duration(ms)} for a better vote. None comes.`,
-  leads: (leader: number, followers: readonly number[]) =>
-    followers.length === 0
-      ? `S${leader} leads.`
-      : `S${leader} leads. ${servers(followers)} ${pluralForm(followers, "follows", "follow")}.`,
+  refused: ({ sids, from, rule }: Claim<"refused">) =>
+    `${act(sids, "rejects", "reject")} the vote for S${from}: lower ${rule === "zxid" ? "zxid" : "epoch"}. Its higher sid is never compared.`,
+  majority: ({ sids, support }: Claim<"majority">, vote: string) =>
+    `${act(sids, "votes", "vote")} for ${vote}${support.guessed ? "" : `: ${formatSupport(support)}, which is a quorum`}.`,
+  waited: ({ sid, ms, isRestarted }: Claim<"waited">) =>
+    isRestarted
+      ? `No better vote reaches S${sid}. Its wait for one restarts with each message, so it takes ${duration(ms)}.`
+      : `S${sid} waits ${duration(ms)} for a better vote. None arrives.`,
+  leading: ({ leader, followers, rivals }: Claim<"leading">) =>
+    [
+      `S${leader} is elected.`,
+      ...(followers.length > 0 ? [`${act(followers, "follows", "follow")} it.`] : []),
+      ...(rivals.length > 0 ? [`${act(rivals, "is", "are")} LEADING too.`] : []),
+    ].join(" "),
   fields: { epoch: "epoch", zxid: "last write (zxid)", sid: "id (sid)" },
   notCompared: "not compared",
 };

@@ -188,7 +188,7 @@ export const en = {
   duration,
   /** @param canSelect whether the trace has steps that `--step` can select */
   leftOut: (items: number, canSelect: boolean) =>
-    `${items} items are left out. ${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
+    `From here on, ${plural(items, "item is", "items are")} left out. ${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
   shortened: "Earlier steps are shortened. Use --step N to see their votes.",
   step: (text: string) => `${capitalize(text)}.`,
   /** @param write the value of a `write` step */
@@ -208,8 +208,8 @@ export const en = {
    * @param votes empty if there are too many to list
    */
   firstVotes: (sids: readonly number[] | undefined, count: number, votes: readonly string[]) => {
-    const subject = sids ? act(sids, "votes", "each vote") : pluralForm(count, "It votes", "Each votes");
-    return `${subject} for itself${votes.length > 0 ? `: ${list(votes)}` : ""}.`;
+    const named = sids && act(sids, "votes for itself", "vote for themselves");
+    return `${named ?? `${pluralForm(count, "It", "Each")} votes for itself`}${votes.length > 0 ? `: ${list(votes)}` : ""}.`;
   },
   quorumSize: ({ need, of, unit, guessed }: Support) => {
     if (guessed) return explainUnknownQuorum(of, guessed);
@@ -236,7 +236,7 @@ export const en = {
   electionNumber: "The election number (electionEpoch, n.round in logs) does not decide who wins.",
   votesChanged: (sids: readonly number[]) => `${act(sids, "changes its vote", "change their votes")}.`,
   waitBroken: ({ sid, candidate, ms }: Claim<"wait-broken">) =>
-    `S${sid} has a quorum for S${candidate}, but a better vote arrives ${duration(ms)} into the wait before it decides.`,
+    `S${sid} counts a quorum for S${candidate}, but a better vote arrives ${duration(ms)} later, before it decides.`,
   waited: ({ sid, ms }: Claim<"waited">) =>
     `S${sid} has a quorum and waits ${duration(ms)} for a better vote. None arrives.`,
   waitedLonger: ({ sid, ms }: Claim<"waited">, finalizeWait: number) =>

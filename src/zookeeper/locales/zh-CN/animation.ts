@@ -1,31 +1,34 @@
-import { duration, servers } from "../../../locales/zh-CN/grammar.ts";
+import { duration, formatSupport, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { AnimationMessages } from "../en/animation.ts";
 
 export const zhCN: AnimationMessages = {
-  first(leader, { behind, ahead, isSame, write }) {
-    if (isSame) return `S${leader} 是 Leader，各服务器的写入相同。`;
-    const lack = behind.length > 0 ? `${servers(behind)} 还没有它的最后一次写入 ${write}。` : "";
-    return `S${leader} 是 Leader。${lack}${ahead.length > 0 ? `${servers(ahead)} 有更新的写入。` : ""}`;
+  initial({ leader, behind, ahead, isSame }, zxid) {
+    if (isSame) return `S${leader} 是 Leader，各服务器的数据相同。`;
+    const lack = behind.length > 0 ? `${servers(behind)} 缺少 zxid 为 ${zxid} 的事务。` : "";
+    return `S${leader} 是 Leader。${lack}${ahead.length > 0 ? `${servers(ahead)} 有更新的事务。` : ""}`;
   },
-  enough: ({ have, need, unit }) =>
-    `有 ${have} ${unit === "votes" ? "台在运行" : "组"}，需要 ${need} ${unit === "votes" ? "票" : "组"}。`,
-  looking: (sids) => `${servers(sids)} 寻找 Leader，先各投自己。`,
-  sent: "各自把选票发给其他服务器。",
-  taken: (sids, to, vote, rule) => {
+  looking: ({ sids, support }) => `${sids.length} 台处于 LOOKING，过半需要 ${support.need} 票。`,
+  ownVotes: (sids) => `${servers(sids)} ${sids.length === 1 ? "" : "各自"}先投自己。`,
+  sent: (sids) => `${sids.length === 1 ? `${servers(sids)} ` : "各自"}把选票发给其他有投票权的服务器。`,
+  taken: ({ sids, rule }, vote) => {
     const why = {
       peerEpoch: "epoch 更大",
-      zxid: "最后一次写入较新",
-      sid: "最后一次写入相同，sid 更大",
-      restart: "加入较新的选举，重新开始",
+      zxid: "zxid 更大",
+      sid: "zxid 相同，sid 更大",
+      restart: "新的选举轮次作废了之前的选票",
     }[rule];
-    return `${servers(sids)} 改投 S${to} 的选票 ${vote}：${why}。`;
+    return `${servers(sids)} 改投 ${vote}：${why}。`;
   },
-  refused: (keeps, sid, rule) =>
-    `${servers(keeps)} 不改投：S${sid} 的${rule === "zxid" ? "最后一次写入较旧" : " epoch 较小"}；它的 sid 虽然更大，但不再比较。`,
-  majority: (sids, vote, count) => `${servers(sids)} 都投 ${vote}：${count}，已经足够。`,
-  wait: (ms) => `再等 ${duration(ms)}，没有收到更优的选票。`,
-  leads: (leader, followers) =>
-    followers.length === 0 ? `S${leader} 成为 Leader。` : `S${leader} 成为 Leader，${servers(followers)} 跟随。`,
+  refused: ({ sids, from, rule }) =>
+    `${servers(sids)} 不改投 S${from}：它的 ${rule === "zxid" ? "zxid" : "epoch"} 较小，sid 再大也不比较。`,
+  majority: ({ sids, support }, vote) =>
+    `${servers(sids)} ${sids.length === 1 ? "" : "都"}投 ${vote}${support.guessed ? "" : `：${formatSupport(support)}，已经过半`}。`,
+  waited: ({ sid, ms, isRestarted }) =>
+    isRestarted
+      ? `S${sid} 没有收到更优的选票。每收到一条消息就重新计时，共等了 ${duration(ms)}。`
+      : `S${sid} 再等 ${duration(ms)}，没有收到更优的选票。`,
+  leading: ({ leader, followers, rivals }) =>
+    `S${leader} 当选${followers.length > 0 ? `，${servers(followers)} 跟随它` : ""}。${rivals.length > 0 ? `${servers(rivals)} 也处于 LEADING。` : ""}`,
   fields: { epoch: "epoch", zxid: "最后一次写入（zxid）", sid: "ID（sid）" },
   notCompared: "不比较",
 };

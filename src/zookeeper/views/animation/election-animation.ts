@@ -15,10 +15,11 @@ import type { AnimationMessages } from "../../locales/en/animation.ts";
 import { renderFooter } from "../board/footer.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "../board/frames.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../board/header.ts";
-import { buildBoard } from "../board/rows.ts";
+import { buildBoard, type RowContext } from "../board/rows.ts";
 import { chooseBoardNotation, formatBoardZxid } from "../common/notation.ts";
+import { renderCaption } from "./captions.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
-import { buildLabelScene, type SceneContext } from "./scene.ts";
+import { buildLabelScene, type PlannedScene, type SceneContext } from "./scene.ts";
 
 /** The last write of each server, by sid. */
 type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
@@ -30,30 +31,42 @@ interface Options {
   readonly title: string | undefined;
 }
 
-/** @param view of a trace of ZooKeeper's; `send` and `receive` events may be left out */
+/** Plans the scenes for all rows of the board. Without `receive` events, the view gives no scenes of rejected votes. */
+export function planScenes(
+  view: ZooKeeperView,
+  chapters: readonly Chapter[],
+  context: RowContext,
+  film: AnimationMessages,
+): PlannedScene[] {
+  const writes = trackLastWrites(view);
+  const frames = chapters.flatMap((chapter) => chapter.frames);
+  let row = -1;
+  return chapters.flatMap((chapter) => {
+    const known = writes.at(chapter.segment.from);
+    const stage: SceneContext = { view, context, film, writes: formatWrites(known, context) };
+    return chapter.frames.flatMap((frame) => {
+      row++;
+      if (frame.cause.kind === "first") return [buildInitialScene(frame, row, stage, known)];
+      return buildElectionScenes(frame, frames[row - 1], row, stage);
+    });
+  });
+}
+
+/** @param view a ZooKeeper trace, which may lack `send` and `receive` events */
 export function buildElectionAnimation(view: ZooKeeperView, { words, film, signs, title }: Options): Film {
   const chapters = buildChapters(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const notation = chooseBoardNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
   const board = dropShortOnlyRows(buildBoard(frames, context));
-  const writes = trackLastWrites(view);
-  const scenes: Scene[] = [];
-  let row = 0;
-  for (const chapter of chapters) {
-    const known = writes.at(chapter.segment.from);
-    const written = [...known].sort(([a], [b]) => a - b);
-    const stage: SceneContext = {
-      ...{ view, context, film, board },
-      writes: written.map(([, { zxid }]) => formatBoardZxid(zxid, notation)),
-    };
-    scenes.push(...chapterScenes(chapter, row, stage, known));
-    row += chapter.frames.length;
-  }
+  const scenes = planScenes(view, chapters, context, film).map((planned): Scene => {
+    const { label: _, statement: __, ...scene } = planned;
+    return { caption: renderCaption(planned, { words, film, notation }), ...scene };
+  });
   const last = scenes.at(-1);
   const below = [...renderFooter(view, chapters, context), ...buildFailedExpectationBlocks(view.trace, words.expected)];
   const ends = below.flatMap((block) => ("text" in block ? splitIntoCaptions(block.text) : []));
-  const written = [...writes.at(view.trace.events.length)].sort(([a], [b]) => a - b);
+  const writes = formatWrites(trackLastWrites(view).at(view.trace.events.length), context);
   const rows: Scene["rows"] = [Math.max(0, board.rows.length - maxRowsAbove - 1), board.rows.length];
   const subject = title ?? describeSubject(view, chapters, words);
   return {
@@ -61,35 +74,22 @@ export function buildElectionAnimation(view: ZooKeeperView, { words, film, signs
     rule: renderLegend(view, frames, context),
     columns: board.columns,
     rows: board.rows,
-    scenes: [
-      ...scenes,
-      ...ends.map(
-        (caption): Scene => ({
-          ...{ caption, rows, cells: last?.cells ?? [] },
-          writes: written.map(([, { zxid }]) => formatBoardZxid(zxid, notation)),
-        }),
-      ),
-    ],
+    scenes: [...scenes, ...ends.map((caption): Scene => ({ caption, rows, cells: last?.cells ?? [], writes }))],
   };
 }
 
-function chapterScenes({ frames }: Chapter, from: number, stage: SceneContext, writes: Writes): Scene[] {
-  return frames.flatMap((frame, at) => {
-    const row = from + at;
-    const before = frames[at - 1];
-    const isElection = frame.counts.length > 0 || (frame.cause.kind === "elected" && (before?.counts.length ?? 0) > 0);
-    return isElection ? buildElectionScenes(frame, before, row, stage) : [firstScene(frame, row, stage, writes)];
-  });
+function formatWrites(writes: Writes, { notation }: RowContext): string[] {
+  return [...writes].sort(([a], [b]) => a - b).map(([, { zxid }]) => formatBoardZxid(zxid, notation));
 }
 
-/** What all are before the first step says who lacks what the leader has. */
-function firstScene(frame: Frame, row: number, stage: SceneContext, writes: Writes): Scene {
+/** The scene before the first step says which servers lack the leader's data. */
+function buildInitialScene(frame: Frame, row: number, stage: SceneContext, writes: Writes): PlannedScene {
   const scene = buildLabelScene(frame, row, stage);
-  const leader = [...frame.holdings].find(([, { kind }]) => kind === "leads")?.[0];
-  if (frame.cause.kind !== "first" || leader === undefined) return scene;
-  const sids = [...frame.holdings.keys()];
-  const write = stage.writes[sids.indexOf(leader)] ?? "";
-  return { ...scene, caption: stage.film.first(leader, { ...comparedWith(leader, writes), write }) };
+  const [leader, rival] = [...frame.holdings].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
+  // Logs show a server's data only when it votes.
+  if (leader === undefined || rival !== undefined || stage.view.trace.header.source === "log") return scene;
+  const { label: _, ...rest } = scene;
+  return { ...rest, statement: { kind: "initial", leader, ...comparedWith(leader, writes), events: [1] } };
 }
 
 /**
@@ -101,6 +101,7 @@ function comparedWith(leader: number, writes: Writes) {
   const having = (fits: (zxid: bigint) => boolean) =>
     sortUnique([...writes].flatMap(([sid, { zxid }]) => (fits(zxid) ? [sid] : [])));
   return {
+    zxid: own,
     behind: having((zxid) => zxid < own && counterOf(own) > 0),
     ahead: having((zxid) => zxid > own && counterOf(zxid) > 0),
     isSame: having((zxid) => zxid !== own).length === 0,

@@ -1,171 +1,183 @@
-import type { ComparedField, Scene } from "../../../render/film/film.ts";
-import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
-import type { Vote } from "../../../trace/format/events.ts";
+/** The scenes of an election, row by row: first votes, a rejected vote, changed votes, the quorum and the leader. */
+
+import type { ComparedField } from "../../../render/film/film.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { isBetterVote, sameVote } from "../../../trace/cluster/vote-order.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
+import { findWait } from "../../statements/election-results.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
 import type { CellState } from "../board/cell-state.ts";
 import type { Frame, VoteChange } from "../board/frames.ts";
 import { decidingRuleOf } from "../board/reasons.ts";
 import { formatBoardVote, formatBoardZxid } from "../common/notation.ts";
+import { isRestartedWait } from "../common/outage-text.ts";
 import { findCountedVotes } from "./counted-votes.ts";
-import { buildLabelScene, buildScene, type SceneContext } from "./scene.ts";
+import { buildLabelScene, buildScene, type PlannedScene, type SceneContext } from "./scene.ts";
 import { sceneSourceCode } from "./scene-source-code.ts";
 
-/** An election row by row: first votes, votes that are taken over, one that is refused, the majority, the leader. */
+/** @param above the row above this one */
 export function buildElectionScenes(
   frame: Frame,
-  before: Frame | undefined,
+  above: Frame | undefined,
   row: number,
   stage: SceneContext,
-): Scene[] {
-  switch (frame.cause.kind) {
-    case "round":
-      return before ? [...refusedScene(frame, before, row, stage), ...takenScenes(frame, before, row, stage)] : [];
-    case "elected":
-      return before ? electedScenes(frame.cause.leader, frame, before, row, stage) : [];
-    default:
-      return firstVotes(frame, before, row, stage);
-  }
+): PlannedScene[] {
+  const { cause, counts, changes } = frame;
+  if (cause.kind === "elected") return buildElectedScenes(cause.leader, frame, above, row, stage);
+  if (above && changes.length > 0)
+    return [...buildRefusedScene(frame, above, row, stage), ...buildTakenScenes(frame, above, row, stage)];
+  return counts.length > 0 ? buildFirstVoteScenes(frame, above, row, stage) : [buildLabelScene(frame, row, stage)];
 }
 
-function firstVotes(frame: Frame, above: Frame | undefined, row: number, stage: SceneContext): Scene[] {
-  const { film } = stage;
-  // In a log some begin long after the others, who have voted by then.
-  const voted = new Set(above && above.election === frame.election ? votersIn(above.holdings) : []);
-  const voting = votersIn(frame.holdings).filter((sid) => !voted.has(sid));
-  const before = new Map(
-    [...frame.holdings].map(([sid, holding]) => [sid, voted.has(sid) ? holding : beforeItVotes(sid, holding, frame)]),
-  );
-  const [support] = frame.counts;
-  const left = support && { ...support, have: support.unit === "votes" ? voting.length : support.have };
+function buildFirstVoteScenes(
+  frame: Frame,
+  above: Frame | undefined,
+  row: number,
+  stage: SceneContext,
+): PlannedScene[] {
+  const { view } = stage;
+  const { holdings, moment } = frame;
+  const voters = [...holdings].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
+  // Other servers may have been LOOKING since an earlier row.
+  const firsts = voters.flatMap((sid) => {
+    const cast = timelineOf(view).voteAt(sid, moment);
+    const isFirst = cast?.event.was === null && cast.event.vote.leader === sid && cast.index >= (above?.moment ?? 0);
+    return isFirst ? [{ sid, line: cast.line }] : [];
+  });
   const plain = buildLabelScene(frame, row, stage);
-  const step = {
-    ...plain,
-    ...buildScene(before, row - 1, stage),
-    caption: left && left.unit === "votes" ? `${plain.caption} ${film.enough(left)}` : plain.caption,
-  };
-  const own = buildScene(frame.holdings, row, stage);
-  const columns = columnsOf(frame, voting);
-  const text = voting.length === 1 ? "" : "→";
+  if (firsts.length === 0) return [plain];
+  const before = new Map<number, CellState>(holdings);
+  for (const { sid, line } of firsts) before.set(sid, { kind: "looking", line: line - 1 });
+  const support = supportOf(view.clusterAt(moment), voters);
+  const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
+  // Logs may not show every server that is LOOKING.
+  const isCounted = support.unit === "votes" && view.trace.header.source === "simulation";
+  const own = buildScene(holdings, row, stage);
+  const votes = { sids: sidsOf(firsts), events: sortUnique(firsts.map(({ line }) => line)) };
+  const columns = columnsOf(frame, votes.sids);
   return [
-    step,
-    { caption: film.looking(voting), ...own, source: sceneSourceCode.looking },
+    { ...plain, ...buildScene(before, row - 1, stage), ...(isCounted && { statement: looking }) },
+    { ...own, statement: { kind: "own-votes", ...votes }, source: sceneSourceCode.looking },
     {
-      caption: film.sent,
       ...own,
-      message: { kind: "sent", from: columns, to: columns, text },
+      statement: { kind: "sent", ...votes },
+      message: { kind: "sent", from: columns, to: columns, text: columns.length === 1 ? "" : "→" },
       source: sceneSourceCode.sent,
     },
   ];
 }
 
-/** Who has been looking since before this election has a vote already. */
-function beforeItVotes(sid: number, holding: CellState, { election }: Frame): CellState {
-  if (holding.kind !== "vote" || election?.stillLooking.has(sid)) return holding;
-  const line = election?.looking.get(sid)?.line ?? (holding.line ?? 2) - 1;
-  return { kind: "looking", line };
+/** Returns one scene for each group of servers that change to the same vote for the same reason. */
+function buildTakenScenes(frame: Frame, above: Frame, row: number, stage: SceneContext): PlannedScene[] {
+  const now = new Map(above.holdings);
+  const keyOf = (change: VoteChange) =>
+    [decidingRuleOf(change), change.vote.leader, change.vote.zxid, change.vote.peerEpoch].join(" ");
+  return groupBy(frame.changes, keyOf).map((group) => {
+    const [change] = group;
+    const { vote } = change;
+    const sids = sidsOf(group);
+    for (const sid of sids) now.set(sid, frame.holdings.get(sid) ?? { kind: "vote", vote });
+    const rule = decidingRuleOf(change);
+    const text = formatBoardVote(vote, stage.context.notation);
+    const compared = rule === "restart" ? undefined : comparedIn(closestOf(group), stage);
+    const known = findCountedVotes(frame, now, stage);
+    return {
+      ...buildScene(now, row - 1, stage, new Set(sids)),
+      statement: { kind: "taken", sids, vote, rule, events: sortUnique(group.map(({ line }) => line)) },
+      message: { kind: "taken", from: columnsOf(frame, [vote.leader ?? change.sid]), to: columnsOf(frame, sids), text },
+      source: rule === "restart" ? sceneSourceCode.anew : sceneSourceCode.taken,
+      ...(compared && { compared }),
+      ...(known && { known }),
+    };
+  });
 }
 
-/** One scene for servers that take over the same vote for the same reason. */
-function takenScenes(frame: Frame, before: Frame, row: number, stage: SceneContext): Scene[] {
-  const { film, context } = stage;
-  const now = new Map(before.holdings);
-  return groupBy(frame.changes, (change) => `${decidingRuleOf(change)} ${change.vote.leader} ${change.vote.zxid}`).map(
-    (group) => {
-      const [change] = group;
-      const sids = sidsOf(group);
-      for (const { sid, vote } of group) now.set(sid, frame.holdings.get(sid) ?? { kind: "vote", vote });
-      const to = change.vote.leader ?? change.sid;
-      const vote = formatBoardVote(change.vote, context.notation);
-      const rule = decidingRuleOf(change);
-      const scene = buildScene(now, row - 1, stage, new Set(sids));
-      const from = columnsOf(frame, [to]);
-      const compared = rule === "restart" ? undefined : comparedIn(closestOf(group), stage);
-      const known = findCountedVotes(frame, now, stage);
-      return {
-        ...scene,
-        caption: film.taken(sids, to, vote, rule),
-        message: { kind: "taken", from, to: columnsOf(frame, sids), text: vote },
-        source: rule === "restart" ? sceneSourceCode.anew : sceneSourceCode.taken,
-        ...(compared && { compared }),
-        ...(known && { known }),
-      };
-    },
-  );
-}
-
-/** Of those who lost by the same field, the one that came closest. */
+/** Returns the change whose old vote was the best. */
 function closestOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
   return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
 }
 
-/** Who many expect to win: the largest sid, whose vote the others refuse for its older write or epoch. */
-function refusedScene(frame: Frame, before: Frame, row: number, stage: SceneContext): Scene[] {
-  const firsts = [...before.holdings].flatMap(([sid, holding]) =>
-    holding.kind === "vote" && holding.vote.leader === sid ? [{ sid, vote: holding.vote }] : [],
+/** Many readers expect the highest sid to win. This scene shows its vote being rejected for a lower zxid or epoch. */
+function buildRefusedScene(frame: Frame, above: Frame, row: number, stage: SceneContext): PlannedScene[] {
+  const { view, context } = stage;
+  const firsts = new Map(
+    [...above.holdings].flatMap(([sid, cell]) =>
+      cell.kind === "vote" && cell.vote.leader === sid ? [[sid, cell.vote]] : [],
+    ),
   );
-  const largest = firsts.reduce<(typeof firsts)[number] | undefined>(
-    (best, one) => (best === undefined || one.sid > best.sid ? one : best),
-    undefined,
-  );
-  const loss = frame.changes.find(({ sid }) => sid === largest?.sid);
+  const from = Math.max(...firsts.keys());
+  const loss = frame.changes.find(({ sid }) => sid === from);
   const rule = loss && decidingRuleOf(loss);
-  if (!largest || !loss || (rule !== "zxid" && rule !== "peerEpoch")) return [];
-  const keeps = firsts.filter(({ sid, vote }) => sid !== largest.sid && isNewer(vote, loss.was, rule));
-  const [one] = keeps;
-  if (!one) return [];
-  const { film, context } = stage;
-  const compared = comparedIn({ sid: one.sid, was: one.vote, vote: loss.was }, stage);
+  if (!loss || !frame.election || (rule !== "zxid" && rule !== "peerEpoch")) return [];
+  const received = view.ofType("receive", frame.election).filter(({ event }) => {
+    const own = firsts.get(event.sid);
+    const isRejected =
+      event.from === from && event.outcome === "kept" && event.by === rule && sameVote(event.vote, loss.was);
+    return isRejected && own !== undefined && own[rule] > loss.was[rule];
+  });
+  const sids = sidsOf(received.map(({ event }) => event));
+  const own = firsts.get(sids[0] ?? -1);
+  if (!own) return [];
+  const text = formatBoardVote(loss.was, context.notation);
   return [
     {
-      ...buildScene(before.holdings, row - 1, stage),
-      caption: film.refused(sidsOf(keeps), largest.sid, rule),
-      message: {
-        ...{ kind: "refused", from: columnsOf(frame, [largest.sid]), to: columnsOf(frame, sidsOf(keeps)) },
-        text: formatBoardVote(loss.was, context.notation),
-      },
+      ...buildScene(above.holdings, row - 1, stage),
+      statement: { kind: "refused", sids, from, rule, events: received.map(({ line }) => line) },
+      message: { kind: "refused", from: columnsOf(frame, [from]), to: columnsOf(frame, sids), text },
       source: sceneSourceCode.refused,
-      compared,
+      compared: comparedIn({ was: own, vote: loss.was }, stage),
     },
   ];
 }
 
-function isNewer(vote: Vote, other: Vote, rule: "zxid" | "peerEpoch"): boolean {
-  return vote[rule] > other[rule];
-}
-
-function electedScenes(leader: number, frame: Frame, before: Frame, row: number, stage: SceneContext): Scene[] {
-  const { film, context, board } = stage;
-  const elected = board.rows[row]?.elected;
-  const own = before.holdings.get(leader);
-  const followers = [...frame.holdings].flatMap(([sid, { kind }]) => (kind === "follows" ? [sid] : []));
-  const leads = {
-    ...{ caption: film.leads(leader, followers), source: sceneSourceCode.leads },
-    ...buildScene(frame.holdings, row, stage),
+function buildElectedScenes(
+  leader: number,
+  frame: Frame,
+  above: Frame | undefined,
+  row: number,
+  stage: SceneContext,
+): PlannedScene[] {
+  const { view, context } = stage;
+  const { holdings, moment } = frame;
+  const timeline = timelineOf(view);
+  const rivals = [...holdings].flatMap(([sid, { kind }]) =>
+    sid !== leader && (kind === "leads" || kind === "elected") ? [sid] : [],
+  );
+  const followers = timeline.followersAt(leader, moment);
+  const leading: PlannedScene = {
+    ...buildScene(holdings, row, stage),
+    statement: { kind: "leading", leader, followers, rivals, events: [view.lineBefore(moment)] },
+    source: sceneSourceCode.leads,
   };
-  if (!elected || own?.kind !== "vote") return [leads];
-  const sids = [...frame.holdings.keys()];
-  const voters = elected.voters.map((column) => sids[column] ?? leader);
-  const { depth: _, ...all } = before;
-  const known = findCountedVotes(all, before.holdings, stage);
-  const held = { ...buildScene(before.holdings, row - 1, stage), ...(known && { known }) };
-  const count = elected.count;
-  const majority: Scene = {
+  const count = above?.counts.find(({ isEnough, guessed, vote }) => (isEnough || guessed) && vote.leader === leader);
+  if (!above || !count) return [leading];
+  const { depth: _, ...allRounds } = above;
+  const known = findCountedVotes(allRounds, above.holdings, stage);
+  const held = { ...buildScene(above.holdings, row - 1, stage), ...(known && { known }) };
+  const { sids, vote } = count;
+  const majority: PlannedScene = {
     ...held,
-    caption: film.majority(voters, formatBoardVote(own.vote, context.notation), count),
-    message: { kind: "counted", from: elected.voters, to: [elected.leader], text: count },
+    statement: { kind: "majority", sids, vote, support: count, events: [view.lineBefore(above.moment)] },
+    message: {
+      kind: "counted",
+      from: columnsOf(frame, sids),
+      to: columnsOf(frame, [leader]),
+      text: context.words.votes(count),
+    },
     source: sceneSourceCode.majority,
   };
-  const wait =
-    elected.waitMs > 0 ? [{ ...held, caption: film.wait(elected.waitMs), source: sceneSourceCode.wait }] : [];
-  return [majority, ...wait, leads];
+  const decision = timeline.terms.findLast(
+    ({ sid, began }) => sid === leader && began && began.index < moment,
+  )?.decision;
+  const wait = decision && findWait(decision, timeline);
+  if (!wait || wait.ms === 0) return [majority, leading];
+  const statement = { ...wait, isRestarted: isRestartedWait(wait.ms, view) };
+  return [majority, { ...held, statement, source: sceneSourceCode.wait }, leading];
 }
 
 /** The fields of two votes in the order of totalOrderPredicate, from the receiver's side: the other's number first. */
-function comparedIn(
-  { was, vote }: Pick<VoteChange, "sid" | "was" | "vote">,
-  { context, film }: SceneContext,
-): ComparedField[] {
+function comparedIn({ was, vote }: Pick<VoteChange, "was" | "vote">, { context, film }: SceneContext): ComparedField[] {
   const fields = [
     [film.fields.epoch, BigInt(vote.peerEpoch), BigInt(was.peerEpoch)],
     [film.fields.zxid, vote.zxid, was.zxid],
@@ -180,10 +192,6 @@ function comparedIn(
     isDecided = theirs !== own;
     return { field, text: `${write(theirs)} ${sign} ${write(own)}`, kind: isDecided ? "decides" : "equal" };
   });
-}
-
-function votersIn(holdings: ReadonlyMap<number, CellState>): number[] {
-  return [...holdings].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
 }
 
 function columnsOf({ holdings }: Frame, sids: readonly number[]): number[] {

@@ -1,7 +1,7 @@
-import type { Board } from "../../../render/board/board.ts";
 import { maxRowsAbove, type Scene } from "../../../render/film/film.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
+import type { CaptionStatement } from "../../statements/caption-statement.ts";
 import type { CellState } from "../board/cell-state.ts";
 import type { Frame } from "../board/frames.ts";
 import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../board/rows.ts";
@@ -11,21 +11,22 @@ export interface SceneContext {
   readonly view: ZooKeeperView;
   readonly context: RowContext;
   readonly film: AnimationMessages;
-  readonly board: Board;
   /** The last write of each server, by column. */
   readonly writes: readonly string[];
 }
 
-/** A row of the board, told by its label. */
-export function buildLabelScene(frame: Frame, row: number, stage: SceneContext): Scene {
-  const { words } = stage.context;
-  const label = formatRowLabel(frame.cause, words);
+/** A scene whose caption is not rendered yet. */
+export interface PlannedScene extends Omit<Scene, "caption"> {
+  /** The label of its row on the board, if the caption starts with it. */
+  readonly label?: string;
+  readonly statement?: CaptionStatement;
+}
+
+/** Returns a scene that shows one row of the board, with the row's label as its caption. */
+export function buildLabelScene(frame: Frame, row: number, stage: SceneContext): PlannedScene {
+  const label = formatRowLabel(frame.cause, stage.context.words);
   const isStep = frame.cause.kind === "step" || frame.cause.kind === "first" || "at" in frame.cause;
-  return {
-    caption: words.ends(label),
-    ...buildScene(frame.holdings, row, stage),
-    ...(isStep && { begins: label }),
-  };
+  return { label, ...buildScene(frame.holdings, row, stage), ...(isStep && { begins: label }) };
 }
 
 /** Everything of a scene but its caption: what all are, and the rows up to this one. */

@@ -9,6 +9,14 @@ export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): S
   return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;
 }
 
+/** A wait may exceed finalizeWait by this factor and still need no explanation. */
+const waitTolerance = 1.1;
+
+/** Returns whether a wait for a better vote took clearly longer than finalizeWait, because messages restarted it. */
+export function isRestartedWait(ms: number, view: ZooKeeperView): boolean {
+  return ms > timingOf(view).finalizeWait * waitTolerance;
+}
+
 /** Returns the timing in a trace's header, completed with the defaults. */
 export function timingOf({ trace }: ZooKeeperView): Timing {
   return { ...defaultTiming, ...(trace.header.cluster["timing"] as Partial<Timing> | undefined) };

@@ -16,7 +16,7 @@ import { describeWrites } from "../board/write-notes.ts";
 import { chooseBoardNotation } from "../common/notation.ts";
 import { renderAnswerStatement, renderLossStatement } from "./answer.ts";
 import type { SentenceContext } from "./context.ts";
-import { renderStepItems } from "./step-items.ts";
+import { renderStepItems, type StepItem } from "./step-items.ts";
 
 export interface ShortExplanationOptions {
   readonly words: ShortExplanationMessages;
@@ -27,8 +27,8 @@ export interface ShortExplanationOptions {
   readonly unknown: readonly string[];
 }
 
-/** A long list keeps this many items at its start and at its end. */
-const keptItems = { first: 8, last: 20 };
+/** A long list keeps its first and last items, and the last major items between them. */
+const keptItems = { first: 8, major: 12, last: 20 };
 
 /** Renders the short explanation: the answer, what happened, and why the other servers did not win. */
 export function renderShortExplanation(
@@ -84,20 +84,24 @@ function renderWhatHappened(timeline: Timeline, step: number | undefined, contex
   if (idle !== undefined) return [toEntry(idle)];
   const all = describeWhatHappened(timeline);
   const statements = step === undefined ? shortenEarlierSteps(all) : all.filter((one) => one.step === step);
-  const items = renderStepItems(statements, context).map(({ label, text }): Block => ({ kind: "entry", label, text }));
-  const leftOut = items.length - keptItems.first - keptItems.last;
-  if (step === undefined && leftOut > 1) {
-    items.splice(keptItems.first, leftOut, {
-      kind: "entry",
-      label: "",
-      text: words.leftOut(leftOut, view.steps.length > 0),
-    });
-  }
+  const rendered = renderStepItems(statements, context);
+  const items = (step === undefined ? shortenList(rendered, context) : rendered).map(
+    ({ label, text }): Block => ({ kind: "entry", label, text }),
+  );
   const network = board.network(view.trace.header.cluster["network"]);
   const writes = step === undefined ? describeWrites(view, { words: board, notation }) : [];
   const toNote = (text: string): Block => ({ kind: "entry", label: "", text });
   const notes = [network, step === undefined && statements.length < all.length ? words.shortened : ""];
   return [...notes.filter((note) => note !== "").map(toNote), ...items, ...writes.map(toNote)];
+}
+
+function shortenList(items: readonly StepItem[], { words, view }: SentenceContext): readonly StepItem[] {
+  const { first, major, last } = keptItems;
+  if (items.length <= first + major + last) return items;
+  const middle = items.slice(first, -last);
+  const kept = middle.filter(({ isMajor }) => isMajor).slice(-major);
+  const note = { label: "", text: words.leftOut(middle.length - kept.length, view.steps.length > 0), isMajor: false };
+  return [...items.slice(0, first), note, ...kept, ...items.slice(-last)];
 }
 
 /** Names the servers that the logs first show after the trace has begun. */

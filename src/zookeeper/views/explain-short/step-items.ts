@@ -5,12 +5,14 @@ import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { StepStatement } from "../../statements/step-statement.ts";
 import { timeOfDay } from "../board/rows.ts";
 import { formatBoardVote } from "../common/notation.ts";
-import { findDetectionTimeout, timingOf } from "../common/outage-text.ts";
+import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/outage-text.ts";
 import { formatFieldComparison, type SentenceContext } from "./context.ts";
 
 export interface StepItem {
   readonly label: string;
   readonly text: string;
+  /** It reports a step or a leader, so it is kept when a long list is shortened. */
+  readonly isMajor: boolean;
 }
 
 type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;
@@ -18,25 +20,27 @@ type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;
 /** First votes are listed for at most this many servers. */
 const maxListedVotes = 5;
 
-/** A wait that exceeds finalizeWait by at most this factor needs no explanation. */
-const waitTolerance = 1.1;
-
 /** A first election that takes at least this long is reported as time without service. */
 const slowStartMs = 1000;
 
 /** In logs, times are relative to the last time of day for at most this long. */
 const maxRelativeMs = 5000;
 
+const majorKinds: ReadonlySet<string> = new Set(["step", "elected", "two-leaders", "takes-over", "serves"]);
+
 export function renderStepItems(statements: readonly StepStatement[], context: SentenceContext): StepItem[] {
   const renderer = new StepRenderer(context);
   const labelOf = createLabeller(context);
-  const items: { label: string; sentences: string[] }[] = [];
+  const items: { label: string; sentences: string[]; isMajor: boolean }[] = [];
   statements.forEach((statement, at) => {
     const before = statements[at - 1];
     const sentences = renderer.render(statement, before);
     const last = items.at(-1);
-    if (last && before && continues(statement, before)) last.sentences.push(...sentences);
-    else items.push({ label: labelOf(statement), sentences });
+    const isMajor = majorKinds.has(statement.kind) || (statement.kind === "looking" && statement.from === "LEADING");
+    if (last && before && continues(statement, before)) {
+      last.sentences.push(...sentences);
+      last.isMajor ||= isMajor;
+    } else items.push({ label: labelOf(statement), sentences, isMajor });
   });
   return items.map(({ sentences, ...item }) => ({ ...item, text: context.words.sentences(sentences) }));
 }
@@ -117,7 +121,7 @@ class StepRenderer {
         return [words.waitBroken(statement)];
       case "waited": {
         const { finalizeWait } = timingOf(view);
-        const isLonger = statement.ms > finalizeWait * waitTolerance;
+        const isLonger = isRestartedWait(statement.ms, view);
         return isLonger
           ? this.#once("longer", words.waitedLonger(statement, finalizeWait))
           : this.#once("wait", words.waited(statement));

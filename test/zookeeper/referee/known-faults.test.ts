@@ -1,0 +1,125 @@
+/** The referee must notice each fault that the explanation and the captions once had. Each test puts one back. */
+import { expect, test } from "vitest";
+import { builtin } from "../../../src/app/protocols/scenarios.ts";
+import type { Cluster } from "../../../src/scenario/model/cluster.ts";
+import type { TraceLine } from "../../../src/trace/format/events.ts";
+import type { StepStatement } from "../../../src/zookeeper/statements/step-statement.ts";
+import { argumentsOf, run } from "../../cli/fake-io.ts";
+import { read } from "../../trace/helpers.ts";
+import { linesOf } from "../explain/build-trace.ts";
+import { configOf, logsOf, traced } from "../replay/support/trace-logs.ts";
+import { checkCaptions } from "./check-captions.ts";
+import { captionsOf, type Explained, explainLines, findExplanationFaults } from "./explanation.ts";
+
+async function simulate(flags: string): Promise<TraceLine[]> {
+  return read((await run(argumentsOf(`zk-elect simulate ${flags} --json`))).out);
+}
+
+/** Checks that the explanation is true as it is, and returns the referee's complaints after `change`. */
+function judge(lines: readonly TraceLine[], change: (explained: Explained) => Partial<Explained>): string {
+  const explained = explainLines(lines);
+  expect(findExplanationFaults(explained)).toEqual([]);
+  return findExplanationFaults({ ...explained, ...change(explained) }).join("\n");
+}
+
+const withoutTwoLeaders = ({ answer, steps }: Explained) => ({
+  answer: answer.filter(({ kind }) => kind !== "two-leaders"),
+  steps: steps.filter(({ kind }) => kind !== "two-leaders"),
+});
+
+const slow = (seed: number) => simulate(`--servers 3 --latency 1-600 --seed ${seed}`);
+
+test("a server's vote changes are given in the wrong order", async () => {
+  const lines = await simulate("--servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3 --latency 1-20 --seed 2");
+  const faults = judge(lines, ({ steps, raw }) => {
+    const at = steps.findLastIndex((one) => one.kind === "vote-changed" && one.sids.includes(4));
+    const [last, earlier] = [steps[at], raw.all("vote", 4).find(({ vote }) => vote.leader === 1)];
+    if (last?.kind !== "vote-changed" || !earlier?.was) throw new Error("S4 no longer votes for S1 first");
+    const late: StepStatement = { ...last, sids: [4], vote: earlier.vote, was: [earlier.was], events: [earlier.line] };
+    return { steps: steps.toSpliced(at + 1, 0, late) };
+  });
+  expect(faults).toMatch(/^vote-changed .*each server's changes are in order$/);
+});
+
+test("two LEADING servers are not reported", async () => {
+  const faults = judge(await slow(53), withoutTwoLeaders);
+  expect(faults).toContain("omitted from the answer: two servers were LEADING together");
+  expect(faults).toContain("omitted: 2,3 are LEADING together");
+});
+
+test("an elected server is said to wait for itself", async () => {
+  const faults = judge(await slow(53), ({ steps }) => ({
+    steps: steps.map((one) => {
+      if (one.kind !== "elected" || one.leader !== 3) return one;
+      return { ...one, kind: "follows", sids: [3], leaderState: "LOOKING", observes: false, isCounted: true };
+    }),
+  }));
+  expect(faults).toContain("not true that they chose this other server");
+});
+
+test("the time without a serving leader is not summed up", async () => {
+  const faults = judge(await slow(53), ({ steps }) => ({
+    steps: steps.map((one) => (one.kind === "serves" ? { ...one, afterMs: undefined } : one)),
+  }));
+  expect(faults).toContain("not true that the time until the first leader serves is given");
+});
+
+test("the winner of an election is confused with the final leader", async () => {
+  const lines = await slow(1);
+  const answerNamesS3 = ({ answer }: Explained) => ({
+    answer: answer.map((one) => (one.kind === "leads" ? { ...one, leader: 3 } : one)),
+  });
+  expect(judge(lines, answerNamesS3)).toContain("not true that it is the leader at the end");
+  const stepsEndWithS3 = ({ steps }: Explained) => ({
+    steps: steps.filter((one) => one.kind !== "elected" || one.leader === 3),
+  });
+  expect(judge(lines, stepsEndWithS3)).toContain("omitted: S2 becomes LEADING");
+});
+
+test("a wait that restarted is given as one long wait", async () => {
+  const faults = judge(await slow(1), ({ text }) => ({
+    text: text.replace(/The 200 ms wait .*? so it takes 541 ms/, "They wait 541 ms for a better vote"),
+  }));
+  expect(faults).toContain("not true that a wait is about as long as finalizeWait");
+});
+
+test("a crash is reported that is not in the input", async () => {
+  const lines = await simulate("--servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,1 --leader 3 --fail 3,5");
+  const faults = judge(lines, ({ text }) => ({ text: `${text} A server had written that epoch and crashed.` }));
+  expect(faults).toContain("not true that a crash during synchronization is in the trace");
+});
+
+test("a caption counts the follower of another leader, or takes cut-off servers for down", () => {
+  const lines = linesOf(builtin("partition") as Cluster);
+  const captions = captionsOf(lines);
+  expect(checkCaptions(captions, lines)).toEqual([]);
+  const withS2 = captions.map((one) => (one.kind === "leading" ? { ...one, followers: [2, 3, 4] } : one));
+  expect(checkCaptions(withS2, lines).join()).toContain("not true that the followers follow it");
+  const miscounted = captions.map((one) => (one.kind === "looking" ? { ...one, sids: [1, 2, 3, 4, 5] } : one));
+  expect(checkCaptions(miscounted, lines).join()).toContain("not true that exactly these are LOOKING");
+});
+
+test("a server whose log starts later is called down, or said not to lead", async () => {
+  const logs = logsOf("leader-crash");
+  const tail = (file: string) => {
+    const text = logs[file] ?? "";
+    return text.slice(text.lastIndexOf("\n", text.lastIndexOf("Peer state changed: leading")) + 1);
+  };
+  const cut = { ...logs, "zookeeper-5.log": tail("zookeeper-5.log") };
+  const { lines } = await traced(cut, { config: configOf("leader-crash") });
+  const notLeading = ({ steps }: Explained) => ({
+    steps: steps.map((one) =>
+      one.kind === "follows" && one.leader === 5 ? { ...one, leaderState: "DOWN" as const } : one,
+    ),
+  });
+  expect(judge(lines, notLeading)).toContain("not true that the chosen server was in this state");
+  const nobodyLeads = ({ answer }: Explained) => ({
+    answer: [{ kind: "no-leader", why: "other", events: answer[0]?.events ?? [] } as const],
+  });
+  expect(judge(lines, nobodyLeads)).toContain("not true that the trace names no leader");
+});
+
+test("logs with two leaders are explained with one", async () => {
+  const { lines } = await traced(logsOf("deposed-leader"), { config: configOf("deposed-leader") });
+  expect(judge(lines, withoutTwoLeaders)).toContain("omitted from the answer: two servers were LEADING together");
+});
