@@ -167,6 +167,6 @@ test("the explanation of a node that needs no other node uses the singular", asy
   for (const command of ["simulate", "explain"]) {
     const { out } = await program([command, ...flags.split(" ")]);
     expect(out.replace(/\s+/g, " ")).toContain("S2 sees no other master-eligible node, and one is enough.");
-    expect(out).not.toMatch(/1 must see|1 join /);
+    expect(out).not.toMatch(/1 must see|\b1 votes/);
   }
 });

@@ -20,7 +20,7 @@ test("after a cold start, the leader stored in ZooKeeper is not reported as havi
     .filter(({ kind }) => kind === "changed")
     .map((fact) => presenter.words("en")["changed"]?.(fact as never));
   expect(texts[0]).toContain("ZooKeeper still names S");
-  expect(texts.join()).not.toContain("goes on leading");
+  expect(texts.join()).not.toContain("remains the leader");
   const later = presenter.explain(traceOf(fails)).parts.flatMap(({ told }) => told.map(({ fact }) => fact));
   expect(later.filter((fact) => fact.kind === "changed" && fact.fromBefore)).toEqual([]);
 });
@@ -49,7 +49,7 @@ test("two leaders of one partition have separate records, and a commit by one do
     clusterOf([9, 9, 9], [at({ kind: "partition", groups: [[1], [2, 3]] }), at({ kind: "write", count: 2 })], 1),
   );
   expect(said(trace)[1]?.join(" ")).toContain(
-    "4 records are appended to 1 partition, which has two leaders, each with records of its own. All in-sync replicas have fetched 2 of them",
+    "4 records are appended to 1 partition, which has two leaders, each with its own records. All in-sync replicas have fetched 2 of them",
   );
 });
 
@@ -67,7 +67,7 @@ test("a partition without a leader is not described as keeping its leader", () =
   const steps = [at({ kind: "fail", sids: [2] }), at({ kind: "command", name: "preferred-election", argument: true })];
   const trace = traceOf(clusterOf([9, 9, 9], steps), { partitions });
   expect(said(trace)[1]?.[0]).toBe(
-    "b has no leader still: the preferred replica is not live (PreferredReplicaPartitionLeaderSelector).",
+    "b still has no leader: the preferred replica is not live (PreferredReplicaPartitionLeaderSelector).",
   );
   // The story ends with such an election: it says when Kafka holds one by itself.
   expect(said(trace)[1]?.slice(1)).toEqual([expect.stringContaining("auto.leader.rebalance.enable")]);
@@ -87,18 +87,16 @@ test("a broker can restart after a controlled shutdown", () => {
 test("a stale controller is reported, with how long it stays stale", () => {
   const steps = [at({ kind: "partition", groups: [[1], [2, 3]] }), at({ kind: "heal" })];
   const [first, second] = said(traceOf(clusterOf([9, 9, 9], steps)));
-  expect(first).toContain(
-    "S1 does not hear of it: it still takes itself for the controller, of epoch 1, until step 2.",
-  );
-  expect(second?.join()).not.toContain("does not hear of it");
+  expect(first).toContain("S1 does not know this: it still considers itself the controller of epoch 1, until step 2.");
+  expect(second?.join()).not.toContain("does not know this");
 });
 
 test("a paused controller counts as stale from when it resumes until it learns of its successor", () => {
   const steps = [at({ kind: "pause", sids: [1] }), at({ kind: "resume", sids: [1] })];
   const [first, second] = said(traceOf(clusterOf([9, 9, 9], steps)));
-  expect(first?.join()).toMatch(/For \d+ ms nobody was the controller\./);
-  expect(first?.join()).not.toContain("still takes itself for the controller");
-  expect(second?.join()).toMatch(/S1 .* still takes itself for the controller, of epoch 1, for \d+ ms\./);
+  expect(first?.join()).toMatch(/There was no controller for \d+ ms\./);
+  expect(first?.join()).not.toContain("still considers itself the controller");
+  expect(second?.join()).toMatch(/S1 .* still considers itself the controller of epoch 1, for \d+ ms\./);
 });
 
 test("the time without a controller matches the figure in a comparison", () => {
@@ -106,7 +104,7 @@ test("the time without a controller matches the figure in a comparison", () => {
   const times = new LeadershipTimes(1);
   for (const event of trace.events) times.add(event);
   const { withoutMs } = times.finish(trace.result?.t ?? 0);
-  expect(said(trace)[0]).toContain(`For ${withoutMs} ms nobody was the controller.`);
+  expect(said(trace)[0]).toContain(`There was no controller for ${withoutMs} ms.`);
 });
 
 test("each batch of RPCs is reported when it is sent, with whether it was still in transit", () => {
@@ -114,23 +112,23 @@ test("each batch of RPCs is reported when it is sent, with whether it was still 
   const steps = [at({ kind: "command", name: "reassign", argument: { a: [3] } })];
   const told = said(traceOf(clusterOf([9, 9, 9], steps), { partitions }))[0]?.filter((text) => text?.includes("RPC"));
   expect(told).toEqual([
-    "Controller S1 tells the brokers by RPC, with controller epoch 1: LeaderAndIsr to S1, S2, S3 and UpdateMetadata to S1, S2, S3.",
-    "Controller S1 tells the brokers by RPC, with controller epoch 1: LeaderAndIsr to S3, UpdateMetadata to S1, S2, S3 and StopReplica to S1, S2.",
+    "Controller S1 sends RPCs with controller epoch 1: LeaderAndIsr to S1, S2, S3 and UpdateMetadata to S1, S2, S3.",
+    "Controller S1 sends RPCs with controller epoch 1: LeaderAndIsr to S3, UpdateMetadata to S1, S2, S3 and StopReplica to S1, S2.",
   ]);
   const cut = [at({ kind: "command", name: "reassign", argument: { a: [3] } }, 4), at({ kind: "fail", sids: [1] })];
   expect(said(traceOf(clusterOf([9, 9, 9], cut), { partitions }))[0]?.join()).toContain(
-    "All of this is still on its way when the step ends.",
+    "They are still in transit when the step ends.",
   );
 });
 
 test("a broker that is down but has a session can be chosen as leader, and a reassignment to it does not finish", () => {
   const cluster = clusterOf([9, 9, 9], [at({ kind: "fail", sids: [1, 2] })]);
   expect(said(traceOf(cluster))[0]?.join()).toContain(
-    "S2 does not run, but its session has not expired yet: to ZooKeeper it is live.",
+    "S2 is not running, but its session has not expired yet, so it still counts as live.",
   );
   const steps = [at({ kind: "fail", sids: [3] }), at({ kind: "command", name: "reassign", argument: { a: [3, 2] } })];
   const moved = said(traceOf(clusterOf([9, 9, 9], steps), { partitions: [{ name: "a", replicas: [1, 2] }] }));
-  expect(moved[1]?.join()).toContain("S3 does not run: the move cannot end before it is back and in sync.");
+  expect(moved[1]?.join()).toContain("S3 is not running: the reassignment cannot finish until it is back and in sync.");
 });
 
 test("a record that its leader commits in a later step is not reported as lost", () => {
@@ -144,5 +142,5 @@ test("a record that its leader commits in a later step is not reported as lost",
 
 test("a write that no partition leader accepts is reported", () => {
   const steps = [at({ kind: "fail", sids: [3] }, 2000), at({ kind: "write", count: 1 })];
-  expect(said(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain("Nobody takes what clients write");
+  expect(said(traceOf(clusterOf([9, 9, 9], steps, 3)))[1]?.join(" ")).toContain("Client writes are not accepted");
 });

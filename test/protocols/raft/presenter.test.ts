@@ -270,7 +270,7 @@ test("a write that a later step commits is not reported as lost", async () => {
   expect((await writtenIn(alone)).join()).toContain("2 are needed; not committed.");
   // The next leader has it, and commits it with the first entry of its own term.
   expect((await writtenIn([{ write: { n: 1, reach: [2] } }, { fail: [3] }])).join()).toContain(
-    "S2 and S3 have it, 2 of 3, but S3 does not hear so; committed only in step 2.",
+    "S2 and S3 have it, 2 of 3, but S3 gets no confirmation; committed only in step 2.",
   );
 });
 

@@ -70,7 +70,7 @@ test("no shares are reported if all creates failed", async () => {
   const spread = parts[1]?.find(({ kind }) => kind === "spread") as never;
   expect(spread).toEqual({ kind: "spread", won: [], tried: 4, refused: 4 });
   const say = (language: "en" | "zh-CN") => znodeRace.presenter.words(language)["spread"]?.(spread);
-  expect(say("en")).toBe("All partitions together: 4 creates were tried, all in vain.");
+  expect(say("en")).toBe("All partitions together: 4 creates were tried, and all failed.");
   expect(say("zh-CN")).toBe("所有分区合计：尝试创建 4 次，全部失败。");
 });
 
@@ -85,7 +85,7 @@ test("a table mentions deleted znodes only if the session had some", async () =>
   const blocks = JSON.stringify(
     znodeRace.presenter.section(section as never, trace as never, "en", { arrow: "→" } as never),
   );
-  expect(blocks).toContain("session of S1 expires, its znode goes");
+  expect(blocks).toContain("session of S1 expires, its znode is deleted");
   expect(blocks).toContain('session of S3 expires"');
 });
 

@@ -33,56 +33,57 @@ export const en: CuratorFullMessages = {
     ...sessions,
     leads: ({ leader, znode, inTurns }) =>
       inTurns
-        ? `S${leader} has the turn: its znode ${znode} is the lowest in line. After its turn it ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.`
-        : `S${leader} leads: its znode ${znode} is the lowest in line. Nothing is voted on, and neither sid nor zxid counts: who came first leads.`,
+        ? `S${leader} has the turn: its znode ${znode} is the lowest in the queue. After its turn it ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.`
+        : `S${leader} leads: its znode ${znode} is the lowest in the queue. There is no vote, and neither sid nor zxid counts: the first server to arrive leads.`,
     nobody: ({ down, empty }) => {
-      if (down) return "Nobody leads: every server is down.";
+      if (down) return "There is no leader: every server is down.";
       return empty
-        ? "Nobody leads: nobody stands in line any more."
-        : "Nobody leads: whoever has the lowest znode is not there, or does not believe that it leads.";
+        ? "There is no leader: the queue is empty."
+        : "There is no leader: the owner of the lowest znode is unavailable, or does not consider itself the leader.";
     },
     line: ({ sids }) =>
-      `In line at the start: ${serversInOrder(sids)}. ${pluralForm(sids, "It watches nobody.", "The first leads, every other watches only the one before it.")}`,
+      `The queue at the start: ${serversInOrder(sids)}. ${pluralForm(sids, "It watches no other server.", "The first server leads, and each of the others watches only the one before it.")}`,
     woken({ gone, woken, asleep }) {
-      if (woken.length === 0) return `The znode of S${gone} went, and no watch fired: nobody stood behind it.`;
+      if (woken.length === 0)
+        return `The znode of S${gone} was deleted, and no watch fired: no server was queued behind it.`;
       const rest = asleep === 0 ? "" : `; ${others(asleep)} not woken`;
-      return `The znode of S${gone} went: ${woken.length === 1 ? "1 watch" : `${woken.length} watches`} fired, and woke ${servers(woken)}, next in line${rest}.`;
+      return `The znode of S${gone} was deleted: ${woken.length === 1 ? "1 watch" : `${woken.length} watches`} fired, and woke ${servers(woken)}, next in line${rest}.`;
     },
     first: ({ sid, since, znode }) =>
-      `S${sid} read the line, found its own ${znode} the lowest, and leads, ${since} ms into this step.`,
-    behind: ({ sid, behind }) => `S${sid} read the line and set its watch on S${behind}, the one before it.`,
+      `S${sid} read the queue, found that its own ${znode} is the lowest, and took over ${since} ms into this step.`,
+    behind: ({ sid, behind }) => `S${sid} read the queue and set its watch on S${behind}, the one before it.`,
     stopped: ({ sid, since, silence }) =>
-      `S${sid} stopped leading by itself, ${since} ms into this step: it had heard nothing of ZooKeeper for ${silence} ms, two thirds of the session timeout (SUSPENDED).`,
+      `S${sid} stopped leading by itself, ${since} ms into this step: it had heard nothing from ZooKeeper for ${silence} ms, two thirds of the session timeout (SUSPENDED).`,
     "led-on": ({ sid, ms }) =>
-      `S${sid} went on as the leader for ${ms} ms after its pause: its own threads run again before Curator's has told it that the connection is SUSPENDED. ${ms} ms is what the simulation takes; how long it really is depends on the machine (Curator's Tech Note 10).`,
+      `S${sid} remained the leader for ${ms} ms after its pause: its own threads resume before Curator reports that the connection is SUSPENDED. The simulation assumes ${ms} ms; the real delay depends on the machine (Curator's Tech Note 10).`,
     closed: ({ sid, led }) =>
       led
-        ? `S${sid} closed its latch: its znode went at once, and with it its leadership. It stands no longer (OBSERVING).`
-        : `S${sid} closed, and left the line: it stands no longer (OBSERVING).`,
+        ? `S${sid} closed its latch: its znode was deleted at once, which ended its leadership. It is no longer a candidate (OBSERVING).`
+        : `S${sid} closed and left the queue: it is no longer a candidate (OBSERVING).`,
     turns({ order, ms, holds, inTurns }) {
       const last =
-        holds === null ? "" : ` The simulation lets the last turn, that of S${holds}, go on until something happens.`;
-      return `In turns of ${ms} ms: ${serversInOrder(order)}. Each lets the next in and ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.${last}`;
+        holds === null ? "" : ` In the simulation, S${holds}'s last turn continues until something else happens.`;
+      return `In turns of ${ms} ms: ${serversInOrder(order)}. Each server hands over to the next and ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.${last}`;
     },
     keeps: () =>
-      "Since Curator 5.4 (CURATOR-644) a latch that reconnects in the same session keeps its znode and its place; before, it made a new one at the end of the line. This simulation does as 5.9 does.",
+      "Since Curator 5.4 (CURATOR-644) a latch that reconnects in the same session keeps its znode and its place; before that, it created a new one at the end of the queue. The simulation follows 5.9.",
     policy: () =>
-      "A latch stops leading when its connection is SUSPENDED, though its session may live on; with SessionConnectionStateErrorPolicy it leads until it is LOST, its session over. When ZooKeeper's own ensemble elects a new leader, every connection breaks for a moment, and every latch is suspended.",
+      "A latch stops leading when its connection is SUSPENDED, although its session may still be alive. With SessionConnectionStateErrorPolicy it leads until its session expires (LOST). When ZooKeeper's own ensemble elects a new leader, every connection breaks for a moment, and every latch is suspended.",
     listener: () =>
-      "A selector stops leading by itself only if its listener throws CancelLeadershipException, as one that extends LeaderSelectorListenerAdapter does; and then takeLeadership is merely interrupted. Who implements LeaderSelectorListener directly, or swallows the interrupt, goes on leading beside the next one.",
+      "A selector stops leading by itself only if its listener throws CancelLeadershipException, as one that extends LeaderSelectorListenerAdapter does. Even then, takeLeadership is only interrupted. Code that implements LeaderSelectorListener directly, or swallows the interrupt, keeps leading alongside the next leader.",
     timeout: ({ ms }) =>
-      `The session timeout is ${ms} ms here. Curator asks for 60000 by default, and a ZooKeeper server grants 2 to 20 of its ticks: 4000 to 40000 with tickTime 2000. A shorter one finds a crash sooner, and takes more pauses for one.`,
+      `The session timeout is ${ms} ms here. Curator asks for 60000 by default, and a ZooKeeper server grants 2 to 20 of its ticks: 4000 to 40000 with tickTime 2000. A shorter timeout detects a crash sooner, but mistakes more pauses for crashes.`,
     names: ({ znode }) =>
-      `Real names are longer: _c_<uuid>-${znode}. The number at their end alone says who is first; sorted by name, as ls may show them, they stand in another order.`,
+      `Real names are longer: _c_<uuid>-${znode}. Only the number at the end determines the order. Sorting by name, as ls may do, gives a different order.`,
     container: () =>
       "Curator 5 needs ZooKeeper 3.5 or later. The parent of the znodes is a container znode there, which ZooKeeper deletes once it is empty.",
     rounds: ({ inTurns }) =>
       inTurns === "again"
-        ? "With autoRequeue, which is on here and in Curator only when it is asked for, a LeaderSelector gives every turn a fresh znode at the end of the line. The simulation stops passing the turn on when each has had one in a step; a real one never does."
-        : "Without autoRequeue each has one turn, and then stands no longer (OBSERVING). Here it is on unless a description says otherwise; in Curator it is off.",
+        ? "With autoRequeue (on by default here, but off in Curator), a LeaderSelector creates a new znode at the end of the queue for every turn. The simulation stops rotating once every server has had a turn in a step; a real selector never stops."
+        : "Without autoRequeue each server has one turn, and is then no longer a candidate (OBSERVING). autoRequeue is on by default here, but off in Curator.",
   },
   above: (inTurns) => [
-    `Each has a znode in ZooKeeper, in the order in which they came. The first in line leads${inTurns ? " for one turn, then queues again at the end" : ""}; every other watches only the one before it.`,
+    `Each server queues with a znode in ZooKeeper. The first in line leads${inTurns ? " for one turn, then queues again at the end" : ""}; each of the others watches only the one before it.`,
   ],
   decides: "the first in line",
   table: {
@@ -104,7 +105,7 @@ export const en: CuratorFullMessages = {
         case "deleted":
           return "znode deleted";
         case "created":
-          return "joins the line";
+          return "joins the queue";
         case "watches":
           return `watches S${happening.sid}`;
       }

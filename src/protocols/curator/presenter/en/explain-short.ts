@@ -27,39 +27,39 @@ export const en: CuratorShortMessages = {
     step: ({ action }) => sessions.step(action, closes(action.command)),
     leads: ({ leader, inTurns }) =>
       inTurns
-        ? `S${leader} leads: it is its turn. Who stands first in line leads, and ${inTurns === "again" ? "queues again at the end" : "leaves the line"} after its turn.`
-        : `S${leader} leads: it is first in line. Who came first leads; nobody votes, and neither sid nor zxid counts.`,
+        ? `S${leader} leads: it is its turn. The first server in the queue leads, and ${inTurns === "again" ? "queues again at the end" : "leaves the queue"} after its turn.`
+        : `S${leader} leads: it is first in line. The first server to arrive leads. There is no vote, and neither sid nor zxid counts.`,
     line: ({ sids }, isNew) =>
       isNew("line")
-        ? `The line was ${serversInOrder(sids)}${pluralForm(sids, "", ": the first leads, and every other watches only the one before it")}.`
+        ? `The queue was ${serversInOrder(sids)}${pluralForm(sids, "", ": the first leads, and each of the others watches only the one before it")}.`
         : undefined,
     woken({ gone, woken, asleep }, isNew) {
-      if (woken.length === 0) return `Nobody stood behind S${gone}, so nobody is woken.`;
+      if (woken.length === 0) return `No server was queued behind S${gone}, so none is woken.`;
       const rest =
         asleep === 0 || !isNew("herd")
           ? ""
-          : `, and not the ${asleep === 1 ? "other one" : `${asleep} others`}: no herd`;
-      return `S${gone}'s znode is gone: that wakes ${servers(woken)}, next in line${rest}.`;
+          : `, but not the ${asleep === 1 ? "other one" : `${asleep} others`} (no herd effect)`;
+      return `S${gone}'s znode is deleted, which wakes ${servers(woken)}, next in line${rest}.`;
     },
     first: ({ sid }) => `S${sid} is first in line now, and leads.`,
     behind: ({ sid, behind }) => `S${sid} watches S${behind} from now on.`,
     stopped: ({ sid, silence }) =>
-      `S${sid} stops leading by itself when it has heard nothing of ZooKeeper for ${formatThousands(silence)} ms, two thirds of the session timeout (SUSPENDED).`,
+      `S${sid} stops leading by itself when it has heard nothing from ZooKeeper for ${formatThousands(silence)} ms, two thirds of the session timeout (SUSPENDED).`,
     "led-on": ({ sid }) =>
-      `S${sid} still takes itself for the leader, until Curator tells it that the connection is SUSPENDED; how soon depends on the machine.`,
+      `S${sid} still considers itself the leader until Curator reports that the connection is SUSPENDED; the delay depends on the machine.`,
     closed: ({ sid, led }) =>
       led
-        ? `S${sid}'s znode goes at once: no session has to expire.`
-        : `S${sid}'s znode goes at once, and it leaves the line.`,
+        ? `S${sid}'s znode is deleted at once: no session has to expire.`
+        : `S${sid}'s znode is deleted at once, and it leaves the queue.`,
     turns: ({ order, ms, inTurns }, isNew) =>
       isNew("turns")
-        ? `Turns of ${formatThousands(ms)} ms: ${serversInOrder(order)}; who is done ${inTurns === "again" ? "queues again at the end" : "leaves the line"}.`
+        ? `Turns of ${formatThousands(ms)} ms: ${serversInOrder(order)}; after its turn, each server ${inTurns === "again" ? "queues again at the end" : "leaves the queue"}.`
         : `Turns: ${serversInOrder(order)}.`,
     keeps: () => undefined,
     policy: () => undefined,
     listener: ({ interrupted }) =>
       interrupted
-        ? "A selector stops so only if its listener throws CancelLeadershipException, as LeaderSelectorListenerAdapter does, and takeLeadership heeds the interrupt; else it leads on beside the next one."
+        ? "A selector stops like this only if its listener throws CancelLeadershipException, as LeaderSelectorListenerAdapter does, and takeLeadership responds to the interrupt. Otherwise it keeps leading alongside the next leader."
         : undefined,
     timeout: () => undefined,
     names: () => undefined,
@@ -75,9 +75,9 @@ export const en: CuratorShortMessages = {
       case "waits":
         return "in line for another turn";
       case "gone":
-        return "left the line";
+        return "left the queue";
       case "outside":
-        return "not in line";
+        return "not in the queue";
       default:
         return sessions.away(why);
     }

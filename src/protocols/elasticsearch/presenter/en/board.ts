@@ -5,16 +5,16 @@ import type { ZenFact } from "../../explain/facts.ts";
 const givenUp = {
   "master-crashed": () => "its connection broke",
   "master-silent": (tries: number) => `it left ${tries === 1 ? "a ping" : `${tries} pings in a row`} unanswered`,
-  "no-longer-master": () => "it says that it no longer is one",
-  "not-in-cluster": () => "it had taken them out of its cluster",
+  "no-longer-master": () => "it reports that it is no longer master",
+  "not-in-cluster": () => "it had removed them from its cluster",
 };
 
 export const steppedDown = {
   "not-enough-nodes": (have: number, need: number) =>
-    `it has ${plural(have, "master-eligible node")} left, itself counted, and ${need} are needed`,
+    `it has ${plural(have, "master-eligible node")} left, including itself, and ${need} are needed`,
   "failed-to-publish": (have: number, need: number) => `${have} acknowledge its cluster state, and ${need} are needed`,
   "older-state": () => "the other master's cluster state is newer",
-  "told-to": () => "the other master told it to",
+  "told-to": () => "the other master told it to step down",
 };
 
 /** The English messages of Elasticsearch's board. */
@@ -33,21 +33,21 @@ export const en = {
   nobody: "too few",
 
   needed: (eligible: number, need: number, byVersion: boolean) =>
-    `${plural(eligible, "master-eligible node")}; ${need === 1 ? "one alone is enough" : `${need} must see each other`} (minimum_master_nodes). Who has no master pings the others: ${byVersion ? "the newest cluster state wins; of equals, the lowest id" : "the lowest id wins"}.`,
+    `${plural(eligible, "master-eligible node")}; ${need === 1 ? "one is enough" : `${need} must see each other`} (minimum_master_nodes). A node without a master pings the others: ${byVersion ? "the newest cluster state wins, then the lowest id" : "the lowest id wins"}.`,
 
   reasons: {
     lost: ({ sids, master, why, afterMs, tries }) =>
       why === "no-longer-master"
         ? undefined
-        : `${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up master S${master}${afterMs === 0 ? "" : ` after ${duration(afterMs)}`}: ${givenUp[why](tries)}.`,
+        : `${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up on master S${master}${afterMs === 0 ? "" : ` after ${duration(afterMs)}`}: ${givenUp[why](tries)}.`,
     "stepped-down"({ sid, why, have, need }, isNew) {
       if (why === "not-enough-nodes") isNew("too few");
-      return `S${sid} is master no longer: ${steppedDown[why](have, need)}.`;
+      return `S${sid} is no longer master: ${steppedDown[why](have, need)}.`;
     },
     round({ sids, sees, versions, chosen, why, need }, isNew) {
       if (why === "too-few") {
         if (!isNew("too few")) return undefined;
-        return `${shortServers(sids)} ${pluralForm(sids, "sees", "see")} ${plural(sees.length, "master-eligible node")}, ${need} are needed: nobody is chosen.`;
+        return `${shortServers(sids)} ${pluralForm(sids, "sees", "see")} ${plural(sees.length, "master-eligible node")}, but ${need} are needed: no master is chosen.`;
       }
       if (chosen === null || why === "unreachable" || !isNew(`${why} ${chosen}`)) return undefined;
       if (why === "named")
@@ -60,12 +60,12 @@ export const en = {
         : `S${chosen} has the newest cluster state, version ${newest}, of ${shortServers(sees)}, which see each other.`;
     },
     "another-master": ({ sid, other, yields }) =>
-      `Masters S${sid} and S${other} hear of each other: S${yields} has to give up.`,
+      `Masters S${sid} and S${other} discover each other: S${yields} must step down.`,
     unaware: ({ masters }) =>
-      `${shortServers(masters)} never hear of each other: a master pings only the nodes of its own cluster.`,
+      `${shortServers(masters)} never discover each other: a master pings only the nodes of its own cluster.`,
     overlap: ({ need, majority, eligible }, isNew) =>
       need < majority && isNew("split brain")
-        ? `minimum_master_nodes is ${need}: two sides had enough. With ${majority}, more than half of ${eligible}, only one could have.`
+        ? `minimum_master_nodes is ${need}: two sides had enough nodes. With ${majority}, more than half of ${eligible}, only one side could elect a master.`
         : undefined,
   } as ShortFactMessages<ZenFact>,
 };

@@ -17,20 +17,20 @@ function side({ master, nodes: its }: Side): string {
 const lost: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number) => string> = {
   "master-crashed": () => "its connection broke",
   "master-silent": (count) => `it left ${tries(count)} unanswered`,
-  "no-longer-master": () => "it says that it no longer is one",
-  "not-in-cluster": () => "it had taken them out of the cluster",
+  "no-longer-master": () => "it reports that it is no longer master",
+  "not-in-cluster": () => "it had removed them from the cluster",
 };
 
 const again: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number) => string> = {
-  refused: (chosen) => `S${chosen}, which is not master, refuses to let them in`,
+  refused: (chosen) => `S${chosen} is not master and refuses the join`,
   "no-answer": (chosen) => `S${chosen} does not answer in time`,
-  crashed: (chosen) => `S${chosen} crashes before it lets them in`,
-  "too-few-joins": () => "too few join in time",
-  "failed-to-publish": () => "too few acknowledge the cluster state",
+  crashed: (chosen) => `S${chosen} crashes before it accepts the join`,
+  "too-few-joins": () => "too few nodes join in time",
+  "failed-to-publish": () => "too few nodes acknowledge the cluster state",
 };
 
 const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (have: number, need: number) => string> = {
-  "not-enough-nodes": (have, need) => `of the master-eligible nodes it has ${have} left, and ${need} are needed`,
+  "not-enough-nodes": (have, need) => `it has only ${have} of the master-eligible nodes left, and ${need} are needed`,
   "failed-to-publish": (have, need) => `its cluster state is acknowledged by ${have}, and ${need} are needed`,
   "older-state": () => "the other master's cluster state is newer",
   "told-to": () => "the other master told it to rejoin",
@@ -45,30 +45,30 @@ const facts: FactMessages<ZenFact> = {
     const which =
       sees.length === 1
         ? "it sees no other master-eligible node"
-        : `of the master-eligible nodes that it saw (${serverList(sees)}), it has ${rule}`;
-    return `S${sid} is master: ${which}. Of ${eligible} such nodes ${need} ${pluralForm(need, "is", "are")} needed; ${have === 1 ? "it alone was enough" : `${have} were for it, itself counted: a join is a vote`}.`;
+        : `among the master-eligible nodes that it saw (${serverList(sees)}), it has ${rule}`;
+    return `S${sid} is master: ${which}. ${need} of ${eligible} such nodes ${pluralForm(need, "is", "are")} needed; ${have === 1 ? "its own vote was enough" : `it got ${have} votes, including its own (a join counts as a vote)`}.`;
   },
   stays: ({ sid, nodes: its }) =>
-    `S${sid} still is master, as before the first step, with ${shortServers(its)}; while there is a master, nobody is elected.`,
+    `S${sid} is still master, with ${shortServers(its)} in its cluster. No election is held while there is a master.`,
   two: ({ sides, need, majority }) =>
-    `There are ${sides.length} masters at once: ${sides.map(side).join("; ")}. minimum_master_nodes is ${need}, so each side had enough; ${majority} would have allowed only one.`,
+    `There are ${sides.length} masters at once: ${sides.map(side).join("; ")}. minimum_master_nodes is ${need}, so each side had enough nodes; ${majority} would have allowed only one master.`,
   nobody: ({ most, need, eligible }) =>
     most >= need
-      ? "Nobody is master, although enough master-eligible nodes see each other; they had not agreed on one at the end."
-      : `Nobody is master: ${need} of the ${eligible} master-eligible nodes are needed, and none sees more than ${most}, itself counted.`,
+      ? "There is no master: enough master-eligible nodes see each other, but they had not agreed on one by the end."
+      : `There is no master: ${need} of the ${eligible} master-eligible nodes are needed, and none sees more than ${most}, including itself.`,
 
   step: ({ number, of, action }) => tables.step(number, of, action),
   started: ({ sids }) =>
     `${shortServers(sids)} ${pluralForm(sids, "starts", "start")}, and ${pluralForm(sids, "looks", "look")} for a master.`,
   lost: ({ sids, master, why, afterMs, tries: count }) =>
-    `${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up master S${master} ${after(afterMs)}: ${lost[why](count)}.`,
+    `${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up on master S${master} ${after(afterMs)}: ${lost[why](count)}.`,
   removed: ({ master, nodes: gone, why, afterMs, tries: count }) =>
-    `Master S${master} takes ${shortServers(gone)} out of its cluster ${after(afterMs)}: ${
+    `Master S${master} removes ${shortServers(gone)} from its cluster ${after(afterMs)}: ${
       why === "crashed"
         ? `${pluralForm(gone, "its connection", "their connections")} broke`
         : `${tries(count)} went unanswered`
     }.`,
-  "stepped-down": ({ sid, why, have, need }) => `S${sid} no longer is master: ${steppedDown[why](have, need)}.`,
+  "stepped-down": ({ sid, why, have, need }) => `S${sid} is no longer master: ${steppedDown[why](have, need)}.`,
   round: (fact) => {
     const { sids, sees, masters, need, chosen, why, times } = fact;
     const often = times > 1 ? ` ${times} times` : "";
@@ -76,40 +76,40 @@ const facts: FactMessages<ZenFact> = {
     const seen = sees.length === 0 ? "no master-eligible node" : serverList(sees);
     switch (why) {
       case "named":
-        return `${who}: others name ${masters.length === 1 ? `master S${chosen}` : `the masters ${shortServers(masters)}, of whom S${chosen} has the lowest id`}, so ${pluralForm(sids, "it joins", "they join")} that one.`;
+        return `${who}: other nodes report ${masters.length === 1 ? `master S${chosen}` : `the masters ${shortServers(masters)}, of which S${chosen} has the lowest id`}, so ${pluralForm(sids, "it joins", "they join")} that one.`;
       case "unreachable":
-        return `${who}: others name master S${chosen}, which does not answer, so ${pluralForm(sids, "it pings", "they ping")} again.`;
+        return `${who}: other nodes report master S${chosen}, which does not answer, so ${pluralForm(sids, "it pings", "they ping")} again.`;
       case "first":
-        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen}: ${sees.length}, and ${need} ${pluralForm(need, "is", "are")} needed. The first is S${chosen}: ${pluralForm(sids, "it chooses", "they choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : chosen}.`;
+        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen}: ${sees.length}, and ${need} ${pluralForm(need, "is", "are")} needed. The best candidate is S${chosen}: ${pluralForm(sids, "it chooses", "they choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : `S${chosen}`}.`;
       case "too-few":
-        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen}: ${sees.length}, and ${need} are needed. Nobody is chosen; ${pluralForm(sids, "it pings", "they ping")} again.`;
+        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen}: ${sees.length}, and ${need} are needed. No master is chosen; ${pluralForm(sids, "it pings", "they ping")} again.`;
     }
   },
   again: ({ sids, chosen, why }) =>
     `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} again: ${again[why](chosen)}.`,
   elected: ({ sid, have, need, afterMs }) =>
-    `S${sid} is master ${after(afterMs)}: ${have} ${pluralForm(have, "is", "are")} for it, itself counted, ${need} ${pluralForm(need, "is", "are")} needed, and as many have acknowledged its cluster state.`,
+    `S${sid} is master ${after(afterMs)}: it has ${have} ${pluralForm(have, "vote", "votes")} including its own, ${need} ${pluralForm(need, "is", "are")} needed, and enough nodes have acknowledged its cluster state.`,
   joined: ({ sids, master }) => `${shortServers(sids)} ${pluralForm(sids, "follows", "follow")} master S${master}.`,
   "another-master": ({ sid, other, version, otherVersion, yields }) =>
-    `Master S${sid} is pinged by another master, S${other}, three times. Their cluster states are ${version} and ${otherVersion}: S${yields} has the ${version === otherVersion ? "same, and is the one told" : "older, and is"} to give up.`,
+    `Master S${sid} is pinged by another master, S${other}, three times. Their cluster state versions are ${version} and ${otherVersion}: S${yields} must step down, because ${version === otherVersion ? "on a tie the sender of the pings does" : "its state is older"}.`,
   sides: ({ sides }) => {
-    if (sides.length === 0) return "Nobody is master.";
+    if (sides.length === 0) return "There is no master.";
     const [only] = sides;
     if (only && sides.length === 1) {
       const others = without(only.nodes, only.master);
-      return `S${only.master} is master${others.length === 0 ? ", and alone" : `; ${shortServers(others)} ${pluralForm(others, "follows", "follow")}`}.`;
+      return `S${only.master} is master${others.length === 0 ? ", with no followers" : `; ${shortServers(others)} ${pluralForm(others, "follows", "follow")}`}.`;
     }
     return `${sides.length} masters: ${sides.map(side).join("; ")}.`;
   },
 
   unaware: ({ masters }) =>
-    `${shortServers(masters)} stay masters: each pings only the nodes of its own cluster (NodesFaultDetection), and it has taken the others out. A node that looks for a master would hear of both; nobody looks.`,
+    `${shortServers(masters)} stay masters: each pings only the nodes of its own cluster (NodesFaultDetection), and has removed the others. A node looking for a master would find both, but no node is looking.`,
   overlaps: () => "Two masters at once",
   overlap: ({ masters, from, to, cut, need, majority, eligible }) =>
-    `${shortServers(masters)} were master at once from ${from} ms of the whole run ${to === null ? (cut ? "up to the cut" : "to the end") : `to ${to} ms, for ${to - from} ms`}. ${
+    `${shortServers(masters)} were master at once from ${from} ms of the whole run ${to === null ? (cut ? "until the trace ends" : "to the end") : `to ${to} ms, for ${to - from} ms`}. ${
       need < majority
-        ? `minimum_master_nodes is ${need}; with ${majority}, more than half of ${eligible}, two sides of a partition could not both have had enough.`
-        : "One of them had not noticed yet that its nodes were gone; it can change nothing in the cluster without enough of them."
+        ? `minimum_master_nodes is ${need}; with ${majority}, more than half of ${eligible}, two sides of a partition could not both have had enough nodes.`
+        : "One of them had not yet noticed that its nodes were gone. It cannot change the cluster without enough of them."
     }`,
 
   others: () => "Why not the others",
@@ -120,24 +120,24 @@ const facts: FactMessages<ZenFact> = {
       case "paused":
         return "paused";
       case "data-only":
-        return "not master-eligible (an observer here stands for a data-only node)";
+        return "not master-eligible (an observer represents a data-only node here)";
       case "higher-id":
         return `higher id than S${than}`;
       case "older-state":
-        return `older cluster state than that of S${than}; the id is compared only where the versions are equal`;
+        return `older cluster state than that of S${than}; the id is compared only if the versions are equal`;
       case "late":
-        return `not seen when S${than} was elected; now there is a master, and nobody is elected`;
+        return `not seen when S${than} was elected; no election is held while there is a master`;
       case "unseen":
         return `not seen by S${than}`;
     }
   },
 
   today: () =>
-    "This is Zen discovery as in Elasticsearch 5.0 to 6.8. Up to 2.4 a master did not wait until enough nodes had acknowledged its cluster state; in 1.x it did not wait for joins either, and up to 1.3 nodes that had lost their master chose the next from their own list, without a ping. Elasticsearch 7 replaced it: a voting configuration that it keeps up to date itself, terms in which a node votes once, and elections that take the votes of more than half of that configuration (cluster.coordination.Coordinator). There is no minimum_master_nodes any more.",
+    "This is Zen discovery as in Elasticsearch 5.0 to 6.8. Up to 2.4 a master did not wait until enough nodes had acknowledged its cluster state. In 1.x it did not wait for joins either, and up to 1.3, nodes that had lost their master chose the next from their own list, without a ping. Elasticsearch 7 replaced Zen discovery (cluster.coordination.Coordinator). It maintains a voting configuration automatically, each node votes once per term, and a master needs the votes of more than half of that configuration. minimum_master_nodes no longer exists.",
   default: () =>
-    "Elasticsearch itself asked for no number of nodes: with discovery.zen.minimum_master_nodes not set, one was enough, and every side of a partition could have a master of its own. Here the default is what was recommended, more than half of the master-eligible nodes. Who comes first was not always the same: up to 1.3 the lowest id alone (here the option order: id), from 1.4 to 2.4 nodes that had been in the cluster before, since 5.0 the newest cluster state.",
+    "Elasticsearch had no minimum by default: without discovery.zen.minimum_master_nodes, one node was enough, and each side of a partition could have its own master. The default here is the recommended value, more than half of the master-eligible nodes. The ranking changed over time. Up to 1.3 only the lowest id counted (the option order: id here). 1.4 to 2.4 preferred nodes that had been in the cluster before, and 5.0 and later prefer the newest cluster state.",
   "left-out": () =>
-    "Left out: shards and their copies, which is where writes go; without a master, nodes refuse them (discovery.zen.no_master_block). A master that is stopped in order says so, and the election begins at once, as after a crash here. Of two masters that meet, the one that was pinged stayed, however old its cluster state, from 1.4 until a correction of May 2018. Simplified: ids are the sids (real node ids are random texts), and a master's pings stand for those of its nodes to it as well.",
+    "Not simulated: shards and their copies, which receive the writes. Without a master, nodes refuse writes (discovery.zen.no_master_block). A master that shuts down cleanly notifies its nodes, and the election begins at once, as it does after a crash here. From 1.4 until a fix in May 2018, when two masters met, the one that was pinged stayed master, however old its cluster state. Simplified: ids are the sids (real node ids are random strings), and a master's pings also replace its nodes' pings to the master.",
 };
 
 /** Short reasons for a failed attempt, for table cells. */
@@ -168,7 +168,7 @@ export const en = {
   /** Describes what `count` nodes did after a ping round. `event` is undefined if nothing else happened in the step. */
   came: (event: ZenEvent | undefined, count: number): string => {
     const verb = (stem: string) => (count === 1 ? `${stem}s` : stem);
-    if (event === undefined) return `${verb("ping")} on`;
+    if (event === undefined) return `${verb("keep")} pinging`;
     if (event.type === "pinged") return `${verb("ping")} again`;
     if (event.type === "again") return failures[event.why](event.chosen);
     if (event.type !== "state") return "";

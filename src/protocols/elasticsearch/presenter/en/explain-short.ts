@@ -11,17 +11,17 @@ export const en: ShortFactMessages<ZenFact> = {
   master({ sid, sees, newest, alike, need, eligible }) {
     if (sees.length === 1) return `S${sid} is the master: it sees no other master-eligible node, and needs none.`;
     const rule = newest === undefined ? "the lowest id" : `the newest cluster state, version ${newest},`;
-    return `S${sid} is the master: it has ${rule} of ${shortServers(sees)}, which see each other${alike ? " and have equally new cluster states" : ""}. Of ${eligible} master-eligible nodes ${need} ${pluralForm(need, "is", "are")} needed.`;
+    return `S${sid} is the master: it has ${rule} of ${shortServers(sees)}, which see each other${alike ? " and have equally new cluster states" : ""}. ${need} of ${eligible} master-eligible nodes ${pluralForm(need, "is", "are")} needed.`;
   },
-  stays: ({ sid }) => `S${sid} is still the master: while there is one, nobody is elected.`,
+  stays: ({ sid }) => `S${sid} is still the master: no election is held while there is one.`,
   two: ({ sides, need }) =>
     `There are ${sides.length} masters at once, ${shortServers(sides.map(({ master }) => master))}: each side of the split network had the ${plural(need, "node")} that ${pluralForm(need, "is", "are")} needed.`,
   nobody: ({ most, need, eligible }) =>
     most >= need
-      ? "Nobody is master: enough nodes see each other, but they had not agreed on one at the end."
+      ? "There is no master: enough nodes see each other, but they had not agreed on one by the end."
       : need === 1
-        ? "Nobody is master: no master-eligible node is up."
-        : `Nobody is master: ${need} of ${eligible} master-eligible nodes must see each other, and no more than ${most} do.`,
+        ? "There is no master: no master-eligible node is up."
+        : `There is no master: ${need} of ${eligible} master-eligible nodes must see each other, but at most ${most} do.`,
   step: ({ action }) =>
     sentence(
       Array.isArray(action["partition"])
@@ -31,10 +31,11 @@ export const en: ShortFactMessages<ZenFact> = {
   started: () => undefined,
   removed: () => undefined,
   elected: ({ sid, have }) =>
-    have === 1 ? `S${sid} is the master.` : `${have} join S${sid}, itself counted, and it is the master.`,
+    have === 1 ? `S${sid} is the master.` : `S${sid} becomes the master with ${have} votes, including its own.`,
   joined: () => undefined,
   sides: () => undefined,
-  today: () => "Elasticsearch 7 has replaced this: a vote a term, and more than half must vote for the master.",
+  today: () =>
+    "Elasticsearch 7 replaced this: each node votes once per term, and the master needs more than half of the votes.",
   default: () => undefined,
   "left-out": () => undefined,
 };

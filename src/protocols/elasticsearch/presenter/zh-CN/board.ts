@@ -11,7 +11,7 @@ const givenUp = {
 export const steppedDown = {
   "not-enough-nodes": (have: number, need: number) => `连它自己，有 master 资格的节点只剩 ${have} 个，需要 ${need} 个`,
   "failed-to-publish": (have: number, need: number) => `只有 ${have} 个节点确认了它的集群状态，需要 ${need} 个`,
-  "older-state": () => "另一个 master 的集群状态更新",
+  "older-state": () => "另一个 master 的集群状态较新",
   "told-to": () => "另一个 master 要求它退位",
 };
 
@@ -52,7 +52,7 @@ export const zhCN: ZenBoardMessages = {
         ? `互相可见的 ${servers(sees)} 中，S${chosen} 的 id 最小；需要 ${need} 个。`
         : `互相可见的 ${servers(sees)} 中，S${chosen} 的集群状态最新，版本 ${newest}。`;
     },
-    "another-master": ({ sid, other, yields }) => `master S${sid} 和 S${other} 得知对方：S${yields} 必须退位。`,
+    "another-master": ({ sid, other, yields }) => `master S${sid} 和 S${other} 发现了对方：S${yields} 必须退位。`,
     unaware: ({ masters }) => `${servers(masters)} 始终不知道对方：master 只 ping 自己集群里的节点。`,
     overlap: ({ need, majority, eligible }, isNew) =>
       need < majority && isNew("split brain")

@@ -134,7 +134,7 @@ const facts: FactMessages<ZenFact> = {
   default: () =>
     "Elasticsearch 自己并不要求节点数：不设置 discovery.zen.minimum_master_nodes 的话，一个节点就够了，网络分区的每一边都可能有自己的 master。这里的默认值是官方推荐的：有 master 资格的节点的过半数。谁优先，各版本不同：1.3 及更早只看 id，最小的优先（这里的选项 order: id）；1.4 到 2.4，曾经加入过集群的节点优先；从 5.0 起，集群状态最新的优先。",
   "left-out": () =>
-    "没有模拟的：分片及其副本（数据实际写在那里）；没有 master 时，节点会拒绝写入（discovery.zen.no_master_block）。正常停止的 master 会通知其他节点，选举立即开始，与这里的宕机相同。两个 master 相遇时，从 1.4 到 2018 年 5 月的修正为止，留任的总是被 ping 的那个，不管它的集群状态多旧。简化之处：id 用的是 sid（真实的节点 id 是随机文本）；master 对节点的 ping 也代替了节点对 master 的 ping。",
+    "没有模拟的：分片及其副本（数据实际写在那里）；没有 master 时，节点会拒绝写入（discovery.zen.no_master_block）。正常停止的 master 会通知其他节点，选举立即开始，与这里的宕机相同。两个 master 相遇时，从 1.4 到 2018 年 5 月的修正为止，留任的总是被 ping 的那个，不管它的集群状态多旧。简化之处：id 用的是 sid（真实的节点 id 是随机字符串）；master 对节点的 ping 也代替了节点对 master 的 ping。",
 };
 
 const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number) => string> = {

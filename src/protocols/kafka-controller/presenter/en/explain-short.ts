@@ -52,26 +52,29 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
   const instead = was === null ? "" : ` instead of S${was}`;
   const led =
     leader === null
-      ? "nobody leads any more"
+      ? "there is no leader now"
       : was === leader
-        ? `S${leader} ${fromBefore ? "leads, as ZooKeeper has it from before" : "still leads"}`
+        ? `S${leader} ${fromBefore ? "leads, as previously stored in ZooKeeper" : "still leads"}`
         : `S${leader} leads${instead}`;
   const change = `${partitions(which)}: ${led}`;
   if (!isNew(`changed ${reason}`)) return `${change}.`;
   const of = replicas === null ? "the replicas" : `its replicas ${serversInOrder(replicas)}`;
   const rules: Record<Changed["reason"], string> = {
     "in-sync": `, the first of ${of} that is live and in sync`,
-    unclean: `, the first of ${of} that is live: none in sync is, and unclean election is allowed`,
-    "no-isr-live": ": no replica in sync is live, and others may not lead",
+    unclean: `, the first of ${of} that is live: no in-sync replica is live, and unclean election is allowed`,
+    "no-isr-live": ": no in-sync replica is live, and the others may not lead",
     "no-replica-live": `: none of ${of} is live`,
-    "replica-gone": "; the replica that is gone is no longer in sync",
+    "replica-gone": "; the failed replica is no longer in sync",
     preferred: `, the preferred one: the first of ${of}`,
     reassigning: " until the new replicas are in sync",
-    reassigned: was === leader ? "; the old replicas leave" : ": the new replicas are in sync, and the old ones leave",
+    reassigned:
+      was === leader
+        ? "; the old replicas are removed"
+        : ": the new replicas are in sync, and the old ones are removed",
     "shutting-down":
       was === leader
         ? "; the broker that shuts down is no longer in sync"
-        : `, the first of ${of} that is in sync and stays`,
+        : `, the first of ${of} that is in sync and not shutting down`,
   };
   return `${change}${rules[reason]}.`;
 }
@@ -80,12 +83,12 @@ function commandText({ command }: StepAction): string | undefined {
   const given = (command ?? {}) as Readonly<Record<string, unknown>>;
   if (Array.isArray(given["shut-down"])) {
     const sids = given["shut-down"] as number[];
-    return `${servers(sids)} ${pluralForm(sids, "shuts", "shut")} down in order`;
+    return `${servers(sids)} ${pluralForm(sids, "shuts", "shut")} down cleanly`;
   }
-  if (given["preferred-election"]) return "each partition is to go back to its preferred replica, the first one";
+  if (given["preferred-election"]) return "an election is requested for each partition's preferred (first) replica";
   if (!given["reassign"]) return undefined;
   const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
-  return list(moves.map(([name, sids]) => `partition ${name} is to move to ${list(sids.map((sid) => `S${sid}`))}`));
+  return list(moves.map(([name, sids]) => `partition ${name} is reassigned to ${list(sids.map((sid) => `S${sid}`))}`));
 }
 
 /** The English messages of Kafka's short explanation. */
@@ -94,56 +97,56 @@ export const en: KafkaShortMessages = {
   label: (action) => {
     const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;
     if (preferred) return "preferred election";
-    return reassign ? `${Object.keys(reassign).join(", ")} to move` : commandText(action);
+    return reassign ? `reassign ${Object.keys(reassign).join(", ")}` : commandText(action);
   },
   above: (withEpochs) => [
-    "The controller is the broker whose znode is in ZooKeeper; all others watch it.",
-    "It makes the first replica that is live and in sync the leader of a partition.",
-    ...(withEpochs ? ["Each new controller has a higher epoch, and brokers refuse those of a lower one."] : []),
+    "The controller owns the znode /controller in ZooKeeper; all others watch it.",
+    "It picks the first live in-sync replica as each partition's leader.",
+    ...(withEpochs ? ["Each new controller has a higher epoch, and brokers reject any lower epoch."] : []),
   ],
-  partitionLeaders: "Who leads the partitions",
+  partitionLeaders: "Partition leaders",
   partitionsLed: (count) => `How many of the ${count} partitions each broker leads`,
   partition: (leader, inSync) =>
     `${leader === null ? "nobody" : `S${leader}`}${inSync.length === 0 ? "" : ` (in sync: ${orderedLabel(inSync)})`}`,
   facts: {
     step: ({ action }) => sessions.step(action, commandText(action)),
     wonRace: ({ sid, tried, ...end }) =>
-      `S${sid} is the controller: of ${servers(tried)} it was the first to create /controller.${standing(end)}`,
+      `S${sid} is the controller: it was the first of ${servers(tried)} to create /controller.${standing(end)}`,
     alone: ({ sid, ...end }) =>
-      `S${sid} is the controller: it created /controller before anybody else tried.${standing(end)}`,
+      `S${sid} is the controller: it created /controller before any other broker tried.${standing(end)}`,
     stayed: ({ sid, ...end }) =>
-      `S${sid} stays the controller: its session lasts, and with it its znode /controller.${standing(end)}`,
+      `S${sid} stays the controller: its session is alive, so it keeps /controller.${standing(end)}`,
     before: () =>
-      "The controller is the broker that has the znode /controller in ZooKeeper; it alone picks a leader for each partition.",
+      "The controller is the broker that owns the znode /controller in ZooKeeper; it picks the leader of each partition.",
     ended({ sid, how, ms, controller }, isNew) {
-      const gone = controller ? `, and /controller goes with it` : "";
+      const gone = controller ? ", and /controller is deleted" : "";
       if (how === "closed") return `S${sid} closes its session${gone}.`;
       return isNew("session")
-        ? `ZooKeeper does not see a failure: only after ${formatThousands(ms)} ms S${sid}'s session expires${gone}.`
+        ? `ZooKeeper does not notice a failure at once: S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`
         : `After ${formatThousands(ms)} ms S${sid}'s session expires${gone}.`;
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
       isNew("woken") && count > 100
-        ? `${woken === 1 ? "1 watch fires" : `${woken} watches fire`}, one a broker. If each replica watched the leader of its partition, it would be ${formatThousands(followers)}: the controller is there to avoid that herd.`
+        ? `${woken === 1 ? "1 watch fires" : `${woken} watches fire`}, one per broker. If each replica watched its partition's leader, there would be ${formatThousands(followers)}: the controller avoids this herd effect.`
         : undefined,
     race: ({ tried, winner, epoch }) =>
       `${servers(tried)} try to create it; S${winner} is first, and is the controller of epoch ${epoch}.`,
     unopposed: ({ sid, epoch }) => `S${sid} creates /controller, and is the controller of epoch ${epoch}.`,
     vacant: ({ ms }) => `There was no controller for ${formatThousands(ms)} ms.`,
     stale: ({ sid, ms, step }) =>
-      `S${sid} does not know, and takes itself for the controller ${ms !== null ? `for ${formatThousands(ms)} ms` : step !== null ? `until step ${step}` : "to the end"}.`,
+      `S${sid} does not know this, and considers itself the controller ${ms !== null ? `for ${formatThousands(ms)} ms` : step !== null ? `until step ${step}` : "to the end"}.`,
     resigned: ({ sid, reason }) =>
       reason === "session-expired"
         ? `S${sid} learns that its session has expired: it is no longer the controller.`
         : reason === "shut-down"
           ? undefined
-          : `S${sid} has /controller, but another has raised the epoch since: it gives up.`,
+          : `S${sid} owns /controller, but gives it up: another broker has raised the epoch.`,
     changed: changedText,
     kept: () => undefined,
     told: ({ by, underway }) =>
-      underway ? `What S${by} tells the brokers about it is still on its way when the next step begins.` : undefined,
+      underway ? `S${by}'s messages to the brokers are still in transit when the next step begins.` : undefined,
     fenced: ({ from, by, rpcs, epoch, current }) =>
-      `${plural(rpcs, "message")} that S${from} sent as controller of epoch ${epoch} ${pluralForm(rpcs, "comes", "come")} only now. ${servers(by)} ${pluralForm(by, "knows", "know")} epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} ${pluralForm(rpcs, "it", "them")}.`,
+      `${plural(rpcs, "message")} that S${from} sent as controller of epoch ${epoch} ${pluralForm(rpcs, "arrives", "arrive")} only now. ${servers(by)} ${pluralForm(by, "knows", "know")} epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} ${pluralForm(rpcs, "it", "them")}.`,
     inSync: ({ joined, fell }) => {
       const parts = [
         ...(joined.length > 0 ? [`${servers(joined)} ${pluralForm(joined, "is", "are")} in sync now`] : []),
@@ -157,20 +160,20 @@ export const en: KafkaShortMessages = {
         ? `${plural(fact.records, "record")} ${pluralForm(fact.records, "is", "are")} committed: every in-sync replica has ${pluralForm(fact.records, "it", "them")}.`
         : words.written(fact),
     dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
-      `${partitions(which)}: S${sid} lacks ${plural(committedLost, "committed record")}${lost > 0 ? ` and ${lost} not committed` : ""}${which.count > 1 ? " each" : ""}. They are lost, though clients were told that they were safe.`,
+      `${partitions(which)}: S${sid} lacks ${plural(committedLost, "committed record")}${lost > 0 ? ` and ${lost} uncommitted` : ""}${which.count > 1 ? " each" : ""}. They are lost, although they had been acknowledged to clients.`,
     truncated: ({ sid, records }) => `S${sid} deletes ${plural(records, "record")} that its new leader does not have.`,
     registered: () => undefined,
     "not-started": ({ sid }) =>
-      `S${sid} starts too soon: its earlier session still holds its znode, so it cannot register, and its process ends. It has to be started again after that session has expired.`,
+      `S${sid} starts too soon: its previous session still owns its znode, so it cannot register, and its process exits. It must be started again after that session has expired.`,
     left: ({ remaining }) =>
       remaining === 0
         ? undefined
-        : `It has asked three times, and still leads ${plural(remaining, "partition")} that nobody else can lead.`,
-    kraft: () => "Kafka 4.0 has no ZooKeeper any more: its controllers elect their leader by Raft (KRaft).",
+        : `After three attempts it still leads ${plural(remaining, "partition")} that no other broker can lead.`,
+    kraft: () => "Kafka 4.0 no longer uses ZooKeeper: its controllers elect a leader with Raft (KRaft).",
     defaults: () => undefined,
     rebalance: ({ asked }, isNew) =>
       asked && isNew("rebalance")
-        ? "Kafka also holds such elections by itself: it looks every 300 s (auto.leader.rebalance.enable). The simulation does not."
+        ? "Kafka also holds such elections automatically: it checks every 300 s (auto.leader.rebalance.enable). The simulation does not."
         : undefined,
     epochs: () => undefined,
     model: () => undefined,
@@ -178,13 +181,13 @@ export const en: KafkaShortMessages = {
   why: (why) => {
     switch (why) {
       case "late":
-        return "asked later";
+        return "lost the race";
       case "taken":
-        return "came when /controller was taken";
+        return "arrived when /controller already existed";
       case "before":
         return "was the controller until its session ended";
       case "back":
-        return "down when /controller was free; back since";
+        return "down during the election; restarted since";
       default:
         return sessions.away(why);
     }

@@ -76,7 +76,7 @@ export const zhCN: KafkaShortMessages = {
   facts: {
     step: ({ action }) => sessions.step(action, commandText(action)),
     wonRace: ({ sid, tried, ...end }) =>
-      `S${sid} 是控制器：${servers(tried)} 争抢创建 /controller，它最先。${standing(end)}`,
+      `S${sid} 是控制器：${servers(tried)} 争抢创建 /controller，它的请求最先到达。${standing(end)}`,
     alone: ({ sid, ...end }) => `S${sid} 是控制器：它创建 /controller 时，没有别的 broker 来争。${standing(end)}`,
     stayed: ({ sid, ...end }) => `S${sid} 仍是控制器：它的会话没有过期，znode /controller 也就还在。${standing(end)}`,
     before: () => "谁拥有 ZooKeeper 里的 znode /controller，谁就是控制器；只有它为各分区挑选 Leader。",
@@ -84,14 +84,15 @@ export const zhCN: KafkaShortMessages = {
       const gone = controller ? "，/controller 随之消失" : "";
       if (how === "closed") return `S${sid} 关闭会话${gone}。`;
       return isNew("session")
-        ? `ZooKeeper 看不到宕机：${formatThousands(ms)} ms 后 S${sid} 的会话才过期${gone}。`
+        ? `ZooKeeper 无法立即发现宕机：${formatThousands(ms)} ms 后 S${sid} 的会话才过期${gone}。`
         : `${formatThousands(ms)} ms 后 S${sid} 的会话过期${gone}。`;
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
       isNew("woken") && count > 100
         ? `触发 ${woken} 个 watch，每台 broker 一个。如果每个副本都 watch 自己分区的 Leader，就是 ${formatThousands(followers)} 个：控制器正是为了避免这种羊群效应（惊群）。`
         : undefined,
-    race: ({ tried, winner, epoch }) => `${servers(tried)} 争抢创建它；S${winner} 最先，成为 epoch ${epoch} 的控制器。`,
+    race: ({ tried, winner, epoch }) =>
+      `${servers(tried)} 争抢创建 /controller；S${winner} 抢先，成为 epoch ${epoch} 的控制器。`,
     unopposed: ({ sid, epoch }) => `S${sid} 创建 /controller，成为 epoch ${epoch} 的控制器。`,
     vacant: ({ ms }) => `有 ${formatThousands(ms)} ms 没有控制器。`,
     stale: ({ sid, ms, step }) =>
@@ -101,7 +102,7 @@ export const zhCN: KafkaShortMessages = {
         ? `S${sid} 得知会话已过期，不再是控制器。`
         : reason === "shut-down"
           ? undefined
-          : `S${sid} 拥有 /controller，但 epoch 已被别人增加：它放弃。`,
+          : `S${sid} 拥有 /controller，但 epoch 已被其他 broker 递增，于是放弃控制器身份。`,
     changed: changedText,
     kept: () => undefined,
     told: ({ by, underway }) => (underway ? `S${by} 发给各 broker 的通知，到下一步开始时还在途中。` : undefined),
@@ -141,7 +142,7 @@ export const zhCN: KafkaShortMessages = {
       case "late":
         return "请求到得晚";
       case "taken":
-        return "来时 /controller 已属于别人";
+        return "加入时 /controller 已经存在";
       case "before":
         return "曾是控制器，直到会话过期";
       case "back":

@@ -8,7 +8,7 @@ export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
 /** Explains why a candidate's log is older than those of the voters that refused it. */
 export function describeOlderLog({ sids, end, candidate }: Answer): string {
   const theirs = `${pluralForm(sids, "that", "those")} of ${shortServers(sids)}`;
-  if (candidate.index === 0) return `it is empty, and ${theirs} ${pluralForm(sids, "is", "are")} not`;
+  if (candidate.index === 0) return `it is empty, but ${theirs} ${pluralForm(sids, "is", "are")} not`;
   return end.term === candidate.term
     ? `it ends at entry ${candidate.index}, ${theirs} at ${end.index}`
     : `it ends in term ${candidate.term}, ${theirs} in term ${end.term}`;
@@ -35,20 +35,20 @@ export const en = {
   /** The first line of the legend. `term` is the term of the first leader shown, and is used as the example. */
   needed: (voters: number, need: number, term: number) =>
     `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. LEADS t${term}: it leads in term ${term}.`,
-  rule: "Who hears no leader until its random timeout ends stands for a new term. Each server votes for the first that asks in a term, unless its own log is newer.",
-  preVote: "Before it stands, it asks who would vote for it (pre-vote).",
+  rule: "A server that hears no leader within its random timeout stands for a new term. Each server votes for a term's first candidate, unless its own log is newer.",
+  preVote: "Before a server stands, it asks the others if they would vote for it (pre-vote).",
 
   reasons: {
     candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, silent, of }, isNew) {
       if (pre) {
         const [alive] = no.filter(({ why }) => why === "leader-alive");
-        if (alive && isNew(`alive ${sid}`)) return `S${sid} begins no term, for S${alive.leader} still leads.`;
+        if (alive && isNew(`alive ${sid}`)) return `S${sid} starts no new term, because S${alive.leader} still leads.`;
         return silent.length > of - need && isNew(`alone ${sid}`)
-          ? `S${sid} reaches too few that would vote for it, and begins no term: when it is back, nobody is disturbed.`
+          ? `S${sid} reaches too few voters, so it starts no new term and will not disrupt the others when it returns.`
           : undefined;
       }
       if (won) {
-        if (encouraged) return `S${sid} wins term ${term}: a majority had said that it would vote for it.`;
+        if (encouraged) return `S${sid} wins term ${term}: a majority had agreed in the pre-vote.`;
         return `S${sid} wins term ${term}: its timeout ran out ${first ? "first" : "next"}, after ${ms} ms, and no voter has a newer log.`;
       }
       const behind = no.find(({ why }) => why === "log-behind");
@@ -57,35 +57,36 @@ export const en = {
           ? `S${sid} stood ${first ? "first" : "too"}, after ${ms} ms, but its log is older: ${describeOlderLog(behind)}.`
           : undefined;
       }
-      if (votes >= need) return `S${sid} had the votes of term ${term}, but a later term began before they came.`;
+      if (votes >= need) return `S${sid} got enough votes in term ${term}, but a later term began before they arrived.`;
       if (rivals.length > 0 && isNew("split")) {
         return `Term ${term} has no winner: ${shortServers([sid, ...rivals])} stood at the same time, and split the votes.`;
       }
       if (silent.length > of - need && isNew("silent")) {
-        return `S${sid} reaches fewer than ${need} servers, and begins term after term in vain.`;
+        return `S${sid} reaches fewer than ${need} servers, so it keeps starting new terms without winning.`;
       }
       return undefined;
     },
-    "won-late": ({ sid, term }) => `S${sid} wins term ${term} with the votes for which it had asked before.`,
+    "won-late": ({ sid, term }) => `S${sid} wins term ${term} with votes that it had requested earlier.`,
     "led-on": ({ sid, beside }) =>
-      `S${sid} still takes itself for the leader, beside ${shortServers(beside)}, until it reads what came meanwhile. It can commit nothing, but may answer reads with old data.`,
-    "steps-down": ({ sid, from }) => `S${sid} steps down, for S${from} is in a higher term: that is always believed.`,
+      `S${sid} still considers itself the leader, alongside ${shortServers(beside)}, until it reads its pending messages. It cannot commit, but may answer reads with stale data.`,
+    "steps-down": ({ sid, from }) =>
+      `S${sid} steps down because S${from} is in a higher term: the higher term always wins.`,
     written({ leader, entries: written, on, of, need, committed, later }) {
       const what = `${capitalize(entries(written))} of leader S${leader}`;
       const have = `${shortServers(on)} ${pluralForm(on, "has", "have")} it, ${on.length} of ${of}`;
-      if (committed) return `${what}: committed, for ${have}.`;
+      if (committed) return `${what}: committed, because ${have}.`;
       const why = on.length < need ? `only ${have}` : `S${leader} does not hear that ${have}`;
       return later === undefined
-        ? `${what}: not committed, for ${why}.`
+        ? `${what}: not committed, because ${why}.`
         : `${what}: committed only in step ${later}; at first ${why}.`;
     },
-    "not-written": () => "Nobody takes what clients write: there is no leader.",
+    "not-written": () => "Client writes are not accepted: there is no leader.",
     discards: ({ sids, entries: lost, leader, wiped }, isNew) => {
       if (!isNew(`log ${sids}`)) return undefined;
       const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes its", "delete their")} ${entries(lost)}`;
       return wiped
-        ? `${deletes}, committed or not: leader S${leader} has another there, since ${shortServers(wiped)} got ${pluralForm(wiped, "an empty disk", "empty disks")}.`
-        : `${deletes}, never committed: leader S${leader} has another there.`;
+        ? `${deletes}, committed or not: leader S${leader} has different entries there, because ${shortServers(wiped)} got ${pluralForm(wiped, "an empty disk", "empty disks")}.`
+        : `${deletes}, never committed: leader S${leader} has different entries there.`;
     },
     "caught-up": ({ sids }, isNew) =>
       !isNew(`log ${sids}`)

@@ -32,8 +32,8 @@ function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer):
       return `${shortServers(sids)} ${many ? "are" : "is"} in term ${term} already`;
     case "leader-alive":
       return leader === sid
-        ? `S${sid} leads itself`
-        : `${shortServers(sids)} still ${pluralForm(sids, "hears", "hear")} leader S${leader}`;
+        ? `S${sid} is the leader itself`
+        : `${shortServers(sids)} still ${pluralForm(sids, "hears", "hear")} from leader S${leader}`;
   }
 }
 
@@ -52,38 +52,38 @@ export const words: FactMessages<RaftFact> = {
       : `its timeout ran out ${ms} ms into the step, and ${good}`;
     const before =
       behind.length > 0
-        ? ` ${capitalize(shortServers(behind))} asked before, with ${pluralForm(behind, "a log that is", "logs that are")} behind.`
+        ? ` ${capitalize(shortServers(behind))} asked earlier, with ${pluralForm(behind, "a log that is", "logs that are")} behind.`
         : "";
     return `S${leader} leads in term ${term} with ${votes.length} of ${of} votes (${shortServers(votes)}): ${because}.${before}${split > 0 ? ` In the ${split === 1 ? "term" : `${split} terms`} before, the votes were split.` : ""}`;
   },
   "leads-late": ({ leader, term, votes, of, end }) => {
     const others = votes.filter((sid) => sid !== leader);
-    return `S${leader} leads in term ${term} with ${votes.length} of ${of} votes (${shortServers(votes)}), for which it had asked in an earlier step; its log ${log(end)} is at least as up to date as ${pluralForm(others, "that", "those")} of ${shortServers(others)}.`;
+    return `S${leader} leads in term ${term} with ${votes.length} of ${of} votes (${shortServers(votes)}), which it had requested in an earlier step. Its log ${log(end)} is at least as up to date as ${pluralForm(others, "that", "those")} of ${shortServers(others)}.`;
   },
   "still-leads": ({ leader, term }) =>
-    `S${leader} leads in term ${term}, as it did from the beginning: nobody won an election against it.`,
+    `S${leader} leads in term ${term}, as it did from the beginning: no other server won an election.`,
   "too-few": ({ up, of, need, terms }) =>
-    `Nobody leads: a leader needs ${need} of ${of} votes, and ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` They try in vain; no term finds a leader.` : ""}`,
+    `There is no leader: a leader needs ${need} of ${of} votes, and ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
   "cut-off": ({ leader, term, need, of }) =>
-    `Nobody leads a majority: S${leader} believes that it leads, in term ${term}, but does not reach ${need} of ${of} voters.`,
+    `No leader has a majority: S${leader} considers itself the leader of term ${term}, but cannot reach ${need} of ${of} voters.`,
   "no-winner": ({ terms, won, split, slow }) => {
-    const begun = `Nobody leads: ${plural(terms, "term was", "terms were")} begun,`;
+    const begun = `There is no leader: ${plural(terms, "term was", "terms were")} started,`;
     const why = slow
-      ? ` Answers may take ${slow.roundTrip} ms, and election timeouts are of ${slow.timeout.join(" to ")} ms: they run out before the votes are there (a broadcast must take far less than an election timeout, §5.6).`
+      ? ` Answers may take ${slow.roundTrip} ms, but election timeouts are ${slow.timeout.join(" to ")} ms, so they run out before the votes arrive (a broadcast must take far less than an election timeout, §5.6).`
       : "";
     if (won > 0) {
-      return `${begun} and ${plural(won, "was", "were")} won; but whoever led heard of a higher term, and stepped down.${why}`;
+      return `${begun} and ${plural(won, "was", "were")} won, but each leader learned of a higher term and stepped down.${why}`;
     }
     return `${begun} and ${split ? "in each the votes were split" : "no candidate got a majority's votes"}.${why}`;
   },
-  unknown: () => "Nobody leads as yet: no timeout has run out.",
+  unknown: () => "There is no leader yet: no timeout has run out.",
 
   step: ({ number, of, action }) => steps.step(number, of, action),
   "why-not": () => "Why not the others",
-  "beside-zookeeper": () => "Beside ZooKeeper",
+  "beside-zookeeper": () => "Compared with ZooKeeper",
 
   "leader-gone": ({ leader, term, alone }) =>
-    `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". No follower is told so: each waits for a sign of life until its own timeout, drawn at random, runs out (§5.2)."}`,
+    `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". The followers are not notified: each waits for a heartbeat until its own random timeout runs out (§5.2)."}`,
   candidacy: ({ sid, term, pre, encouraged, ms, end, yes, no, silent, votes, need, of, won, first, rivals }) => {
     const when = encouraged
       ? ""
@@ -111,12 +111,12 @@ export const words: FactMessages<RaftFact> = {
       : votes >= need
         ? pre
           ? ` ${votes} of ${of}: a majority.`
-          : ` ${votes} of ${of} gave it their votes, but a later term was there before their answers were.`
-        : ` ${votes} of ${of}${pre ? " is no majority: its term stays as it is" : `, and ${need} are needed`}${rivals.length > 0 && !pre ? `: ${shortServers(rivals)} asked in the same term` : ""}.`;
+          : ` ${votes} of ${of} gave it their votes, but a later term began before their answers arrived.`
+        : ` ${votes} of ${of}${pre ? " is not a majority, so its term stays unchanged" : `, and ${need} are needed`}${rivals.length > 0 && !pre ? `: ${shortServers(rivals)} asked in the same term` : ""}.`;
     return `${pre ? `Before term ${term}` : `Term ${term}`}: ${when}${asks}${agree}${refuse}${quiet}${result}`;
   },
   likewise: ({ pre, first, last, candidates, unanswered, need }) =>
-    `${pre ? `Before term ${first}, again and again` : `Terms ${first} to ${last}`}: ${shortServers(candidates)} ${pluralForm(candidates, "tries", "try")} on in the same way, ${unanswered ? `and no majority (${need}) answers` : "and nobody gets a majority"}.`,
+    `${pre ? `Before term ${first}, repeatedly` : `Terms ${first} to ${last}`}: ${shortServers(candidates)} ${pluralForm(candidates, "keeps", "keep")} trying in the same way, ${unanswered ? `and no majority (${need}) answers` : "and no candidate gets a majority"}.`,
   late: ({ candidate, pre, first, last, yes, no }) => {
     const what = pre ? `before term ${last}` : first === last ? `in term ${last}` : `in terms ${first} to ${last}`;
     const refuse =
@@ -132,65 +132,65 @@ export const words: FactMessages<RaftFact> = {
         : pre
           ? ` ${shortServers(yes)} would vote for it.`
           : ` ${shortServers(yes)} ${pluralForm(yes, "votes", "vote")} for it in term ${last}.`;
-    return `What S${candidate} asked ${what} arrives only now.${agree}${refuse}`;
+    return `The requests that S${candidate} sent ${what} arrive only now.${agree}${refuse}`;
   },
   "won-late": ({ sid, term, votes, of }) =>
-    `S${sid} now has ${votes.length} of ${of} votes of term ${term} (${shortServers(votes)}), and leads.`,
+    `S${sid} now has ${votes.length} of ${of} votes in term ${term} (${shortServers(votes)}), and leads.`,
   "steps-down": ({ sid, was, term, from }) =>
-    `S${sid} led in term ${was}. Now it hears of term ${term} from S${from}, and steps down: whoever is in a higher term is believed (§5.1).`,
+    `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down: the higher term always wins (§5.1).`,
   "no-op": ({ leader, term, index, commits, later, on, of }) =>
-    `S${leader} begins its term with an entry of its own that says nothing (§8), entry ${index} of term ${term}: what earlier terms left is committed only with an entry of the leader's own term (§5.4.2). ${commits === undefined ? `It is on ${shortServers(on)}, ${on.length} of ${of}: ${unfinished(later)}.` : `It comes to ${shortServers(on)}, ${on.length} of ${of}: everything up to ${commits} is committed.`}`,
+    `S${leader} begins its term with an empty entry (§8), entry ${index} of term ${term}. Entries from earlier terms are committed only together with one from the leader's own term (§5.4.2). ${commits === undefined ? `It is on ${shortServers(on)}, ${on.length} of ${of}: ${unfinished(later)}.` : `It reaches ${shortServers(on)}, ${on.length} of ${of}: everything up to ${commits} is committed.`}`,
   written({ leader, term, entries, on, of, need, committed, later }) {
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
     if (committed) return `${appends} On ${shortServers(on)}, ${on.length} of ${of}: committed.`;
     const have = `${shortServers(on)} ${pluralForm(on, "has", "have")} ${entries.first === entries.last ? "it" : "them"}`;
     return on.length < need
       ? `${appends} Only ${have}: ${on.length} of ${of}, and ${need} are needed; ${unfinished(later)}.`
-      : `${appends} ${capitalize(have)}, ${on.length} of ${of}, but S${leader} does not hear so; ${unfinished(later)}.`;
+      : `${appends} ${capitalize(have)}, ${on.length} of ${of}, but S${leader} gets no confirmation; ${unfinished(later)}.`;
   },
-  "not-written": () => "Nobody takes what clients write: there is no leader.",
+  "not-written": () => "Client writes are not accepted: there is no leader.",
   "caught-up": ({ sids, last }) =>
-    `${capitalize(shortServers(sids))} lacked entries, and now ${pluralForm(sids, "has", "have")} all up to ${log(last)}.`,
+    `${capitalize(shortServers(sids))} lacked entries, and now ${pluralForm(sids, "has", "have")} all of them up to ${log(last)}.`,
   discards: ({ sids, entries, leader, wiped }) => {
     const them = pluralForm(entries.last - entries.first + 1, "It", "They");
     const promised = wiped
-      ? `${them} may have been committed: the disks of ${shortServers(wiped)} were replaced by empty ones, and a majority keeps what is committed only as long as it keeps its disks.`
-      : `${them} ${pluralForm(entries.last - entries.first + 1, "was", "were")} not committed, so nothing that was promised is lost.`;
-    return `${capitalize(shortServers(sids))} ${pluralForm(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}): leader S${leader} has others there (§5.3). ${promised}`;
+      ? `${them} may have been committed: the disks of ${shortServers(wiped)} were replaced by empty ones, and committed entries are safe only while a majority keeps its disks.`
+      : `${them} ${pluralForm(entries.last - entries.first + 1, "was", "were")} not committed, so no acknowledged write is lost.`;
+    return `${capitalize(shortServers(sids))} ${pluralForm(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}): leader S${leader} has different entries there (§5.3). ${promised}`;
   },
   quiet: ({ leader, term }) =>
     leader === undefined ? "Nothing changes." : `Nothing changes: S${leader} leads in term ${term}.`,
   "two-leaders": ({ old, oldTerm, leader, term }) =>
-    `S${old} does not hear of it and goes on believing that it leads, in term ${oldTerm}; but it can commit nothing without a majority, and should answer no reads without asking one (§8). S${leader} leads in term ${term}.`,
+    `S${old} does not know this and still considers itself the leader of term ${oldTerm}. It cannot commit without a majority, and should not answer reads without asking one (§8). S${leader} leads in term ${term}.`,
 
   "led-on": ({ sid, term, beside, ms }) =>
-    `S${sid} went on as the leader of term ${term} for ${ms} ms after its pause, beside ${shortServers(beside)}: what had come for it was not read yet. It could commit nothing; but it could answer reads with old data, unless a leader asks a majority before each answer (§8).`,
+    `S${sid} remained the leader of term ${term} for ${ms} ms after its pause, alongside ${shortServers(beside)}, because it had not read its pending messages yet. It could not commit, but it could answer reads with stale data, unless a leader asks a majority before each answer (§8).`,
 
   down: () => "down",
   "not-up": ({ leader }) => `was not up when S${leader} was elected`,
   "heard-another": ({ leader, other }) =>
-    `was cut off together with leader S${other}, still heard it, and did not hear S${leader} ask`,
-  "out-of-reach": ({ leader }) => `did not hear S${leader} ask, nor the others who voted`,
-  deposed: ({ term, now }) => `led in term ${term}, until it heard of term ${now}`,
-  observer: () => "has no vote (an observer): it gets entries, and never stands",
+    `was cut off together with leader S${other}, still heard from it, and did not get S${leader}'s vote request`,
+  "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request, or hear from the other voters`,
+  deposed: ({ term, now }) => `led in term ${term}, until it learned of term ${now}`,
+  observer: () => "has no vote (an observer): it receives entries, but is never a candidate",
   "log-behind": ({ end, newer, newest, need }) =>
     `log behind: ${log(end)} < ${log(newest)}; ${shortServers(newer)} would refuse it, and it needs ${need} votes`,
   "too-late": ({ leader, asked }) =>
     asked
-      ? `its log was good enough, but its timeout ran out too late: S${leader} had the votes`
+      ? `its log was good enough, but its timeout ran out too late: S${leader} already had the votes`
       : `its log was good enough, but its timeout had not run out when S${leader} asked`,
   stale: ({ term, now }) => `led in term ${term}, which is over: term ${now} has another leader`,
   "no-majority": ({ need }) => `does not get the ${need} votes that are needed`,
-  follows: ({ leader }) => `hears leader S${leader}, and does not ask for votes`,
+  follows: ({ leader }) => `hears from leader S${leader}, so it does not ask for votes`,
   contrast: () =>
-    "In Raft whoever asks first wins, as long as its log is as up to date as a majority's and the votes are not split. In ZooKeeper everybody votes for the best that it knows of, and the best wins: the highest (epoch, zxid, sid), however late it is.",
-  "contrast-none": () => "ZooKeeper's election needs a majority too, and finds nobody either without one.",
+    "In Raft the first candidate wins, as long as its log is as up to date as a majority's and the votes are not split. In ZooKeeper each server votes for the best candidate that it knows, so the highest (epoch, zxid, sid) wins even if it is not the first.",
+  "contrast-none": () => "ZooKeeper's election also needs a majority, and elects no leader without one.",
   "pre-vote-today": ({ preVote }) =>
     preVote
-      ? "Pre-vote is an option here, as in the thesis (§9.6). etcd has it on by default since 3.5, HashiCorp's library, which Consul uses, since 1.7."
-      : "This is Raft as in the paper. Today's systems ask before they begin a term (pre-vote, thesis §9.6; here the option preVote): etcd by default since 3.5, HashiCorp's library, which Consul uses, since 1.7, and Kafka's KRaft since 4.0.",
+      ? "Pre-vote is an option here, as in the thesis (§9.6). It is on by default in etcd since 3.5, and in HashiCorp's library (used by Consul) since 1.7."
+      : "This is Raft as in the paper. Current systems hold a pre-vote before they start a term (thesis §9.6; the preVote option here): etcd by default since 3.5, HashiCorp's library (used by Consul) since 1.7, and Kafka's KRaft since 4.0.",
   "left-out": () =>
-    "Left out: snapshots and changes of the membership (§6, §7); the paper's own defence against servers that disturb a leader, which is that whoever has heard a leader within the shortest election timeout ignores requests for votes, and their terms (§6); and that a leader gives up by itself when it no longer hears a majority, as etcd's does (check quorum).",
+    "Not simulated: snapshots and membership changes (§6, §7). Nor is the paper's defence against disruptive servers, in which a server ignores vote requests and their terms if it has heard from a leader within the minimum election timeout (§6). Nor is etcd's check quorum, in which a leader steps down when it no longer hears from a majority.",
 };
 
 /** The English messages of Raft's tables. */
@@ -201,7 +201,7 @@ export const tables = {
   timeout: (sid: number, ms: number) => `S${sid}'s timeout runs out after ${ms} ms`,
   encouraged: (sid: number) => `a majority would vote for S${sid}`,
   legend:
-    "A log is written (term, index) of its last entry. The higher term is more up to date; of equal terms, the longer log.",
+    "A log is shown as the (term, index) of its last entry. The higher term is more up to date. On a tie, the longer log is.",
   columns: { candidate: "candidate", log: "log", answers: "answers", votes: "votes" },
   /** Formats an answer with the servers that gave it, for example "S1,S2: yes". */
   said: (sids: string, answer: string) => `${sids}: ${answer}`,
@@ -211,7 +211,7 @@ export const tables = {
   votedItself: (many: boolean): string => (many ? "no, vote for themselves" : "no, votes for itself"),
   votedFor: (whom: number) => `no, voted for S${whom}`,
   olderTerm: (term: number, many: boolean) => `no, ${many ? "are" : "is"} in term ${term}`,
-  leadsItself: (many: boolean): string => (many ? "no, lead themselves" : "no, leads itself"),
+  leadsItself: (many: boolean): string => (many ? "no, are leaders" : "no, is the leader"),
   leaderAlive: (leader: number, many: boolean) => `no, ${many ? "hear" : "hears"} leader S${leader}`,
   silent: "no answer",
   amount: (have: number, of: number) => `${have} of ${of}`,
@@ -234,16 +234,17 @@ export const tables = {
   entries: (range: string, term: number) => `${range}, term ${term}`,
   nowLeads: (leader: number, term: number, with_: readonly number[]) =>
     `S${leader} leads in term ${term}${with_.length > 0 ? `; ${shortServers(with_)} ${pluralForm(with_, "follows", "follow")}` : ""}.`,
-  believes: (sid: number, term: number) => `S${sid} still believes that it leads, in term ${term}.`,
+  believes: (sid: number, term: number) => `S${sid} still considers itself the leader of term ${term}.`,
   stepsDown: (sid: number, was: number, term: number) =>
-    `S${sid}, leader of term ${was}, hears of term ${term} and steps down.`,
+    `S${sid}, leader of term ${was}, learns of term ${term} and steps down.`,
   nobody: (up: number, of: number, need: number) =>
     up < need
-      ? `Nobody leads: ${up === 0 ? "none" : up} of ${of} voters ${up <= 1 ? "is" : "are"} up, and ${need} votes are needed.`
-      : "Nobody leads.",
+      ? `There is no leader: ${up === 0 ? "none" : up} of ${of} voters ${up <= 1 ? "is" : "are"} up, and ${need} votes are needed.`
+      : "There is no leader.",
 };
 
 /** The Raft table messages that every language must provide. */
 export type RaftTableMessages = typeof tables;
 
-export const decides = "the first to time out whose log is as new as a majority's (so do etcd, Consul, Kafka's KRaft)";
+export const decides =
+  "the first to time out whose log is as new as a majority's (as in etcd, Consul and Kafka's KRaft)";

@@ -19,10 +19,10 @@ export const en: ShortFactMessages<RaftFact> = {
     return `S${leader} leads: ${shortServers(votes)} vote for it, ${votes.length} of ${of}. ${why}${earlier}`;
   },
   "leads-late": ({ leader, votes, of }) =>
-    `S${leader} leads: ${shortServers(votes)} vote for it, ${votes.length} of ${of}. It had asked for these votes before they could reach it.`,
-  "still-leads": ({ leader, term }) => `S${leader} still leads, in term ${term}: nobody won an election against it.`,
+    `S${leader} leads: ${shortServers(votes)} vote for it, ${votes.length} of ${of}. It had requested these votes in an earlier step.`,
+  "still-leads": ({ leader, term }) => `S${leader} still leads, in term ${term}: no other server won an election.`,
   "too-few": ({ up, of, need }) =>
-    `Nobody leads: ${need} of ${of} votes are needed, and only ${up} server${pluralForm(up, " is", "s are")} up.`,
+    `There is no leader: ${need} of ${of} votes are needed, and only ${up} server${pluralForm(up, " is", "s are")} up.`,
   step: ({ action }) =>
     sentence(
       Array.isArray(action["partition"])
@@ -30,28 +30,28 @@ export const en: ShortFactMessages<RaftFact> = {
         : board.step(action, undefined),
     ),
   "leader-gone": ({ alone }, isNew) =>
-    alone || !isNew("gone") ? undefined : "No follower is told: each waits until its own timeout, a random one, ends.",
+    alone || !isNew("gone") ? undefined : "The followers are not notified: each waits for its own random timeout.",
   likewise: () => undefined,
   late: () => undefined,
   quiet: ({ leader }) => (leader === undefined ? undefined : `S${leader} still leads.`),
   "two-leaders": ({ old, leader }) =>
-    `S${old} does not hear of S${leader} and still takes itself for the leader; without a majority it commits nothing.`,
+    `S${old} does not know about S${leader} and still considers itself the leader, but it cannot commit without a majority.`,
   "no-op": ({ leader, index, commits }, isNew) =>
     commits === undefined || index === 1 || !isNew("no-op")
       ? undefined
       : `S${leader} begins its term with an empty entry, ${index}: when a majority has it, all entries before it are committed, too.`,
   "not-up": ({ leader }) => `not up when S${leader} was elected`,
-  "heard-another": ({ leader, other }) => `cut off with leader S${other}, and did not hear S${leader} ask`,
-  "out-of-reach": ({ leader }) => `did not hear S${leader} ask`,
-  deposed: () => "led before, until it heard of a higher term",
+  "heard-another": ({ leader, other }) => `cut off with leader S${other}, and did not get S${leader}'s vote request`,
+  "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request`,
+  deposed: () => "led before, until it learned of a higher term",
   "log-behind": ({ end, newest }) =>
     `older log (${end.term === newest.term ? `entry ${end.index} < ${newest.index}` : `term ${end.term} < ${newest.term}`}): a majority would refuse it`,
   "too-late": ({ leader, asked }) =>
-    asked ? `asked, but S${leader} had the votes` : `log new enough, but S${leader} asked first`,
+    asked ? `asked, but S${leader} already had the votes` : `log new enough, but S${leader} asked first`,
   follows: ({ leader }) => `still in touch with S${leader}`,
-  contrast: () => "ZooKeeper does it otherwise: there the best vote wins, not the first that asks.",
+  contrast: () => "ZooKeeper is different: the best candidate wins, not the first one.",
   "contrast-none": () => undefined,
   "pre-vote-today": ({ preVote }) =>
-    preVote ? undefined : "etcd and others ask before they begin a term (pre-vote): --set raft.preVote=true",
+    preVote ? undefined : "etcd and others hold a pre-vote before each new term: --set raft.preVote=true",
   "left-out": () => undefined,
 };

@@ -79,8 +79,8 @@ export const zhCN: RaftBoardMessages = {
     discards: ({ sids, entries: lost, leader, wiped }, isNew) => {
       if (!isNew(`log ${sids}`)) return undefined;
       return wiped
-        ? `${servers(sids)} 删除${entries(lost)}，无论是否提交过：${servers(wiped)} 换上了空磁盘，Leader S${leader} 在那里是别的条目。`
-        : `${servers(sids)} 删除从未提交的${entries(lost)}：Leader S${leader} 在那里是别的条目。`;
+        ? `${servers(sids)} 删除${entries(lost)}，无论是否提交过：${servers(wiped)} 换上了空磁盘，Leader S${leader} 在相同位置上是别的条目。`
+        : `${servers(sids)} 删除从未提交的${entries(lost)}：Leader S${leader} 在相同位置上是别的条目。`;
     },
     "caught-up": ({ sids }, isNew) => (!isNew(`log ${sids}`) ? undefined : `${servers(sids)} 补齐了缺少的条目。`),
   },

@@ -35,54 +35,54 @@ export const en: RaceFullMessages = {
   facts: {
     ...sessions,
     leads({ leader, tried, partitions, led }) {
-      const what = partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} in all`;
+      const what = partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} in total`;
       if (tried === 0) return `S${leader} ${what}: its znode was never lost.`;
-      if (tried === 1) return `S${leader} ${what}: it alone tried to create the znode.`;
-      return `S${leader} ${what}: of ${tried} servers that raced for the znode its request was the first to reach ZooKeeper. That is chance; another seed may have another winner.`;
+      if (tried === 1) return `S${leader} ${what}: no other server tried to create the znode.`;
+      return `S${leader} ${what}: ${tried} servers raced for the znode, and its request reached ZooKeeper first. This is random, so another seed may give another winner.`;
     },
     nobody: ({ down }) =>
       down
-        ? "Nobody leads: every server is down."
-        : "Nobody leads: no server that is up and reaches ZooKeeper has the znode.",
+        ? "There is no leader: every server is down."
+        : "There is no leader: no running server that can reach ZooKeeper owns the znode.",
     herd({ fired, partitions, woken, before, after }) {
       const product =
         partitions === 1 ? "" : `, ${plural(partitions, "partition")} times ${plural(woken.length, "replica")}`;
       const again =
         before === after
           ? `; ${after} are held again`
-          : `; of ${before} watches held before, ${after} are held at the end`;
-      return `The herd: ${watches(fired)} fired${product}, and woke ${servers(woken)}${again}.`;
+          : `; ZooKeeper held ${before} watches before, and holds ${after} at the end`;
+      return `Herd effect: ${watches(fired)} fired${product}, and woke ${servers(woken)}${again}.`;
     },
     race({ order, winner }) {
       if (order.length === 1)
-        return `${serversInOrder(order)} alone tried to create /partition-1/leader${winner === null ? ", in vain" : ", and did"}.`;
+        return `Only ${serversInOrder(order)} tried to create /partition-1/leader${winner === null ? ", and failed" : ", and succeeded"}.`;
       const won =
         winner === null
-          ? "it was there already: all got NodeExists"
-          : `S${winner} was first, every other got NodeExists and set a watch`;
+          ? "it already existed, so all got NodeExists"
+          : `S${winner} was first, and the others got NodeExists and set a watch`;
       return `The race for /partition-1/leader: requests arrived in the order ${serversInOrder(order)}; ${won}.`;
     },
     "own-znode": ({ sid }) =>
-      `S${sid} reads its own name in the znode, left over from its earlier session, and takes itself for the leader.`,
+      `S${sid} reads its own name in the znode, left over from its earlier session, and considers itself the leader.`,
     spread({ won, tried, refused }) {
-      if (won.length === 0) return `All partitions together: ${tried} creates were tried, all in vain.`;
+      if (won.length === 0) return `All partitions together: ${tried} creates were tried, and all failed.`;
       const shares = won.map(([sid, partitions]) => `S${sid} won ${partitions}`);
-      return `All partitions together: ${tried} creates were tried, ${refused} of them in vain; ${list(shares)}.`;
+      return `All partitions together: ${tried} creates were tried, and ${refused} of them failed; ${list(shares)}.`;
     },
     views({ first, last, ms, worst, partitions }) {
       const most = partitions === 1 || worst === ms ? "" : ` (up to ${worst} ms for other partitions)`;
-      return `Views differed for ${ms} ms${most}: from when S${first} knew that it leads until S${last} had read it.`;
+      return `The replicas' views of the leader differed for ${ms} ms${most}: from when S${first} knew that it had won until S${last} read the znode.`;
     },
     load: ({ messages, held, replicas, partitions }) =>
-      `What that cost: ${messages} messages, and ${watches(held)} held, one for each of ${plural(replicas, "replica")}${partitions === 1 ? "" : ` of each of ${partitions} partitions`}.`,
+      `Cost: ${messages} messages, and ${watches(held)} held, one for each of ${plural(replicas, "replica")}${partitions === 1 ? "" : ` of each of ${partitions} partitions`}.`,
     choice: () =>
-      "ZooKeeper's own recipe for leader election avoids the herd: each watches only the znode before its own. Curator's LeaderLatch does it that way (--protocol curator).",
+      "ZooKeeper's own recipe for leader election avoids the herd effect: each client watches only the znode before its own. Curator's LeaderLatch does it that way (--protocol curator).",
     kafka: () =>
-      "An early design of Kafka's replication let the replicas of each partition race like this. What was released has one controller choose the leaders of all partitions (--protocol kafka-controller); today that is KRaft, without ZooKeeper.",
+      "An early design of Kafka's replication let the replicas of each partition race like this. In the released design, one controller chooses the leaders of all partitions (--protocol kafka-controller). Today Kafka uses KRaft, without ZooKeeper.",
   },
   above: (partitions) => [
-    "Who creates the znode in ZooKeeper leads, while its session lasts; all others watch it.",
-    ...(partitions === 1 ? [] : [`Each of ${partitions} partitions has such a znode; shown is the first one's.`]),
+    "The server that creates the znode in ZooKeeper leads while its session lasts; all others watch the znode.",
+    ...(partitions === 1 ? [] : [`Each of ${partitions} partitions has such a znode; the board shows the first one.`]),
   ],
   decides: "the first to create the znode",
   table: {
@@ -97,7 +97,7 @@ export const en: RaceFullMessages = {
           return `connection of S${row.of} breaks: ${watches(row.dropped)} gone, session stays`;
         case "expires":
           if (row.znodes === 0) return `session of S${row.of} expires`;
-          return `session of S${row.of} expires, its ${pluralForm(row.znodes, "znode goes", "znodes go")}`;
+          return `session of S${row.of} expires, its ${pluralForm(row.znodes, "znode is deleted", "znodes are deleted")}`;
         case "fires":
           return "watch fires";
         case "first":
@@ -107,9 +107,9 @@ export const en: RaceFullMessages = {
         case "leads":
           return "leads";
         case "reads":
-          return row.leader === null ? "reads that nobody leads" : `reads that S${row.leader} leads`;
+          return row.leader === null ? "reads that there is no leader" : `reads that S${row.leader} leads`;
         case "learns":
-          return "learns that its session is over";
+          return "learns that its session has expired";
         case "watches":
           return "sets a watch";
       }

@@ -22,45 +22,46 @@ export const en: RaceShortMessages = {
   facts: {
     ...sessions.facts,
     leads({ leader, tried, partitions, led }) {
-      const what = partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} in all`;
+      const what = partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} in total`;
       if (tried === 0) return `S${leader} ${what}: its znode was never lost.`;
-      if (tried === 1) return `S${leader} ${what}: it alone tried to create the znode.`;
-      return `S${leader} ${what}: of ${formatThousands(tried)} servers that tried to create the leader's znode it was first. That is chance: with another --seed another may win.`;
+      if (tried === 1) return `S${leader} ${what}: no other server tried to create the znode.`;
+      return `S${leader} ${what}: it was the first of ${formatThousands(tried)} servers that tried to create the leader's znode. This is random: another --seed may give another winner.`;
     },
     herd({ fired, partitions, woken }, isNew) {
       const many =
         partitions === 1 ? "" : `, one for each of ${partitions} partitions and each of ${woken.length} servers`;
-      const name = isNew("herd") ? ": that is the herd" : "";
+      const name = isNew("herd") ? ": this is the herd effect" : "";
       return `${fired === 1 ? "1 watch fires" : `${formatThousands(fired)} watches fire at once`}${many}, and ${pluralForm(fired, "wakes", "wake")} ${servers(woken)}${fired === 1 ? "" : name}.`;
     },
     race({ order, winner }) {
       const late = order.filter((sid) => sid !== winner);
       if (winner === null)
-        return `${servers(order)} ${pluralForm(order, "tries", "try")} to create the znode, which is there already.`;
+        return `${servers(order)} ${pluralForm(order, "tries", "try")} to create the znode, which already exists.`;
       if (late.length === 0) return `S${winner} creates the znode.`;
-      return `S${winner}'s request comes first and creates the znode; ${servers(late)} ${pluralForm(late, "is", "are")} too late (NodeExists).`;
+      return `S${winner}'s request arrives first and creates the znode; ${servers(late)} ${pluralForm(late, "is", "are")} too late (NodeExists).`;
     },
     spread({ won, tried, refused }) {
       if (won.length === 0) return undefined;
       const shares = won.map(([sid, partitions]) => `S${sid} wins ${partitions}`);
-      return `Of ${formatThousands(tried)} requests in all ${formatThousands(refused)} come too late: ${list(shares)}.`;
+      return `${formatThousands(refused)} of ${formatThousands(tried)} requests arrive too late: ${list(shares)}.`;
     },
     views: () => undefined,
     load: ({ messages, replicas, partitions }) =>
       partitions === 1
         ? undefined
         : `That takes ${formatThousands(messages)} messages, and ${formatThousands(partitions * replicas)} new watches.`,
-    choice: () => "How to avoid the herd: each watches only the one before it, as Curator does (--protocol curator).",
+    choice: () =>
+      "To avoid the herd effect, let each server watch only the one before it, as Curator does (--protocol curator).",
     kafka: () => undefined,
   },
   why: (why) => {
     switch (why) {
       case "late":
-        return "asked later";
+        return "lost the race";
       case "before":
         return "led before, until its session ended";
       case "taken":
-        return "the znode was taken already";
+        return "the znode already existed";
       default:
         return sessions.away(why);
     }

@@ -7,8 +7,7 @@ export const zhCN: RaceFullMessages = {
   facts: {
     ...sessions,
     leads({ leader, tried, partitions, led }) {
-      const what =
-        partitions === 1 ? "是 Leader" : `是分区 1 的 Leader，在全部 ${partitions} 个分区中共是 ${led} 个的 Leader`;
+      const what = partitions === 1 ? "是 Leader" : `是分区 1 的 Leader，在全部 ${partitions} 个分区中共领导 ${led} 个`;
       if (tried === 0) return `S${leader} ${what}：它的 znode 从未消失。`;
       if (tried === 1) return `S${leader} ${what}：只有它尝试创建 znode。`;
       return `S${leader} ${what}：${tried} 台服务器争抢创建 znode，它的请求最先到达 ZooKeeper。谁先到是偶然的，换一个随机种子可能是另一台。`;

@@ -11,7 +11,7 @@ export const zhCN: RaceShortMessages = {
       const what = partitions === 1 ? "是 Leader" : `是分区 1 的 Leader，${partitions} 个分区中共领导 ${led} 个`;
       if (tried === 0) return `S${leader} ${what}：它的 znode 从未消失。`;
       if (tried === 1) return `S${leader} ${what}：只有它尝试创建 znode。`;
-      return `S${leader} ${what}：${formatThousands(tried)} 台服务器争抢创建 Leader 的 znode，它最先。这是偶然的：换一个 --seed，可能是另一台。`;
+      return `S${leader} ${what}：${formatThousands(tried)} 台服务器争抢创建 Leader 的 znode，它的请求最先到达。结果是随机的：换一个 --seed，可能是另一台。`;
     },
     herd({ fired, partitions, woken }, isNew) {
       const many = partitions === 1 ? "" : `（${partitions} 个分区 × ${woken.length} 台服务器）`;
@@ -44,7 +44,7 @@ export const zhCN: RaceShortMessages = {
       case "before":
         return "曾是 Leader，直到会话过期";
       case "taken":
-        return "znode 早已属于别人";
+        return "znode 已被其他服务器创建";
       default:
         return sessions.away(why);
     }

@@ -28,7 +28,7 @@ export const en = {
 
   // Row labels.
   ends: (sid: number, why: "request" | "session-expired" | "session-closed") =>
-    why === "session-expired" ? `S${sid}'s session ends` : `S${sid}'s znode goes`,
+    why === "session-expired" ? `S${sid}'s session ends` : `S${sid}'s znode deleted`,
   race: (sids: readonly number[]) => `${sids.length} race for it`,
   controlsNow: (sids: readonly number[]) => `${servers(sids)} ${pluralForm(sids, "controls", "control")}`,
   leadsNow: (sids: readonly number[]) => `${servers(sids)} ${pluralForm(sids, "leads", "lead")}`,

@@ -28,27 +28,31 @@ export const en: SessionShortMessages = {
     step: ({ action }) => en.step(action),
     expired({ sid, crashed, since, timeout, znodes }, isNew) {
       const gone =
-        znodes === 0 ? "" : znodes === 1 ? ", and its znode goes" : `, and its ${formatThousands(znodes)} znodes go`;
+        znodes === 0
+          ? ""
+          : znodes === 1
+            ? ", and its znode is deleted"
+            : `, and its ${formatThousands(znodes)} znodes are deleted`;
       const when = crashed
         ? `${formatThousands(since)} ms after the crash`
         : `${formatThousands(since)} ms into the step`;
-      if (!isNew("session")) return `S${sid}'s session ends ${when}${gone}.`;
-      return `ZooKeeper ${crashed ? "does not see a crash" : "waits"}: only after ${formatThousands(timeout)} ms without a sign of life, ${when}, S${sid}'s session ends${gone}.`;
+      if (!isNew("session")) return `S${sid}'s session expires ${when}${gone}.`;
+      return `ZooKeeper ${crashed ? "cannot see a crash, so it " : ""}waits ${formatThousands(timeout)} ms for a heartbeat. S${sid}'s session expires ${when}${gone}.`;
     },
     learned: ({ sid, since, led }) =>
       led
-        ? `S${sid} takes itself for the leader until ZooKeeper answers, after ${formatThousands(since)} ms: its session is over.`
-        : `S${sid} learns that its session is over, and opens a new one.`,
+        ? `S${sid} considers itself the leader until it learns, after ${formatThousands(since)} ms, that its session has expired.`
+        : `S${sid} learns that its session has expired, and opens a new one.`,
     two({ one, other, ms, cut, until }) {
       if (ms === null)
-        return `Two leaders, S${one} and S${other}, ${cut ? "up to the cut" : "to the end"}: split brain.`;
+        return `Two leaders, S${one} and S${other}, ${cut ? "until the trace ends" : "to the end"}: split brain.`;
       return `Two leaders, S${one} and S${other}, ${until === null ? `for ${formatThousands(ms)} ms` : `until step ${until}`}: split brain.`;
     },
     fence: (_, isNew) =>
       isNew("fence")
-        ? "Fence what a leader writes elsewhere, for two may do so at once: each write carries a number that grows from leader to leader (the czxid of its znode, say), and a smaller one is refused."
+        ? "Two leaders may write to other systems at once, so use fencing: send a number that increases with each new leader (such as its znode's czxid), and reject writes with a lower number."
         : undefined,
-    gap: ({ ms }) => `Nobody led for ${formatThousands(ms)} ms.`,
+    gap: ({ ms }) => `There was no leader for ${formatThousands(ms)} ms.`,
     simulated: () => undefined,
   },
   away: (standing) =>
