@@ -46,16 +46,19 @@ const writtenZxid = v.custom<number | string>(
 );
 const zxid = either(
   v.union([
-    required(integer(0, Number.MAX_SAFE_INTEGER), "All 64 bits as one number"),
-    required(v.pipe(v.string(), v.regex(hexZxidPattern)), "All 64 bits in hexadecimal, as ZooKeeper's logs print them"),
-    required(v.pipe(v.string(), v.regex(pairZxidPattern)), "epoch:counter, 32 bits each, decimal"),
+    required(integer(0, Number.MAX_SAFE_INTEGER), "The whole 64-bit zxid as a number"),
+    required(
+      v.pipe(v.string(), v.regex(hexZxidPattern)),
+      "The whole 64-bit zxid in hexadecimal, as in ZooKeeper's logs",
+    ),
+    required(v.pipe(v.string(), v.regex(pairZxidPattern)), "epoch:counter, as two 32-bit decimal numbers"),
   ]),
   () => writtenZxid,
 );
 
 /** A server's last zxid, or `-` if it is unknown. Examples often give no zxid for a server that crashes. */
 const lastZxid = either(
-  v.union([zxid, required(v.literal(unknownZxid), "Not known: taken as the highest of the other servers")]),
+  v.union([zxid, required(v.literal(unknownZxid), "Unknown: the highest zxid of the other servers is assumed")]),
   (input) => (input === unknownZxid ? v.literal(unknownZxid) : writtenZxid),
 );
 
@@ -71,28 +74,37 @@ const otherRole = issueMessage(({ input }: { input: unknown }) => {
 const server = objectSchema(
   ["server", "{ sid: 1, zxid: 8 }"],
   {
-    sid: required(sid, "Server id (myid), unique"),
-    zxid: optional(lastZxid, "Last logged zxid; default: the last of its log, else 0"),
-    epoch: optional(epoch, "currentEpoch; default: the top-level epoch, else the zxid's upper 32 bits"),
-    acceptedEpoch: optional(epoch, "Highest epoch that it has promised a leader to accept; default: its epoch"),
+    sid: required(sid, "The server's unique id (myid)"),
+    zxid: optional(lastZxid, "The server's last logged zxid. Default: the last entry of log, or else 0"),
+    epoch: optional(epoch, "The server's currentEpoch. Default: the top-level epoch, or else the zxid's upper 32 bits"),
+    acceptedEpoch: optional(epoch, "The highest epoch that the server has accepted from a leader. Default: its epoch"),
     log: optional(
       listSchema(zxid, ["zxidList", '["1:7", "1:8"]'], maxLog, 0),
-      "zxids of the transactions it has logged since its last snapshot; default: what the others have, up to its zxid",
+      "The zxids that the server has logged since its last snapshot. Default: the same history as the other servers, up to its own zxid",
     ),
-    snapshot: optional(zxid, "Up to which zxid its last snapshot holds everything; default: it has logged all it has"),
+    snapshot: optional(zxid, "The last zxid in the server's latest snapshot. Default: all its data is in the log"),
     electionEpoch: optional(
       epoch,
-      "Logical clock before it starts looking, its first election uses one more; default 0, or 1 if it is up under a leader in office",
+      "The server's logical clock. Its first election uses this value plus one. Default: 0, or 1 if the server is running under an initial leader",
     ),
-    role: optional(v.picklist(["participant", "observer"], otherRole), "Default participant"),
-    weight: optional(integer(0, maxCount), "Hierarchical quorums: how much its vote counts; default 1"),
-    group: optional(integer(0, maxSid), "Hierarchical quorums: its group; named by every participant or by none"),
+    role: optional(
+      v.picklist(["participant", "observer"], otherRole),
+      "A participant votes, an observer does not. Default: participant",
+    ),
+    weight: optional(integer(0, maxCount), "The weight of the server's vote in a hierarchical quorum. Default: 1"),
+    group: optional(
+      integer(0, maxSid),
+      "The server's group in a hierarchical quorum. Set it on all participants or on none",
+    ),
   },
   { sid: ["anySid"] },
 );
 const count = integer(1, maxServers, "serverCount");
 const servers = either(
-  v.union([required(count, "Servers with sids 1 to n"), listSchema(server, ["servers"], maxServers)]),
+  v.union([
+    required(count, "The number of servers. They get the sids 1 to n"),
+    listSchema(server, ["servers"], maxServers),
+  ]),
   (input) => {
     if (typeof input === "number") return count;
     return Array.isArray(input) ? listSchema(server, ["servers"], maxServers) : noServers;
@@ -110,27 +122,30 @@ const noLatency = reject((input) => ["expected", ["latency"], describeValue(inpu
 const probability = expectedMessage(["probability"]);
 const loss = v.pipe(v.number(probability), v.minValue(0, probability), v.maxValue(1, probability));
 const slowLink = linkSchema("{ from: 1, to: 2, latency: 400 }", {
-  latency: optional(latency, "As of the whole network; default: the network's"),
-  loss: optional(loss, "As of the whole network; default: the network's"),
+  latency: optional(latency, "This link's latency in ms, or a range. Default: network.latency"),
+  loss: optional(loss, "The probability that this link loses a notification. Default: network.loss"),
 });
 const network = objectSchema(["objectSuchAs", "{ latency: 1, loss: 0, seed: 1 }"], {
-  latency: optional(latency, "One-way latency in ms, or the range that it is drawn from; default 1"),
-  loss: optional(loss, "Probability that a notification is lost; default 0"),
-  seed: optional(integer(0, maxSeed), "Seed of everything drawn at random; default 1"),
+  latency: optional(latency, "The one-way latency in ms, or a range from which it is chosen at random. Default: 1"),
+  loss: optional(loss, "The probability that a notification is lost. Default: 0"),
+  seed: optional(integer(0, maxSeed), "The seed for all random choices. Default: 1"),
   slow: optional(
     listSchema(slowLink, ["links", "[{ from: 1, to: 2, latency: 400 }]"], maxLinks),
-    "Links that are slower, or lose more; of several that name a link the last holds",
+    "Links with their own latency or loss. If several entries match a link, the last one applies",
   ),
-  cut: optional(cutLinksSchema, "Links over which nothing ever gets"),
+  cut: optional(cutLinksSchema, "Links that are blocked for the whole run"),
 });
 
 const timing = objectSchema(["objectSuchAs", "{ tickTime: 2000 }"], {
-  tickTime: optional(positiveMs, "Length of a tick in ms; default 2000"),
-  initLimit: optional(ticks, "Ticks a follower may take to connect and synchronise; default 10"),
-  syncLimit: optional(ticks, "Ticks without a sign of life after which the other side is given up; default 5"),
-  finalizeWait: optional(positiveMs, "Ms a server with a quorum waits for a better vote; default 200"),
-  minNotificationInterval: optional(positiveMs, "First wait for notifications in ms, doubled each time; default 200"),
-  maxNotificationInterval: optional(positiveMs, "Longest wait for notifications in ms; default 60000"),
+  tickTime: optional(positiveMs, "The length of a tick in ms. Default: 2000"),
+  initLimit: optional(ticks, "The time in ticks that a follower has to connect and synchronise. Default: 10"),
+  syncLimit: optional(ticks, "The heartbeat timeout between a leader and a follower, in ticks. Default: 5"),
+  finalizeWait: optional(positiveMs, "How long a server with a quorum waits for a better vote, in ms. Default: 200"),
+  minNotificationInterval: optional(
+    positiveMs,
+    "The first notification timeout in ms. It doubles each time it expires. Default: 200",
+  ),
+  maxNotificationInterval: optional(positiveMs, "The longest notification timeout in ms. Default: 60000"),
 });
 
 const noLeader = integer(0, maxSid, "sidOrNull");
@@ -138,7 +153,7 @@ const leader = either(v.nullable(sid), (input) => (input === null ? v.null() : n
 
 const expect = objectSchema(
   ["objectSuchAs", "{ leader: 2 }"],
-  { leader: required(leader, "null: none is elected") },
+  { leader: required(leader, "The sid of the expected leader, or null if no leader should be elected") },
   { leader: ["anySidOrNull"] },
 );
 
@@ -155,35 +170,41 @@ function protocolSchema(names: readonly string[]) {
 
 /** Builds the schema of a whole scenario. The field order is the order in the generated JSON Schema. */
 function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSchema>["step"]) {
-  const own = Object.entries(parts).map(([name, { schema }]) => [name, optional(schema, `For protocol ${name} alone`)]);
+  const own = Object.entries(parts).map(([name, { schema }]) => [
+    name,
+    optional(schema, `Options that apply only to the protocol ${name}`),
+  ]);
   return objectSchema(
     ["clusterDescription"],
     {
-      title: optional(title, "One line about the scenario"),
-      source: optional(text, "Where the example comes from"),
-      protocol: optional(protocolSchema(protocolNames(parts)), "How they elect; default zookeeper"),
+      title: optional(title, "A one-line title for the scenario"),
+      source: optional(text, "The source of the example, such as an article"),
+      protocol: optional(protocolSchema(protocolNames(parts)), "The election protocol to simulate. Default: zookeeper"),
       servers: required(servers, "The configured servers"),
-      epoch: optional(epoch, "Default for every server's epoch"),
-      leader: optional(leader, "In office before the first step, every server up but those that a start step names"),
+      epoch: optional(epoch, "The epoch of every server that does not set its own"),
+      leader: optional(
+        leader,
+        "The sid of the initial leader. If it is set, all servers are initially running, except those named in down or in a start step",
+      ),
       down: optional(
         listSchema(sid, ["sids", "[3, 5]"], maxServers, 0),
         "Servers that are down from the start. They count towards the size of the quorum, but do not vote",
       ),
       committed: optional(
         zxid,
-        "Last zxid committed before the first step; default: with a leader in office, what a quorum has logged",
+        "The last zxid committed before the first step. Default: with an initial leader, the last zxid that a quorum has logged",
       ),
       commitLogCount: optional(
         integer(0, maxCount, "transactions"),
-        "How many committed proposals a leader keeps for followers that lack them; default 500",
+        "The number of committed proposals that a leader keeps for lagging followers. Default: 500",
       ),
       release: optional(
         v.picklist(releases, expectedMessage(["oneOf", releases])),
-        "How followers are brought up to date: as in 3.8.0 (the default), from 3.8.5 on, or from 3.9.3 on",
+        "The ZooKeeper release whose follower synchronisation is simulated. It changed in 3.8.5 and in 3.9.3. Default: 3.8.0",
       ),
       until: optional(
         v.picklist(["elected", "established"], expectedMessage(["either", "elected", "established"])),
-        "How far each election is followed: to the decisions, or (the default) until a quorum follows the leader",
+        "How far each election is simulated: until the servers decide (elected), or until a quorum follows the leader (established). Default: established",
       ),
       steps: optional(
         v.pipe(
@@ -193,12 +214,12 @@ function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSc
             issueMessage((issue: { input: unknown[] }) => ["tooManySteps", maxSteps, issue.input.length]),
           ),
         ),
-        "What happens, one after another; without it, and without leader, all servers start at once",
+        "The events to simulate, in order. Without steps and without a leader, all servers start together",
       ),
-      network: optional(network, "Network conditions; default 1 ms, no loss"),
-      timing: optional(timing, "ZooKeeper's own names and defaults, in ms and ticks"),
-      expect: optional(expect, "What must come out; zk-elect exits with 1 when it does not"),
-      $schema: optional(text, "Where this schema is, for editors"),
+      network: optional(network, "The network conditions. Default: 1 ms latency and no loss"),
+      timing: optional(timing, "Timeouts in ms and ticks, with ZooKeeper's own names and defaults"),
+      expect: optional(expect, "The expected result. zk-elect exits with code 1 if the result is different"),
+      $schema: optional(text, "The location of this schema, for editors"),
       // The types of the protocol options are known only to the protocols.
       ...(Object.fromEntries(own) as Record<never, v.GenericSchema>),
     },

@@ -17,12 +17,12 @@ const twoSids = either(pair, (input) => (Array.isArray(input) && input.length ==
  */
 export function linkSchema<More extends v.ObjectEntries>(example: string, more: More) {
   const oneWay = objectSchema(["objectSuchAs", example], {
-    from: optional(sid, "Where it begins; default: at every server"),
-    to: optional(sid, "Where it ends; default: at every server"),
+    from: optional(sid, "The sid of the sending server. Default: every server"),
+    to: optional(sid, "The sid of the receiving server. Default: every server"),
     ...more,
   });
   const bothWays = objectSchema(["objectSuchAs", example], {
-    between: required(twoSids, "The two ends of a link, of which both directions are meant"),
+    between: required(twoSids, "The sids at the two ends of the link. Applies to both directions"),
     ...more,
   });
   return either(v.union([oneWay, bothWays]), (input) =>

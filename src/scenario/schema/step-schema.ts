@@ -40,10 +40,10 @@ const reachedSids = v.pipe(
 const limitedWrite = objectSchema(
   ["objectSuchAs", example],
   {
-    n: required(transactions, "So many transactions"),
+    n: required(transactions, "The number of transactions"),
     reach: optional(
       reachedSids,
-      "Only these participants get them before the next step, beside the leader; none of them commits before; default: all who follow",
+      "Only these participants and the leader get the transactions, and none is committed before the next step. Default: all followers",
     ),
   },
   { n: ["transactions", 1, maxCount] },
@@ -51,35 +51,44 @@ const limitedWrite = objectSchema(
 const written = either(v.union([transactions, limitedWrite]), (input) =>
   isMapping(input) ? limitedWrite : transactions,
 );
-const forMs = optional(ms, "Move on after this many ms of virtual time; without it, when the cluster has settled");
+const forMs = optional(
+  ms,
+  "Run the next step after this many ms of virtual time. Default: when the cluster has settled",
+);
 
 const what: MessagePart = ["step", "{ fail: [3] }"];
 
 /** The schema of each kind of step that all protocols share, keyed by action name. */
 const commonShapes = {
-  start: objectSchema(what, { start: required(started, "These start together, LOOKING"), for: forMs }),
+  start: objectSchema(what, {
+    start: required(started, "Starts these servers together, in the LOOKING state"),
+    for: forMs,
+  }),
   fail: objectSchema(what, {
-    fail: required(sids, "These crash, and what was in flight to and from them is lost"),
+    fail: required(sids, "Crashes these servers. Messages in flight to and from them are lost"),
     at: optional(
       v.picklist(crashPoints, expectedMessage(["oneOf", crashPoints])),
-      "In the middle of the step before, as soon as they have done that on their way to serve under a leader",
+      "Crashes the server during the previous step, as soon as its synchronisation with a leader reaches this point",
     ),
     for: forMs,
   }),
   restart: objectSchema(what, {
-    restart: required(sids, "These crashed servers come back with what they had logged"),
+    restart: required(sids, "Restarts these crashed servers with the data that they had logged"),
     for: forMs,
   }),
-  wipe: objectSchema(what, { wipe: required(sids, "These servers are down, and get an empty disk"), for: forMs }),
-  pause: objectSchema(what, { pause: required(sids, "These processes stop, their sockets open"), for: forMs }),
-  resume: objectSchema(what, { resume: required(sids, "These paused processes go on"), for: forMs }),
+  wipe: objectSchema(what, {
+    wipe: required(sids, "Erases the disks of these servers, which must be down"),
+    for: forMs,
+  }),
+  pause: objectSchema(what, { pause: required(sids, "Pauses these servers. Their sockets stay open"), for: forMs }),
+  resume: objectSchema(what, { resume: required(sids, "Resumes these paused servers"), for: forMs }),
   partition: objectSchema(what, {
-    partition: required(groups, "Only servers of one group reach each other"),
+    partition: required(groups, "Splits the network. Only servers in the same group can reach each other"),
     for: forMs,
   }),
-  cut: objectSchema(what, { cut: required(cutLinksSchema, "Nothing gets over these links any more"), for: forMs }),
+  cut: objectSchema(what, { cut: required(cutLinksSchema, "Blocks these links until the next heal step"), for: forMs }),
   heal: objectSchema(what, {
-    heal: required(on, "All servers reach each other again, but for what the network's own cut names"),
+    heal: required(on, "Restores all links, except those listed in network.cut"),
     for: forMs,
   }),
   write: objectSchema(what, {
@@ -89,7 +98,7 @@ const commonShapes = {
     ),
     for: forMs,
   }),
-  wait: objectSchema(what, { wait: required(ms, "This much virtual time passes, in ms"), for: forMs }),
+  wait: objectSchema(what, { wait: required(ms, "Lets this much virtual time pass, in ms"), for: forMs }),
 };
 
 /** Builds the schema of a `command` step's value: exactly one of the given commands, with its argument. */
@@ -99,7 +108,7 @@ function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
   const shapes = new Map(
     Object.entries(commands).map(([name, { argument }]) => [
       name,
-      objectSchema(oneCommand, { [name]: required(argument, "What it is given") }),
+      objectSchema(oneCommand, { [name]: required(argument, "The command's argument") }),
     ]),
   );
   return either(v.union([...shapes.values()]), (input) => {
@@ -114,7 +123,7 @@ function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
 function shapesWith(parts: ProtocolExtensions) {
   const commands = collectStepCommands(parts);
   if (Object.keys(commands).length === 0) return commonShapes;
-  const command = required(commandSchema(commands), "What only some protocols know, by its name");
+  const command = required(commandSchema(commands), "A protocol-specific command, written as { name: argument }");
   return { ...commonShapes, command: objectSchema(what, { command, for: forMs }) };
 }
 
