@@ -20,11 +20,11 @@ import { maxName, maxPartitions } from "../src/protocols/kafka-controller/format
 import { maxTimeout } from "../src/protocols/raft/formats/scenario-extension.ts";
 import { maxLength as maxServerList } from "../src/scenario/importers/list/server-list.ts";
 import { maxLength as maxVoteList } from "../src/scenario/importers/list/vote-list.ts";
-import { mostFacts } from "../src/scenario/importers/prose/facts-to-flags.ts";
+import { maxFacts } from "../src/scenario/importers/prose/facts-to-flags.ts";
 import { maxProseLength } from "../src/scenario/importers/prose/split-sentences.ts";
 import * as scenario from "../src/scenario/model/limits.ts";
 import { maxLength } from "../src/scenario/model/limits.ts";
-import { mostFaults } from "../src/scenario/normalize/normalize.ts";
+import { maxReportedErrors } from "../src/scenario/normalize/normalize.ts";
 import { maxInputs, maxKeptWaitLines } from "../src/simulation/actors/actor-simulation.ts";
 import { maxDepth } from "../src/text/json-depth.ts";
 import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/processes.ts";
@@ -54,10 +54,10 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "nesting of an export in JSON": [maxDepth],
   "expansions of YAML aliases": [maxAliases],
   "length of a text in sentences": [maxProseLength],
-  "facts stated in sentences": [mostFacts],
+  "facts stated in sentences": [maxFacts],
   "length of a list with one server per line": [maxServerList],
   "length of a list of votes": [maxVoteList],
-  "problems listed": [mostFaults],
+  "problems listed": [maxReportedErrors],
   "replicas of a service that uses `{{.Task.Slot}}`": [maxTasks],
   "events in one step, under ZooKeeper": [inputsPerStep, inputsPerPair],
   "events in one run, under the other protocols": [maxInputs],

@@ -11,15 +11,15 @@ export interface Property {
 }
 
 /** The characters that count as whitespace: all Unicode whitespace, or only the three that Java accepts. */
-const blanks = { any: "\\s", java: " \\t\\f" } as const;
+const whitespace = { any: "\\s", java: " \\t\\f" } as const;
 
 /**
  * Returns every `key=value` pair in file order, including repeated keys.
  *
  * @param blank "java" to treat whitespace exactly as a ZooKeeper server does
  */
-export function readProperties(text: string, blank: keyof typeof blanks = "any"): Property[] {
-  const space = blanks[blank];
+export function readProperties(text: string, blank: keyof typeof whitespace = "any"): Property[] {
+  const space = whitespace[blank];
   const [empty, front, back] = [`^[${space}]*(?:[#!]|$)`, `^[${space}]*`, `(?<![${space}])[${space}]+$`].map(
     (part) => new RegExp(part),
   );

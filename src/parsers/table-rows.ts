@@ -42,20 +42,20 @@ export function rowFromCells(text: string, at: number, cells: readonly string[])
 }
 
 /** Matches border lines: `| --- | --- |`, `+----+`, `├────┤`. */
-const drawing = /^[\s|+:=\-\u2500-\u257f]*$/;
+const borderLine = /^[\s|+:=\-\u2500-\u257f]*$/;
 
 /** Matches a header row in Jira or Confluence markup: `||sid||zxid||`. */
-const doubled = /^\s*\|\|(?:[^|]+\|\|)+\s*$/;
+const wikiHeader = /^\s*\|\|(?:[^|]+\|\|)+\s*$/;
 
 export function parseRow(written: string, number: number, { pattern, isFrame }: Separator): Row {
-  if (drawing.test(written)) return { cells: [], line: number, isSeparated: false };
-  const line = doubled.test(written) ? written.replaceAll("||", " |") : written;
+  if (borderLine.test(written)) return { cells: [], line: number, isSeparated: false };
+  const line = wikiHeader.test(written) ? written.replaceAll("||", " |") : written;
   const cells: Cell[] = [];
   let begin = 0;
   const add = (end: number) => {
     const cell = line.slice(begin, end);
-    const blanks = cell.length - cell.trimStart().length;
-    cells.push({ text: plain(cell.trim()), line: number, column: begin + blanks + 1 });
+    const indent = cell.length - cell.trimStart().length;
+    cells.push({ text: stripCellMarkup(cell.trim()), line: number, column: begin + indent + 1 });
   };
   // A quoted cell may hold the separator.
   for (const { 0: part, index } of line.matchAll(new RegExp(`"(?:[^"]|"")*"|${pattern.source}`, "gu"))) {
@@ -71,7 +71,7 @@ export function parseRow(written: string, number: number, { pattern, isFrame }: 
 }
 
 /** Strips quotes, Markdown emphasis and code marks, and the `=` or `'` with which spreadsheets mark a cell as text. */
-function plain(cell: string): string {
+function stripCellMarkup(cell: string): string {
   return (
     cell
       .replace(/^=?"(.*)"$/su, "$1")

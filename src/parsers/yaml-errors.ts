@@ -11,12 +11,12 @@ export interface YamlProblem {
 }
 
 /** Matches the fields that hold free text, in which any punctuation is allowed. */
-const wordy = /^(?:title|source|en|zh-CN|zh-TW)$/;
-const plainSigns: Readonly<Record<string, string>> = {
+const freeTextFields = /^(?:title|source|en|zh-CN|zh-TW)$/;
+const asciiEquivalents: Readonly<Record<string, string>> = {
   ...{ "：": ": ", "，": ",", "、": ",", "；": ",", "［": "[", "］": "]", "【": "[", "】": "]" },
   ...{ "｛": "{", "｝": "}", "“": '"', "”": '"', "－": "-", "—": "-" },
 };
-const fullWidth = new RegExp(`[${Object.keys(plainSigns).join("")}]`);
+const fullWidth = new RegExp(`[${Object.keys(asciiEquivalents).join("")}]`);
 
 /**
  * Finds the first punctuation typo that YAML would silently read as text: a full-width character, `=` instead of `:`,
@@ -25,14 +25,14 @@ const fullWidth = new RegExp(`[${Object.keys(plainSigns).join("")}]`);
 export function findPunctuationTypo(text: string, fields: ReadonlySet<string>): YamlProblem | undefined {
   let offset = 0;
   for (const line of text.split("\n")) {
-    const slip = slipInLine(line.replace(/(?:^|\s)#.*$/, ""), fields);
-    if (slip) return { ...slip, offset: offset + slip.offset };
+    const typo = findTypoInLine(line.replace(/(?:^|\s)#.*$/, ""), fields);
+    if (typo) return { ...typo, offset: offset + typo.offset };
     offset += line.length + 1;
   }
   return undefined;
 }
 
-function slipInLine(line: string, fields: ReadonlySet<string>): YamlProblem | undefined {
+function findTypoInLine(line: string, fields: ReadonlySet<string>): YamlProblem | undefined {
   const [dash] = /^\s*-(?=[{[\w"'])/.exec(line) ?? [];
   if (
     dash !== undefined &&
@@ -49,11 +49,11 @@ function slipInLine(line: string, fields: ReadonlySet<string>): YamlProblem | un
   if (colon === ":" && /^\S/.test(value) && fields.has(name)) {
     return { offset: head.length - 1, fault: ["noBlankBehindColon", name] };
   }
-  if (wordy.test(name)) return undefined;
+  if (freeTextFields.test(name)) return undefined;
   const plain = line.replace(/"(?:[^"\\]|\\.)*"|'[^']*'/g, (text) => " ".repeat(text.length));
   const at = plain.search(fullWidth);
   const sign = plain[at];
-  if (sign !== undefined) return { offset: at, fault: ["fullWidthSign", sign, plainSigns[sign] ?? ""] };
+  if (sign !== undefined) return { offset: at, fault: ["fullWidthSign", sign, asciiEquivalents[sign] ?? ""] };
   for (const { 1: field = "", index } of plain.matchAll(/[{,]\s*([\w$-]+):(?=[^\s,}\]])/g)) {
     if (fields.has(field)) return { offset: plain.indexOf(":", index), fault: ["noBlankBehindColon", field] };
   }
@@ -66,7 +66,7 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
   const offset = Math.min(from, to, text.length);
   const begin = text.lastIndexOf("\n", offset - 1) + 1;
   const line = text.slice(begin).split("\n", 1)[0] ?? "";
-  const isBehindField = /:\s/.test(line.slice(0, offset - begin));
+  const isAfterField = /:\s/.test(line.slice(0, offset - begin));
   switch (error.code) {
     case "MULTIPLE_DOCS":
       return { offset, fault: ["secondDocument"] };
@@ -81,7 +81,7 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
     case "BLOCK_IN_FLOW":
       return { offset: nextField(text, offset), fault: ["yamlComma"] };
     case "MULTILINE_IMPLICIT_KEY":
-      if (isBehindField) return { offset: nextField(text, offset), fault: ["yamlComma"] };
+      if (isAfterField) return { offset: nextField(text, offset), fault: ["yamlComma"] };
       return noField(offset, line);
     case "MISSING_CHAR":
       if (/quote/.test(error.message)) return { offset: quoteBefore(text, offset), fault: ["yamlQuote"] };
@@ -92,7 +92,7 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
       const [, bracket] = /end with an? ([\]}])/.exec(error.message) ?? [];
       if (bracket) return { offset, fault: ["yamlBracket", bracket] };
       const [, field = "", second] = /^[\s-]*["']?([\w$-]+)["']?:\s.*?([a-z]\w*)?:(?:\s|$)/i.exec(line) ?? [];
-      if (second !== undefined && !wordy.test(field)) return { offset, fault: ["severalFields"] };
+      if (second !== undefined && !freeTextFields.test(field)) return { offset, fault: ["severalFields"] };
       if (/:\s.*:(?:\s|$)/.test(line)) return { offset, fault: ["yamlColon"] };
       return { offset: /[^\s]/.test(line.slice(0, -1)) ? nextLine(text, offset) : offset, fault: ["yamlIndent"] };
     }

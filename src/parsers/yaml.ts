@@ -36,10 +36,10 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
     logLevel: "error",
   });
   const [first] = document.errors;
-  const slips = first ? [translateYamlError(first, text)] : repeatedFields(yaml, document.contents);
-  if (slips.length > 0) return { ...failed(...slips), isBroken: true };
+  const syntaxErrors = first ? [translateYamlError(first, text)] : repeatedFields(yaml, document.contents);
+  if (syntaxErrors.length > 0) return { ...failed(...syntaxErrors), isBroken: true };
   try {
-    const data = plain(document.toJS({ maxAliasCount: maxAliases }));
+    const data = toPlainData(document.toJS({ maxAliasCount: maxAliases }));
     // Aliases, and brackets in quotes, can hide levels from the check of the text.
     if (isValueTooDeep(data)) return failed({ offset: 0, fault: ["deepYaml", maxDepth] });
     return { data, errors: [], offset: (path, key) => nearestOffset(yaml, document, path, key) };
@@ -102,7 +102,7 @@ class AliasInItself extends Error {}
 /**
  * Copies parsed data, converting bigints to numbers if they fit exactly. Objects shared through aliases stay shared.
  */
-function plain(value: unknown, copies = new Map<object, unknown>()): unknown {
+function toPlainData(value: unknown, copies = new Map<object, unknown>()): unknown {
   if (typeof value === "bigint") {
     const number = Number(value);
     return Number.isSafeInteger(number) ? number : value;
@@ -115,8 +115,8 @@ function plain(value: unknown, copies = new Map<object, unknown>()): unknown {
   }
   copies.set(value, undefined);
   const copy = Array.isArray(value)
-    ? value.map((item) => plain(item, copies))
-    : Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plain(item, copies)]));
+    ? value.map((item) => toPlainData(item, copies))
+    : Object.fromEntries(Object.entries(value).map(([key, item]) => [key, toPlainData(item, copies)]));
   copies.set(value, copy);
   return copy;
 }

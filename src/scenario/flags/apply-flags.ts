@@ -26,7 +26,7 @@ export { type ScenarioFlags, type StepFlag, stepFlags };
 type Data = Record<string, unknown>;
 
 /** A server, and its index in the `servers` list of the input file if it came from there. */
-interface Entry {
+interface ServerEntry {
   server: unknown;
   from?: number;
 }
@@ -40,7 +40,7 @@ interface Entry {
  */
 export function applyFlags(base: Description | undefined, flags: ScenarioFlags): Description {
   const parsed = parseFlags(flags);
-  const servers = base ? parsed.servers : (parsed.servers ?? serversIn(parsed));
+  const servers = base ? parsed.servers : (parsed.servers ?? inferServerCount(parsed));
   if (!base && !servers) throw new InputError([{ fault: ["noServers"] }]);
   const values = { ...parsed, ...(servers && { servers }) };
   if (base && !isMapping(base.data)) return base;
@@ -57,8 +57,8 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   else if (values.servers) data.servers = values.servers[0];
   const isOrdered = values.leader === undefined && !values.steps?.some(({ flag }) => flag === "start");
   const pods = isOrdered ? base?.pods : undefined;
-  const standing = base?.implied?.includes("steps") ? written.steps : undefined;
-  const steps = setInitialLeader(data, values, base?.pods ? setPods(data, pods, base.off) : standing);
+  const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
+  const steps = setInitialLeader(data, values, base?.pods ? setPods(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
   // Flags that choose the servers, or how they start, override what a deployment file says about containers.
   const keepsContainers = isOrdered && !values.servers;
@@ -74,7 +74,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
     ...(base?.isTable && !values.servers && { isTable: true }),
     ...(pods && { pods }),
     ...(keepsContainers && base?.off && { off: base.off }),
-    place: (path, key) => flagPlace(values, steps, path, entries) ?? basePlace(base, path, key, entries),
+    place: (path, key) => locateInFlags(values, steps, path, entries) ?? locateInFile(base, path, key, entries),
   };
 }
 
@@ -82,7 +82,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
  * Infers the number of servers when `--servers` is missing: from the number of `--zxid` or `--epoch` values, or else
  * from the sids in `--start` and `--partition`.
  */
-function serversIn({ zxid = [], epoch = [], steps = [] }: FlagValues): number[] | undefined {
+function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): number[] | undefined {
   const count = Math.max(zxid.length, epoch.length);
   if (count > 1) return [count];
   const named = steps.filter(({ flag }) => flag === "start" || flag === "partition").flatMap(({ given }) => given);
@@ -116,8 +116,8 @@ function changesOutcome({ servers, zxid, epoch, observers, leader, down, steps, 
  * Returns the servers selected by `--servers`, reusing their entries from the file. Without the flag, returns all
  * servers of the file.
  */
-function chooseServers(written: unknown, flag: number[] | undefined): Entry[] | undefined {
-  const inFile: Entry[] | undefined = Array.isArray(written)
+function chooseServers(written: unknown, flag: number[] | undefined): ServerEntry[] | undefined {
+  const inFile: ServerEntry[] | undefined = Array.isArray(written)
     ? written.map((server, from) => ({ server, from }))
     : count(written)?.map((sid) => ({ server: { sid } }));
   if (!flag) return inFile;
@@ -133,7 +133,12 @@ function count(n: unknown): number[] | undefined {
 }
 
 /** Applies `--observers`, `--zxid` and `--epoch` to the servers. `epoch` is the scenario's default epoch. */
-function setFields(entries: readonly Entry[], values: FlagValues, epoch: unknown, faults: LocatedError[]): unknown[] {
+function setFields(
+  entries: readonly ServerEntry[],
+  values: FlagValues,
+  epoch: unknown,
+  faults: LocatedError[],
+): unknown[] {
   let servers = withObservers(entries, values.observers, faults);
   for (const field of ["zxid", "epoch"] as const) {
     const given: unknown[] | undefined = values[field];
@@ -149,11 +154,15 @@ function setFields(entries: readonly Entry[], values: FlagValues, epoch: unknown
   }
   if (!values.zxid && !values.epoch) return servers;
   const known = servers.every(isMapping) ? convertZxidPairs(servers) : servers;
-  return known.map((server) => (isMapping(server) ? withoutOldPromise(server, epoch) : server));
+  return known.map((server) => (isMapping(server) ? dropStaleAcceptedEpoch(server, epoch) : server));
 }
 
 /** Returns the servers with the given sids turned into observers. An observer loses its weight and group. */
-function withObservers(entries: readonly Entry[], sids: readonly number[] = [], faults: LocatedError[]): unknown[] {
+function withObservers(
+  entries: readonly ServerEntry[],
+  sids: readonly number[] = [],
+  faults: LocatedError[],
+): unknown[] {
   const known = entries.flatMap(({ server }) => (isMapping(server) ? Number(server.sid) : []));
   for (const sid of sids) {
     if (!known.includes(sid)) faults.push({ path: "--observers", fault: ["noServer", sid, summarizeSids(known)] });
@@ -173,7 +182,7 @@ function withField(server: Data, field: "zxid" | "epoch", value: unknown): Data 
 }
 
 /** Removes the server's `acceptedEpoch` if it is lower than its epoch, which would be invalid. */
-function withoutOldPromise(server: Data, defaultEpoch: unknown): Data {
+function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
   const { acceptedEpoch, ...others } = server;
   const zxid = parseZxid(server.zxid ?? 0);
   const epoch = server.epoch ?? defaultEpoch ?? (typeof zxid === "bigint" ? epochOf(zxid) : 0);
@@ -183,21 +192,21 @@ function withoutOldPromise(server: Data, defaultEpoch: unknown): Data {
 /**
  * Writes the initial leader and the steps into `data`. Steps from flags replace the steps of the file.
  *
- * @param standing setup steps derived from the server states in the file, such as "down"; these are kept
+ * @param setupSteps setup steps derived from the server states in the file, such as "down"; these are kept
  * @returns for each resulting step, the flag that produced it, or undefined for a setup step
  */
 function setInitialLeader(
   data: Data,
   { leader, steps: values = [] }: FlagValues,
-  standing: unknown,
-): readonly (MadeStep | undefined)[] {
+  setupSteps: unknown,
+): readonly (StepWithFlag | undefined)[] {
   const steps = stepsOf(values);
   const isStarted = (sid: unknown) => steps.some(({ step: { start } }) => Array.isArray(start) && start.includes(sid));
   const hadLeader = typeof data.leader === "number";
   if (leader !== undefined) data.leader = leader;
   // A server named in `--start` cannot be the initial leader. The flag overrides the file.
   else if (isStarted(data.leader)) delete data.leader;
-  const down = downUnder(data, standing, hadLeader);
+  const down = adaptSetupSteps(data, setupSteps, hadLeader);
   // If the first step is a partition, start the servers after it, so that they begin disconnected.
   const startsSplit = steps[0]?.flag === "partition" && typeof data.leader !== "number";
   if (startsSplit && !steps.some(({ flag }) => flag === "start")) {
@@ -207,7 +216,7 @@ function setInitialLeader(
   }
   const before = steps.some(({ step }) => "start" in step) ? [] : down;
   if (steps.length + before.length > 0) data.steps = [...before, ...steps.map(({ step }) => step)];
-  else if (standing) delete data.steps;
+  else if (setupSteps) delete data.steps;
   return [...before.map(() => undefined), ...steps];
 }
 
@@ -215,8 +224,8 @@ function setInitialLeader(
  * Adapts the setup steps (which servers are down or LOOKING) to the initial leader. If the leader comes only from
  * `--leader`, the servers that the file does not start are crashed instead.
  */
-function downUnder({ leader, servers }: Data, standing: unknown, hadLeader: boolean): readonly Data[] {
-  const steps = Array.isArray(standing) ? standing.filter(isMapping) : [];
+function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
+  const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];
   const start = steps.find((step) => Array.isArray(step.start))?.start;
   if (typeof leader !== "number" || !Array.isArray(start)) return steps;
   // The leader is already running, so remove it from the servers that start as LOOKING.
@@ -232,13 +241,13 @@ function sidsIn(servers: unknown): unknown[] {
 }
 
 /** A step, and the flag that produced it. */
-interface MadeStep {
+interface StepWithFlag {
   readonly flag: StepFlag["flag"];
   readonly step: Data;
 }
 
 /** Converts step flags to steps in command-line order, except that all starts move before the first crash. */
-function stepsOf(values: readonly StepValue[]): MadeStep[] {
+function stepsOf(values: readonly StepValue[]): StepWithFlag[] {
   const firstFailure = values.findIndex(({ flag }) => flag === "fail");
   const late = values.filter(({ flag }, at) => flag === "start" && firstFailure !== -1 && at > firstFailure);
   const others = values.filter((value) => !late.includes(value));
@@ -253,11 +262,11 @@ function setNetwork(data: Data, { latency, loss, seed }: FlagValues): void {
 }
 
 /** Returns the flag that supplied the value at `path` as an error location, or undefined if no flag did. */
-function flagPlace(
+function locateInFlags(
   values: FlagValues,
-  steps: readonly (MadeStep | undefined)[],
+  steps: readonly (StepWithFlag | undefined)[],
   path: Path,
-  entries: readonly Entry[] | undefined,
+  entries: readonly ServerEntry[] | undefined,
 ): InputLocation | undefined {
   const flag = (name: keyof FlagValues) => (values[name] === undefined ? undefined : { path: `--${name}` });
   const [field, index, part] = path;
@@ -284,11 +293,11 @@ function flagPlace(
 }
 
 /** Returns the location in the input file of the value at `path`, mapping server indexes back to the file's order. */
-function basePlace(
+function locateInFile(
   base: Description | undefined,
   path: Path,
   key: string | undefined,
-  entries: readonly Entry[] | undefined,
+  entries: readonly ServerEntry[] | undefined,
 ): InputLocation {
   if (!base) return {};
   const [field, index, ...rest] = path;

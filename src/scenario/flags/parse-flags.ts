@@ -73,17 +73,17 @@ type SingleFlag = Exclude<keyof ScenarioFlags, "steps">;
 /** Pattern for one item of `--zxid`. A bracketed tuple (a vote, or epoch and counter) counts as one item. */
 const zxidItem = String.raw`(?:[(<⟨][^()<>⟨⟩\s]+[)>⟩]|[^,\s()<>⟨⟩]+)`;
 
-const together: Form = { pattern: /^\d+([+,]\d+)*$/, expected: ["sids", "3,5"] };
+const sidListForm: Form = { pattern: /^\d+([+,]\d+)*$/, expected: ["sids", "3,5"] };
 
 const forms: Readonly<Record<SingleFlag | StepFlag["flag"], Form>> = {
   servers: { pattern: /^\d+(,\d+)*$/, expected: ["countOrSids"] },
   zxid: { pattern: new RegExp(`^${zxidItem}(,${zxidItem})*$`, "u"), expected: ["zxidForAll"] },
   epoch: { pattern: /^\d+(,\d+)*$/, expected: ["epochForAll"] },
-  observers: together,
-  down: together,
+  observers: sidListForm,
+  down: sidListForm,
   leader: { pattern: /^\d+$/, expected: ["anySid"] },
   start: { pattern: /^\d+([+,]\d+)*$/, expected: ["startOrder"] },
-  ...{ fail: together, restart: together, pause: together, resume: together, wipe: together },
+  ...{ fail: sidListForm, restart: sidListForm, pause: sidListForm, resume: sidListForm, wipe: sidListForm },
   partition: { pattern: /^\d+([+,]\d+)*(\/\d+([+,]\d+)*)*$/, expected: ["sides", "1,2,3/4,5"] },
   heal: { pattern: /^$/, expected: ["end"] },
   write: { pattern: /^\d+$/, expected: ["anyInteger"] },
@@ -93,7 +93,7 @@ const forms: Readonly<Record<SingleFlag | StepFlag["flag"], Form>> = {
 };
 
 /** The flags whose values are sids. They also accept server names such as `S3` or `zk3`. */
-const ofSids: readonly string[] = ["servers", "observers", "leader", "down", ...stepFlags];
+const sidFlags: readonly string[] = ["servers", "observers", "leader", "down", ...stepFlags];
 
 /**
  * Parses the scenario flags.
@@ -108,7 +108,7 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
   ): Pick<FlagValues, Name> => {
     const written = flags[name];
     if (written === undefined) return {} as Pick<FlagValues, Name>;
-    const text = checked(name, written);
+    const text = checkSyntax(name, written);
     return (text === undefined ? {} : { [name]: read(text) }) as Pick<FlagValues, Name>;
   };
   const values: FlagValues = {
@@ -123,15 +123,15 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
     ...parse("loss", Number),
   };
   const steps = (flags.steps ?? []).flatMap(({ flag, text }) => {
-    const plain = checked(flag, text);
-    return plain === undefined ? [] : [{ flag, given: givenTo(flag, plain) }];
+    const plain = checkSyntax(flag, text);
+    return plain === undefined ? [] : [{ flag, given: parseStepArguments(flag, plain) }];
   });
   if (faults.length > 0) throw new InputError(faults);
   return { ...values, ...(steps.length > 0 && { steps }) };
 
   /** Returns the flag's normalized value. If it is malformed, records an error and returns undefined. */
-  function checked(name: keyof typeof forms, written: string): string | undefined {
-    const text = plainText(name, written);
+  function checkSyntax(name: keyof typeof forms, written: string): string | undefined {
+    const text = normalizeFlagValue(name, written);
     const { pattern, expected } = forms[name];
     if (pattern.test(text)) return text;
     const fault: ErrorCode = ["expected", expected, ["written", quote(written)]];
@@ -142,8 +142,8 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
 
 /** Parses the value of a step flag into one argument per step. Returns undefined if the value is malformed. */
 export function parseStepFlag(flag: StepFlag["flag"], written: string): unknown[] | undefined {
-  const text = plainText(flag, written);
-  return forms[flag].pattern.test(text) ? givenTo(flag, text) : undefined;
+  const text = normalizeFlagValue(flag, written);
+  return forms[flag].pattern.test(text) ? parseStepArguments(flag, text) : undefined;
 }
 
 /** Converts the full-width punctuation of Chinese keyboards to ASCII, and trims the result. */
@@ -152,7 +152,7 @@ export function toAsciiPunctuation(written: string): string {
 }
 
 /** Normalizes the accepted spellings of a flag's value (spaces, brackets, server names, units) to one compact form. */
-function plainText(name: string, written: string): string {
+function normalizeFlagValue(name: string, written: string): string {
   const text = toAsciiPunctuation(written)
     // Accept YAML and JSON list syntax.
     .replace(/^\[(.*)\]$/, "$1")
@@ -175,22 +175,22 @@ function plainText(name: string, written: string): string {
   }
   // Accept epochs as the program prints them: e1.
   if (name === "epoch") return text.replace(/(?<!\w)e(?=\d)/gi, "").replace(/\s+/g, ",");
-  if (!ofSids.includes(name)) return text;
+  if (!sidFlags.includes(name)) return text;
   const sids = replaceNamesWithSids(text)
     // Accept partitions as the program prints them: S1 S2 | S3.
     .replace(/\s*\|\s*/g, "/")
     .replace(/\s+/g, ",");
   // `--start` accepts no ranges, because 1-3 could mean together or one after another.
-  return name === "start" ? sids : withRanges(sids);
+  return name === "start" ? sids : expandRanges(sids);
 }
 
 /** Converts a list of server names or ranges, such as `S1-S3` or `A、B`, to comma-separated sids. */
 export function normalizeSidList(written: string): string {
-  return withRanges(replaceNamesWithSids(toAsciiPunctuation(written)));
+  return expandRanges(replaceNamesWithSids(toAsciiPunctuation(written)));
 }
 
 /** Expands sid ranges: `1-4` becomes `1,2,3,4`. */
-function withRanges(sids: string): string {
+function expandRanges(sids: string): string {
   return sids.replace(/(?<![\d-])(\d{1,16})-(\d{1,16})(?![\d-])/g, (range, first: string, last: string) => {
     const count = Number(last) - Number(first) + 1;
     if (!(count > 1 && count <= maxServers)) return range;
@@ -198,7 +198,7 @@ function withRanges(sids: string): string {
   });
 }
 
-function givenTo(flag: StepFlag["flag"], text: string): unknown[] {
+function parseStepArguments(flag: StepFlag["flag"], text: string): unknown[] {
   switch (flag) {
     case "start":
       return text.split(",").map(integers);

@@ -43,8 +43,8 @@ export function applySettings(base: Description, texts: readonly string[], parts
   const settings = texts.map((text) => readSetting(text, parts));
   let { data } = base;
   if (!isMapping(data)) return base;
-  for (const { path, value } of settings) data = changed(data, path, value);
-  return { ...base, data, place: (path, key) => settingPlace(settings, path, key) ?? base.place(path, key) };
+  for (const { path, value } of settings) data = withValueAt(data, path, value);
+  return { ...base, data, place: (path, key) => locateInSettings(settings, path, key) ?? base.place(path, key) };
 }
 
 /**
@@ -93,25 +93,29 @@ function readValue(written: string): unknown {
 }
 
 /** Returns a copy of `data` with `value` at the given path, creating missing objects along the path. */
-function changed(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
+function withValueAt(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value;
   if (Array.isArray(data) && typeof key === "number") {
     const items = [...data];
-    items[Math.min(key, items.length)] = changed(items[key], rest, value);
+    items[Math.min(key, items.length)] = withValueAt(items[key], rest, value);
     return items;
   }
   const object = isMapping(data) ? data : {};
   const within = Object.hasOwn(object, key) ? object[key] : undefined;
-  return { ...object, [key]: changed(within, rest, value) };
+  return { ...object, [key]: withValueAt(within, rest, value) };
 }
 
 /** Returns, as an error location, the last `--set` flag whose path is a prefix or an extension of `path`. */
-function settingPlace(settings: readonly Setting[], path: Path, key: string | undefined): InputLocation | undefined {
+function locateInSettings(
+  settings: readonly Setting[],
+  path: Path,
+  key: string | undefined,
+): InputLocation | undefined {
   const asked = key === undefined ? path : [...path, key];
-  const found = settings.findLast((setting) => begins(asked, setting.path) || begins(setting.path, asked));
+  const found = settings.findLast((setting) => hasPrefix(asked, setting.path) || hasPrefix(setting.path, asked));
   return found && { path: `--set ${formatPath(found.path)}` };
 }
 
-function begins(path: Path, start: Path): boolean {
+function hasPrefix(path: Path, start: Path): boolean {
   return start.length <= path.length && start.every((part, at) => part === path[at]);
 }

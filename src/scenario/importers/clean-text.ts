@@ -4,7 +4,7 @@ import { stripPasteArtifacts, unicodeSpaces } from "../../text/pasted-text.ts";
 const bullets = /^([^\S\n]*)[•·▪◦‣●–—](?=\s)/gm;
 
 /** Matches the `%` that zsh prints after output that has no final newline. */
-const promptSign = /(?<=[}\]])%(?=\s*$)/;
+const zshEndOfLineMark = /(?<=[}\]])%(?=\s*$)/;
 
 /**
  * Removes copy-and-paste artifacts, and replaces Unicode spaces before a value with the ASCII spaces that YAML needs.
@@ -13,6 +13,6 @@ const promptSign = /(?<=[}\]])%(?=\s*$)/;
 export function cleanText(text: string): string {
   return stripPasteArtifacts(text)
     .replace(bullets, "$1-")
-    .replace(promptSign, " ")
-    .replace(/[:,{[-]\s+/g, (blanks) => blanks.replace(unicodeSpaces, " "));
+    .replace(zshEndOfLineMark, " ")
+    .replace(/[:,{[-]\s+/g, (spaces) => spaces.replace(unicodeSpaces, " "));
 }

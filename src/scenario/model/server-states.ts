@@ -31,7 +31,7 @@ const words: readonly (readonly [RegExp, ReportedStatus])[] = [
 const oneOfMany = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
 const each = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
 const answers = { isLeader: oneOfMany, isObserver: oneOfMany, isVoter: each, isUp: each } as const;
-const told: Readonly<Record<keyof typeof answers, Readonly<Record<"yes" | "no", ReportedStatus>>>> = {
+const statusByAnswer: Readonly<Record<keyof typeof answers, Readonly<Record<"yes" | "no", ReportedStatus>>>> = {
   isLeader: { yes: { role: "leader" }, no: {} },
   isObserver: { yes: { role: "observer" }, no: {} },
   isVoter: { yes: {}, no: { role: "observer" } },
@@ -50,7 +50,7 @@ const was = /\bwas\s+(?:the\s+)?lead|(?:原来|原本|之前|此前|曾经?)是?
 const past = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|前)(?=lead|领导|領導|主)/;
 
 /** Matches word boundaries: whitespace, or a change between Latin and Chinese script. */
-const blanks = /\s+|(?<=[a-z])(?=\p{Script=Han})|(?<=\p{Script=Han})(?=[a-z])/u;
+const wordBoundary = /\s+|(?<=[a-z])(?=\p{Script=Han})|(?<=\p{Script=Han})(?=[a-z])/u;
 
 /** Parses status words such as `LEADING（宕机）` or `was leader, crashed`. Returns undefined if any word is unknown. */
 export function parseStatusWords(cell: string): ReportedStatus | undefined {
@@ -60,7 +60,7 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
     .replace(/(?:原来|原本|之前|此前|曾经?)(?=是)/, "")
     .split(/[(),、;/]|\s+-\s+|->|→/)
     .filter((part) => part.trim() !== "");
-  const found = parts.map(standingIn);
+  const found = parts.map(parseStatusPhrase);
   if (found.includes(undefined) || found.length === 0) return undefined;
   const standing: ReportedStatus = Object.assign({}, ...found);
   return past.test(text) && !standing.isDown ? undefined : standing;
@@ -77,12 +77,12 @@ export function markFormerLeaderDown(words: string): string {
  * Parses space-separated status words such as `leader down`. Returns undefined if they are unknown or contradict each
  * other, as in `following leader`.
  */
-function standingIn(part: string): ReportedStatus | undefined {
-  const said = part
+function parseStatusPhrase(part: string): ReportedStatus | undefined {
+  const significant = part
     .replace(/^\s*[是为為](?=\p{Script=Han})/u, "")
-    .split(blanks)
+    .split(wordBoundary)
     .filter((word) => word !== "" && !filler.test(word));
-  const found = said.map((word) => words.find(([pattern]) => pattern.test(word))?.[1]);
+  const found = significant.map((word) => words.find(([pattern]) => pattern.test(word))?.[1]);
   const roles = new Set(found.flatMap((one) => one?.role ?? []));
   const ends = new Set(found.flatMap((one) => one?.isDown ?? []));
   const isClear = found.length > 0 && !found.includes(undefined) && roles.size < 2 && ends.size < 2;
@@ -96,6 +96,6 @@ export function parseStatusCell(question: StatusColumn, cell: string): ReportedS
   if (question === "type") return parseStatusWords(cell);
   const text = cell.normalize("NFKC").trim().toLowerCase();
   const { yes, no } = answers[question];
-  if (yes.test(text)) return told[question].yes;
-  return no.test(text) ? told[question].no : undefined;
+  if (yes.test(text)) return statusByAnswer[question].yes;
+  return no.test(text) ? statusByAnswer[question].no : undefined;
 }

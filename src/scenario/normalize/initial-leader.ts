@@ -68,21 +68,21 @@ export function checkDownServers(opening: Opening, report: Report): void {
 /**
  * Checks that `leader` can be the initial leader.
  *
- * @param called describes a path in the scenario, for use in an error message
+ * @param describePath describes a path in the scenario, for use in an error message
  */
 export function checkInitialLeader(
   leader: number,
   servers: readonly Server[],
   steps: readonly Step[],
-  called: (path: Path) => MessagePart,
+  describePath: (path: Path) => MessagePart,
   report: Report,
 ): void {
   const path = ["leader"];
-  const fault = unfit(leader, servers);
+  const fault = findReasonCannotLead(leader, servers);
   if (fault) report({ path, fault });
   const started = starts(steps).get(leader);
   if (started === undefined) return;
-  report({ path, fault: ["leaderStarts", leader, called(["steps", started])] });
+  report({ path, fault: ["leaderStarts", leader, describePath(["steps", started])] });
 }
 
 /**
@@ -96,12 +96,12 @@ export function checkExpectedLeader(
 ): void {
   const condition = conditions.get(leader);
   const down = condition === "down" || condition === "absent";
-  const fault = unfit(leader, servers) ?? (down ? (["leaderDown", leader] as const) : undefined);
+  const fault = findReasonCannotLead(leader, servers) ?? (down ? (["leaderDown", leader] as const) : undefined);
   if (fault) report({ path: ["expect", "leader"], fault });
 }
 
 /** Returns an error code if the server can never lead: it does not exist, is an observer, or has weight 0. */
-function unfit(leader: number, servers: readonly Server[]): ErrorCode | undefined {
+function findReasonCannotLead(leader: number, servers: readonly Server[]): ErrorCode | undefined {
   const server = servers.find(({ sid }) => sid === leader);
   if (!server) return ["noServer", leader, summarizeSids([...new Set(servers.map(({ sid }) => sid))])];
   if (server.role === "observer") return ["leaderObserves", leader];

@@ -48,7 +48,7 @@ export function checkProtocolSupport(cluster: Cluster, description: Description,
   const steps = isMapping(description.data) ? description.data["steps"] : undefined;
   const written = Array.isArray(steps) ? steps.length : 0;
   checkProtocolOptions(cluster, written, parts, (finding) => findings.push(finding));
-  throwAny(description, findings);
+  throwIfInvalid(description, findings);
 }
 
 /**
@@ -61,29 +61,29 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
   const report = (finding: ValidationIssue) => findings.push(finding);
 
   // Skip checks that depend on a malformed field. They would report duplicate or misleading errors.
-  const whole = (...fields: string[]) => !fields.some((field) => broken.has(field));
-  const called = (path: Path) => describeLocation(description.place(path));
-  const servers = whole("servers") ? normalizeServers(data, called, report) : [];
+  const areValid = (...fields: string[]) => !fields.some((field) => broken.has(field));
+  const describePath = (path: Path) => describeLocation(description.place(path));
+  const servers = areValid("servers") ? normalizeServers(data, describePath, report) : [];
   const leader = data.leader ?? null;
   const committed = data.committed === undefined ? undefined : readZxid(data.committed);
-  if (committed !== undefined && whole("servers")) checkCommitted(committed, servers, leader, report);
+  if (committed !== undefined && areValid("servers")) checkCommitted(committed, servers, leader, report);
   const steps = (data.steps ?? []).map(normalizeStep);
-  if (whole("servers", "steps")) checkWriteTargets(steps, servers, report);
-  if (whole("steps")) checkCrashPoints(steps, report);
-  if (whole("servers")) checkCuts(data.steps ?? [], servers, report);
+  if (areValid("servers", "steps")) checkWriteTargets(steps, servers, report);
+  if (areValid("steps")) checkCrashPoints(steps, report);
+  if (areValid("servers")) checkCuts(data.steps ?? [], servers, report);
   const opening = { leader, down: data.down ?? [], servers, steps };
-  if (whole("servers", "leader", "down", "steps")) {
+  if (areValid("servers", "leader", "down", "steps")) {
     checkDownServers(opening, report);
-    if (leader !== null) checkInitialLeader(leader, servers, steps, called, report);
+    if (leader !== null) checkInitialLeader(leader, servers, steps, describePath, report);
     const conditions = checkStepPreconditions(initialConditions(opening), steps, parts, report);
-    const expected = whole("expect") ? data.expect?.leader : null;
+    const expected = areValid("expect") ? data.expect?.leader : null;
     if (typeof expected === "number") checkExpectedLeader(expected, servers, conditions, report);
   }
-  const sids = whole("servers") ? servers.map(({ sid }) => sid) : undefined;
+  const sids = areValid("servers") ? servers.map(({ sid }) => sid) : undefined;
   const network = normalizeNetwork(data.network, sids, report);
   const timing = normalizeTiming(data.timing, report);
 
-  throwAny(description, findings);
+  throwIfInvalid(description, findings);
   const own = extractProtocolFields(data, parts);
   return {
     ...(data.title !== undefined && data.title !== "" && { title: normalizeTitle(data.title) }),
@@ -104,17 +104,20 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
 }
 
 /** Maximum number of errors reported for one scenario. Finding each error's source location is slow. */
-export const mostFaults = 100;
+export const maxReportedErrors = 100;
 
-function throwAny(description: Description, findings: readonly ValidationIssue[]): void {
+function throwIfInvalid(description: Description, findings: readonly ValidationIssue[]): void {
   // Errors in fields that the importer filled in are side effects, so prefer errors in fields that the user wrote.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
   const own = written.length > 0 ? written : findings;
-  const told = own.slice(0, mostFaults).map((finding) => located(finding, description));
-  const faults = [...description.faults, ...rewriteFlagErrors(told)];
+  const reported = own.slice(0, maxReportedErrors).map((finding) => located(finding, description));
+  const faults = [...description.faults, ...rewriteFlagErrors(reported)];
   if (faults.length === 0) return;
-  const more = own.length - told.length;
-  throw new InputError([...inOrder(faults), ...(more > 0 ? [{ fault: ["moreProblems", String(more)] } as const] : [])]);
+  const more = own.length - reported.length;
+  throw new InputError([
+    ...sortErrors(faults),
+    ...(more > 0 ? [{ fault: ["moreProblems", String(more)] } as const] : []),
+  ]);
 }
 
 function normalizeTitle(title: LocalizedText): LocalizedText {
@@ -141,7 +144,7 @@ function located({ path, key, fault }: ValidationIssue, description: Description
 /**
  * Removes duplicate errors and sorts by line and column. Errors without a position, such as those of flags, come first.
  */
-function inOrder(faults: readonly LocatedError[]): LocatedError[] {
+function sortErrors(faults: readonly LocatedError[]): LocatedError[] {
   const distinct = new Map(faults.map((fault) => [JSON.stringify(fault), fault]));
   return [...distinct.values()].sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));
 }

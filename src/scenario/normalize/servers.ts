@@ -20,29 +20,31 @@ function listServers(servers: ClusterData["servers"]): ServerData[] {
  * An initial leader implies that one election has taken place. Running servers then default to electionEpoch 1 and at
  * least the leader's epoch. A server that starts later counts from 0 (FastLeaderElection.logicalclock).
  *
- * @param called describes a path in the scenario, for use in an error message
+ * @param describePath describes a path in the scenario, for use in an error message
  */
 export function normalizeServers(
   description: Partial<ClusterData>,
-  called: (path: Path) => MessagePart,
+  describePath: (path: Path) => MessagePart,
   report: (finding: ValidationIssue) => void,
 ): Server[] {
   const list = fillUnknownZxids(listServers(description.servers ?? []), report);
-  checkSids(list, called, report);
+  checkSids(list, describePath, report);
   const hierarchical = checkGroups(list, report);
   if (!list.some(votes)) {
     report({ path: ["servers"], fault: ["onlyObservers"] });
   }
-  const inOffice = list.find(({ sid }) => sid === description.leader);
+  const initialLeader = list.find(({ sid }) => sid === description.leader);
   const late = new Set((description.steps ?? []).flatMap((step) => ("start" in step ? step.start : [])));
-  const leaderEpoch = inOffice ? (inOffice.epoch ?? description.epoch ?? epochOf(diskOf(inOffice).zxid)) : 0;
+  const leaderEpoch = initialLeader
+    ? (initialLeader.epoch ?? description.epoch ?? epochOf(diskOf(initialLeader).zxid))
+    : 0;
   const defaults = { epoch: description.epoch, ...(hierarchical && { weight: 1 }) };
   const servers = list.map((written, index) => {
-    const isUp = inOffice !== undefined && !late.has(written.sid);
+    const isUp = initialLeader !== undefined && !late.has(written.sid);
     const server = normalizeServer(written, {
       ...defaults,
       electionEpoch: isUp ? 1 : 0,
-      leastEpoch: isUp ? leaderEpoch : 0,
+      minEpoch: isUp ? leaderEpoch : 0,
     });
     checkHistory(server, written, ["servers", index], report);
     return server;
@@ -53,7 +55,7 @@ export function normalizeServers(
 interface Defaults {
   epoch: number | undefined;
   /** The minimum epoch, used if neither the server nor the scenario specifies an epoch. */
-  leastEpoch: number;
+  minEpoch: number;
   electionEpoch: number;
   /** The default weight of a server that is in a group. */
   weight?: number;
@@ -62,7 +64,7 @@ interface Defaults {
 function normalizeServer(data: ServerData, defaults: Defaults): Server {
   const weight = data.weight ?? (data.group === undefined ? undefined : defaults.weight);
   const { log, zxid, snapshot } = diskOf(data);
-  const epoch = data.epoch ?? defaults.epoch ?? Math.max(epochOf(zxid), defaults.leastEpoch);
+  const epoch = data.epoch ?? defaults.epoch ?? Math.max(epochOf(zxid), defaults.minEpoch);
   return {
     sid: data.sid,
     zxid,
@@ -90,14 +92,14 @@ function diskOf(data: ServerData): Pick<Server, "log" | "zxid" | "snapshot"> {
 
 function checkSids(
   list: readonly ServerData[],
-  called: (path: Path) => MessagePart,
+  describePath: (path: Path) => MessagePart,
   report: (finding: ValidationIssue) => void,
 ): void {
   const firstIndex = new Map<number, number>();
   for (const [index, { sid }] of list.entries()) {
     const first = firstIndex.get(sid);
     if (first === undefined) firstIndex.set(sid, index);
-    else report({ path: ["servers", index, "sid"], fault: ["sidTaken", sid, called(["servers", first])] });
+    else report({ path: ["servers", index, "sid"], fault: ["sidTaken", sid, describePath(["servers", first])] });
   }
 }
 

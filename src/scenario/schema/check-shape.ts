@@ -38,7 +38,7 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): Structure 
   return {
     data: Object.fromEntries(sound) as Partial<ClusterData>,
     broken,
-    findings: told(issues.map(finding), data),
+    findings: mergeRelatedIssues(issues.map(finding), data),
   };
 }
 
@@ -46,12 +46,17 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): Structure 
  * Reduces the issues to one per mistake. A misspelt field is not also reported as missing. If no field is known, a
  * single issue says that the input is not a scenario.
  */
-function told(findings: readonly ValidationIssue[], data: Readonly<Record<string, unknown>>): ValidationIssue[] {
+function mergeRelatedIssues(
+  findings: readonly ValidationIssue[],
+  data: Readonly<Record<string, unknown>>,
+): ValidationIssue[] {
   const names = Object.keys(data);
-  const strange = findings.filter(({ path, fault: [kind] }) => path.length === 0 && kind === "unknownOf");
-  if (names.length > 0 && strange.length === names.length) {
-    const shown = names.slice(0, mostNames).map(quote);
-    return [{ path: [], fault: ["expected", ["clusterDescription"], ["objectWith", shown, names.length > mostNames]] }];
+  const unknownFields = findings.filter(({ path, fault: [kind] }) => path.length === 0 && kind === "unknownOf");
+  if (names.length > 0 && unknownFields.length === names.length) {
+    const shown = names.slice(0, maxNamesShown).map(quote);
+    return [
+      { path: [], fault: ["expected", ["clusterDescription"], ["objectWith", shown, names.length > maxNamesShown]] },
+    ];
   }
   const misspelt = new Set(
     findings.flatMap(({ path, fault }) => {
@@ -63,7 +68,7 @@ function told(findings: readonly ValidationIssue[], data: Readonly<Record<string
 }
 
 /** Maximum number of field names shown when the input is not a scenario. */
-const mostNames = 3;
+const maxNamesShown = 3;
 
 /** The nested fields of each top-level field, used to explain errors when a user writes them at the top level. */
 const owners: Readonly<Record<string, readonly string[]>> = {

@@ -30,11 +30,11 @@ export function isStatusColumn(column: Column | undefined): column is StatusColu
 }
 
 /** Builds a server from its fields. Unrecognized values are left unchanged for the schema to reject. */
-export function buildServerFromFields(said: readonly ServerField[]): ParsedServer {
+export function buildServerFromFields(fields: readonly ServerField[]): ParsedServer {
   const server: Record<string, unknown> = {};
   let counter: unknown;
   let standing: ReportedStatus = {};
-  for (const { column, name, value } of said) {
+  for (const { column, name, value } of fields) {
     const text = typeof value === "object" && value !== null ? undefined : String(value ?? "");
     if (isStatusColumn(column)) standing = { ...standing, ...parseStatusCell(column, text ?? "") };
     else if (column === "counter") counter = parseCellValue("epoch", text ?? "");
@@ -55,25 +55,25 @@ export function buildServerFromFields(said: readonly ServerField[]): ParsedServe
  * @param isLed true if the leader is specified elsewhere in the scenario
  */
 export function serversToDescription(
-  told: readonly ParsedServer[],
+  parsed: readonly ParsedServer[],
   isLed = false,
 ): {
   readonly servers: readonly object[];
   readonly leader?: unknown;
   readonly steps?: readonly object[];
 } {
-  const leader = told.find(({ standing }) => standing.role === "leader");
-  const written = convertZxidPairs(told.map(({ server }) => server));
-  const servers = told.map((one, at) => {
+  const leader = parsed.find(({ standing }) => standing.role === "leader");
+  const written = convertZxidPairs(parsed.map(({ server }) => server));
+  const servers = parsed.map((one, at) => {
     const { role } = one.standing;
     // A second leader keeps the role "leader", which the schema rejects.
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });
   const sids = (isDown: boolean) =>
-    told.filter(({ standing }) => (standing.isDown === true) === isDown).map(({ server }) => server["sid"]);
+    parsed.filter(({ standing }) => (standing.isDown === true) === isDown).map(({ server }) => server["sid"]);
   const [down, up] = [sids(true), sids(false)];
-  const voters = told.filter(({ standing }) => standing.role !== "observer");
+  const voters = parsed.filter(({ standing }) => standing.role !== "observer");
   const looking = voters.filter(({ standing }) => standing.isLooking && !standing.isDown);
   // LOOKING servers can join later only if the leader has a majority without them.
   const hasLeader = isLed || leader !== undefined;

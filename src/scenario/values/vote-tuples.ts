@@ -18,14 +18,14 @@ export const votePattern = new RegExp(
   `${open}(${voteNumberPattern}(?:\\s*[,、]\\s*${voteNumberPattern}){1,2})${close}`,
   "giu",
 );
-const alone = new RegExp(`^${votePattern.source}$`, "iu");
+const singleVote = new RegExp(`^${votePattern.source}$`, "iu");
 
 /** Matches a heading that names the numbers of a vote: `(EPOCH, ZXID, SID)`. */
 export const headingPattern = /[(<⟨[]([^()<>⟨⟩[\]\d]+(?:[,、][^()<>⟨⟩[\]\d]+){1,2})[)>⟩\]]/gu;
 
 /** Returns the numbers of a vote if the whole text is one vote, and undefined otherwise. */
 export function parseVoteTuple(text: string): readonly string[] | undefined {
-  return alone.exec(text.normalize("NFKC").trim())?.[1]?.split(/\s*[,、]\s*/);
+  return singleVote.exec(text.normalize("NFKC").trim())?.[1]?.split(/\s*[,、]\s*/);
 }
 
 /** Returns the field order from a heading such as `vote (myid, ZXID)`, or undefined if the text has none. */
@@ -39,7 +39,7 @@ export function parseTupleHeading(text: string): readonly Column[] | undefined {
 }
 
 /** The field orders that articles use for votes. */
-const usual: readonly (readonly Column[])[] = [
+const commonOrders: readonly (readonly Column[])[] = [
   ["sid", "zxid"],
   ["zxid", "sid"],
   ["epoch", "zxid", "sid"],
@@ -57,7 +57,7 @@ export function detectTupleOrder(
   sids: readonly string[] | undefined,
   heading?: readonly Column[],
 ): readonly Column[] | undefined {
-  const fitting = (heading ? [heading] : usual).filter((order) => {
+  const fitting = (heading ? [heading] : commonOrders).filter((order) => {
     const at = order.indexOf("sid");
     if (!votes.every(({ length }) => length === order.length)) return false;
     if (sids) return at === -1 ? heading !== undefined : votes.every((vote, index) => vote[at] === sids[index]);

@@ -9,13 +9,13 @@ import type { ProtocolExtensions } from "../model/protocol-extension.ts";
  */
 export function findIgnoredFields(data: unknown, protocol: string, parts: ProtocolExtensions): string[] {
   const part = parts[protocol];
-  const said = wordsOf(data);
+  const used = collectUsedNames(data);
   const commands = commandsIn(data).filter((name) => !Object.hasOwn(part?.commands ?? {}, name));
-  return [...(part?.ignores ?? []).filter((word) => said.has(word)), ...new Set(commands)];
+  return [...(part?.ignores ?? []).filter((word) => used.has(word)), ...new Set(commands)];
 }
 
 /** Collects all field and step names that the scenario uses, plus `observer` if it has an observer. */
-function wordsOf(data: unknown): Set<string> {
+function collectUsedNames(data: unknown): Set<string> {
   if (!isMapping(data)) return new Set();
   const servers = mappings(data.servers);
   const steps = mappings(data.steps);

@@ -15,7 +15,7 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   const start = changes.find((change) => change.field === "start");
   if (start) steps = reorder(steps, start.order, leader);
   for (const change of changes) {
-    if (change.field === "up") steps = putUp(steps, change.sid, leader);
+    if (change.field === "up") steps = keepServerUp(steps, change.sid, leader);
     if (change.field === "down") steps = without(steps, change.sid, ["start", "fail", "restart", "pause", "resume"]);
   }
   const down = changes.flatMap((change) => (change.field === "down" ? [change.sid] : []));
@@ -45,7 +45,7 @@ function reorder(steps: readonly Step[], order: readonly (readonly number[])[], 
  * Removes the server's crash, restart and wipe steps, and makes sure that it runs. With an initial leader, it runs from
  * the beginning.
  */
-function putUp(steps: readonly Step[], sid: number, leader: number | null): Step[] {
+function keepServerUp(steps: readonly Step[], sid: number, leader: number | null): Step[] {
   if (leader !== null) return without(steps, sid, ["start", "fail", "restart", "wipe"]);
   const kept = without(steps, sid, ["fail", "restart", "wipe"]);
   const named = kept.some(({ action }) => action.kind === "start" && action.sids.includes(sid));
@@ -65,7 +65,7 @@ function without(steps: readonly Step[], sid: number, kinds: readonly Kind[]): S
     const { action } = step;
     if (!("sids" in action) || !kinds.includes(action.kind) || !action.sids.includes(sid)) return [step];
     const sids = action.sids.filter((other) => other !== sid);
-    return sids.length > 0 ? [{ ...step, action: { ...action, sids } }] : emptied(step, steps[index - 1]);
+    return sids.length > 0 ? [{ ...step, action: { ...action, sids } }] : replaceEmptyStep(step, steps[index - 1]);
   });
 }
 
@@ -73,7 +73,7 @@ function without(steps: readonly Step[], sid: number, kinds: readonly Kind[]): S
  * Replaces a step that has no servers left. A wait remains if needed to keep its duration or let the previous step
  * settle.
  */
-function emptied({ forMs }: Step, previous: Step | undefined): Step[] {
+function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];
   return previous?.forMs === undefined ? [] : [{ action: { kind: "wait", ms: 0 } }];
 }

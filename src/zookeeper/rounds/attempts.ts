@@ -52,7 +52,7 @@ function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins
   const latest = known ?? attempts.findLast((attempt) => attempt.leader === leader);
   const member = latest?.members.find((other) => other.sid === sid);
   if (member && !(begins && member.discovery)) return member;
-  return added(latest && !member ? latest : begun(attempts, leader), sid);
+  return addMember(latest && !member ? latest : addAttempt(attempts, leader), sid);
 }
 
 /** Returns the server's entry in the attempt of this leader that was current at time `t`. */
@@ -68,13 +68,13 @@ function has({ members }: LeaderAttempt, sid: number): boolean {
   return members.some((member) => member.sid === sid);
 }
 
-function begun(attempts: LeaderAttempt[], leader: number): LeaderAttempt {
+function addAttempt(attempts: LeaderAttempt[], leader: number): LeaderAttempt {
   const attempt: LeaderAttempt = { leader, members: [] };
   attempts.push(attempt);
   return attempt;
 }
 
-function added({ members }: LeaderAttempt, sid: number): AttemptMember {
+function addMember({ members }: LeaderAttempt, sid: number): AttemptMember {
   const member: AttemptMember = {
     ...{ sid, discovery: undefined, accepted: undefined, refused: undefined },
     ...{ synchronization: undefined, acknowledged: undefined, broadcast: undefined },

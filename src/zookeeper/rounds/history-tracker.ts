@@ -81,7 +81,7 @@ export class HistoryTracker {
         for (const sid of parseSidList(event.action["wipe"])) this.#wipe(sid);
         break;
       case "state":
-        this.#left(event);
+        this.#cancelSync(event);
         break;
       case "vote":
         this.#voted(event);
@@ -153,11 +153,11 @@ export class HistoryTracker {
   }
 
   /** Cancels a server's pending synchronization when it crashes or starts a new election. */
-  #left({ sid, to, zxid }: StateEvent): void {
+  #cancelSync({ sid, to, zxid }: StateEvent): void {
     if (to !== "LOOKING" && to !== "DOWN") return;
     // The server stopped during synchronization, so its disk has the received data only up to this zxid.
     if (zxid !== undefined) {
-      this.#brought(sid);
+      this.#completeSync(sid);
       this.#disks.set(sid, this.#disk(sid).upTo(zxid));
       this.#note(sid, { lastZxid: zxid });
     }
@@ -174,7 +174,7 @@ export class HistoryTracker {
   #wroteEpoch({ sid, file, epoch }: EpochEvent): void {
     this.#note(sid, { [file]: epoch });
     // A learner writes its log before its currentEpoch (Learner.syncWithLeader, NEWLEADER).
-    if (file === "currentEpoch") this.#brought(sid);
+    if (file === "currentEpoch") this.#completeSync(sid);
   }
 
   #entered(event: PhaseEvent): void {
@@ -184,15 +184,16 @@ export class HistoryTracker {
       // TRUNC takes effect immediately.
       if (detail.mode === "TRUNC") this.#truncate(event, event.detail.zxid);
     } else if (phase === "broadcast") {
-      const told = this.#pending.get(sid);
-      if (told?.detail.mode === "TRUNC" && told.detail.zxid === undefined) this.#truncate(told, detail.zxid);
-      this.#brought(sid);
+      const pendingSync = this.#pending.get(sid);
+      if (pendingSync?.detail.mode === "TRUNC" && pendingSync.detail.zxid === undefined)
+        this.#truncate(pendingSync, detail.zxid);
+      this.#completeSync(sid);
       this.#serves(event);
     }
   }
 
   /** Completes a pending synchronization: the data from the leader is now on the server's disk. */
-  #brought(sid: number): void {
+  #completeSync(sid: number): void {
     const event = this.#pending.get(sid);
     if (!event) return;
     this.#pending.delete(sid);
@@ -258,7 +259,7 @@ export class HistoryTracker {
     });
     if (detail.leader !== sid) return;
     const disk = this.#disk(sid);
-    this.#begins(event, disk);
+    this.#moveCommitPoint(event, disk);
     this.#batches.settle(event, epoch, (range) => disk.has(range));
     if (epoch >= (this.#latest?.detail.epoch ?? 0)) this.#latest = event;
   }
@@ -266,7 +267,7 @@ export class HistoryTracker {
   /**
    * Moves the commit point to the new leader's last zxid, and records any committed transactions that the leader lacks.
    */
-  #begins(event: PhaseEvent, disk: ZxidSet): void {
+  #moveCommitPoint(event: PhaseEvent, disk: ZxidSet): void {
     const last = this.#committedUpTo;
     const own = disk.ranges.at(-1)?.[1] ?? 0n;
     if (last > own) {

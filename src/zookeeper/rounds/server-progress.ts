@@ -87,7 +87,7 @@ export class ServerProgress {
   isNews(event: ReceiveEvent): boolean {
     const before = this.#last.get(event.from);
     this.#last.set(event.from, event);
-    return !before || !saysTheSame(before, event) || event.outcome !== "kept" || event.rule !== undefined;
+    return !before || !isSameNotification(before, event) || event.outcome !== "kept" || event.rule !== undefined;
   }
 
   /**
@@ -133,7 +133,7 @@ export class ServerProgress {
   }
 }
 
-function saysTheSame(a: ReceiveEvent, b: ReceiveEvent): boolean {
+function isSameNotification(a: ReceiveEvent, b: ReceiveEvent): boolean {
   return (
     a.state === b.state &&
     a.electionEpoch === b.electionEpoch &&

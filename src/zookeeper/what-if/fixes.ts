@@ -24,16 +24,18 @@ export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanat
       return [[{ field: "weight", sid, value: 1 }]];
     case "peerEpoch":
       return winner
-        ? [...epoch(sid, winner.peerEpoch), ...epoch(sid, winner.peerEpoch + 1), ...unfailed(sid, cluster)]
+        ? [...epoch(sid, winner.peerEpoch), ...epoch(sid, winner.peerEpoch + 1), ...proposeNoCrash(sid, cluster)]
         : [];
     case "zxid":
-      return winner ? [...zxid(sid, winner.zxid), ...beyond(sid, winner), ...unfailed(sid, cluster)] : [];
+      return winner
+        ? [...zxid(sid, winner.zxid), ...proposeHigherVote(sid, winner), ...proposeNoCrash(sid, cluster)]
+        : [];
     case "sid":
-      return winner ? [...beyond(sid, winner), ...unfailed(sid, cluster)] : [];
+      return winner ? [...proposeHigherVote(sid, winner), ...proposeNoCrash(sid, cluster)] : [];
     case "late":
-      return [...earlier(loss, cluster, explanation), [{ field: "up", sid }]];
+      return [...proposeEarlierStart(loss, cluster, explanation), [{ field: "up", sid }]];
     case "short":
-      return company(sid, cluster, explanation, own);
+      return proposeAnotherVoter(sid, cluster, explanation, own);
     default:
       return [];
   }
@@ -50,7 +52,7 @@ function participant(sid: number, { servers }: Cluster, winner: Vote | null): Ch
 /**
  * Proposes removing the server's crash, if it has one. The crash may have cost it the leadership or newer transactions.
  */
-function unfailed(sid: number, { steps }: Cluster): Fixes {
+function proposeNoCrash(sid: number, { steps }: Cluster): Fixes {
   const fails = steps.some(({ action }) => action.kind === "fail" && action.sids.includes(sid));
   return fails ? [[{ field: "up", sid }]] : [];
 }
@@ -64,12 +66,12 @@ function epoch(sid: number, value: number): Fixes {
 }
 
 /** Proposes a zxid one higher than the winner's, or else an epoch one higher. */
-function beyond(sid: number, winner: Vote): Fixes {
+function proposeHigherVote(sid: number, winner: Vote): Fixes {
   return [...zxid(sid, winner.zxid + 1n), ...epoch(sid, winner.peerEpoch + 1)];
 }
 
 /** Proposes moving the server into each earlier start step that began before the decision, latest step first. */
-function earlier({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
+function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
   const order = startOrder(cluster);
   const indexes = cluster.steps.flatMap(({ action }, index) => (action.kind === "start" ? [index] : []));
   const own = order.findIndex((sids) => sids.includes(sid));
@@ -94,7 +96,7 @@ export function moveInStartOrder(order: readonly (readonly number[])[], sid: num
 }
 
 /** Proposes bringing up one more voter to reach a quorum. Voters with a worse vote than this server's come first. */
-function company(sid: number, { servers }: Cluster, { answer }: Explanation, own: Vote | null): Fixes {
+function proposeAnotherVoter(sid: number, { servers }: Cluster, { answer }: Explanation, own: Vote | null): Fixes {
   const up = answer.kind === "none" ? answer.up : [];
   const able = servers.filter((server) => {
     return server.sid !== sid && server.role === "participant" && server.weight !== 0 && !up.includes(server.sid);

@@ -32,8 +32,8 @@ export function minimizeChanges(trials: Trials, changes: readonly Change[]): Min
   for (;;) {
     const smaller = kept.flatMap((change) => nextSmaller(trials, kept, change) ?? []);
     const enough = smaller.find((tried) => trials.wins(tried.changes));
-    if (!enough) return proven(trials, kept, smaller);
-    kept = lowered(trials, kept, enough);
+    if (!enough) return proveMinimal(trials, kept, smaller);
+    kept = findLowestValue(trials, kept, enough);
   }
 }
 
@@ -42,7 +42,7 @@ function withoutNeedless(trials: Trials, changes: readonly Change[]): readonly C
   return needless ? withoutNeedless(trials, without(changes, needless)) : changes;
 }
 
-function proven(trials: Trials, changes: readonly Change[], smaller: readonly Smaller[]): Minimal | undefined {
+function proveMinimal(trials: Trials, changes: readonly Change[], smaller: readonly Smaller[]): Minimal | undefined {
   const attempts = smaller.flatMap((tried) => {
     const run = trials.of(tried.changes)?.run;
     return run ? [{ ...tried, run }] : [];
@@ -62,10 +62,10 @@ function nextSmaller(trials: Trials, changes: readonly Change[], change: Change)
   if (change.field === "group") return undefined;
   const instead = smallerThan(trials, change);
   if (!instead) return { change, instead, changes: without(changes, change) };
-  return { change, instead, changes: replaced(changes, change, instead) };
+  return { change, instead, changes: replaceChange(changes, change, instead) };
 }
 
-function replaced(changes: readonly Change[], change: Change, instead: Change): Change[] {
+function replaceChange(changes: readonly Change[], change: Change, instead: Change): Change[] {
   return changes.map((other) => (other === change ? instead : other));
 }
 
@@ -88,17 +88,17 @@ function laterStart(order: StartOrder, was: StartOrder, sid: number): Change | n
  *
  * @param smaller a reduced set of changes with which the server is known to win
  */
-function lowered(trials: Trials, changes: readonly Change[], smaller: Smaller): readonly Change[] {
+function findLowestValue(trials: Trials, changes: readonly Change[], smaller: Smaller): readonly Change[] {
   const { change } = smaller;
   const range = smaller.instead && rangeOf(trials.cluster, smaller.instead);
   if (!range) return smaller.changes;
   let { was: low, value: high } = range;
   while (high - low > 1n) {
     const middle = (low + high) / 2n;
-    if (trials.wins(replaced(changes, change, withValue(change, middle)))) high = middle;
+    if (trials.wins(replaceChange(changes, change, withValue(change, middle)))) high = middle;
     else low = middle;
   }
-  return replaced(changes, change, withValue(change, high));
+  return replaceChange(changes, change, withValue(change, high));
 }
 
 /** Returns the original and the new value of a zxid or epoch change. Undefined for other changes. */

@@ -29,14 +29,14 @@ export function findSmallestChange(again: RerunnableScenario, sid: number): Smal
     const loss = explanation.others.find((other) => other.sid === sid);
     if (!loss) return found(trials, changes);
     const candidates = proposeFixes(loss, trial.cluster, explanation).map((fix) => mergeChanges(changes, fix));
-    const next = candidates.find((candidate) => trials.wins(candidate)) ?? candidates.find(advances(trials, loss));
+    const next = candidates.find((candidate) => trials.wins(candidate)) ?? candidates.find(makesProgress(trials, loss));
     if (!next) {
       const { servers, answer } = explanation;
-      return stopped(trials, changes, reasonOf(loss, candidates.length > 0), { servers, answer, loss });
+      return notFound(trials, changes, reasonOf(loss, candidates.length > 0), { servers, answer, loss });
     }
     changes = next;
   }
-  return stopped(trials, changes, "not-found");
+  return notFound(trials, changes, "not-found");
 }
 
 /** Adds `others` to `changes`, replacing any change that sets the same value. */
@@ -49,7 +49,7 @@ export function mergeChanges(changes: readonly Change[], others: readonly Change
  * Returns a test for whether changes make progress: the server loses for another reason, to another vote, or with more
  * servers up.
  */
-function advances(trials: Trials, before: Loss) {
+function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
     const explanation = trials.of(changes)?.run.explanation;
     const loss = explanation?.others.find(({ sid }) => sid === before.sid);
@@ -70,16 +70,16 @@ function found(trials: Trials, changes: readonly Change[]): SmallestChange {
   const isOwn = (change: Change) => !("sid" in change) || change.sid === trials.sid;
   const least = minimizeChanges(trials, [...changes.filter(isOwn), ...changes.filter((change) => !isOwn(change))]);
   const after = least && trials.of(least.changes)?.run;
-  if (!least || !after) return stopped(trials, changes, "not-found");
-  const told = (change: Change) => toChangeFact(change, trials.cluster);
+  if (!least || !after) return notFound(trials, changes, "not-found");
+  const asFact = (change: Change) => toChangeFact(change, trials.cluster);
   return {
     kind: "found",
-    changes: least.changes.map(told),
+    changes: least.changes.map(asFact),
     text: formatChanges(least.changes),
     after,
     attempts: least.attempts.map(({ change, instead, changes, run }) => ({
-      change: told(change),
-      instead: instead && told(instead),
+      change: asFact(change),
+      instead: instead && asFact(instead),
       text: formatChanges(changes),
       leader: finalLeaderOf(run.explanation),
     })),
@@ -88,9 +88,9 @@ function found(trials: Trials, changes: readonly Change[]): SmallestChange {
 
 type After = Extract<SmallestChange, { kind: "none" }>["after"];
 
-function stopped(trials: Trials, changes: readonly Change[], reason: NoChange, after?: After): SmallestChange {
-  const told = changes.map((change) => toChangeFact(change, trials.cluster));
-  return { kind: "none", reason, changes: told, text: formatChanges(changes), ...(after && { after }) };
+function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, after?: After): SmallestChange {
+  const facts = changes.map((change) => toChangeFact(change, trials.cluster));
+  return { kind: "none", reason, changes: facts, text: formatChanges(changes), ...(after && { after }) };
 }
 
 /**

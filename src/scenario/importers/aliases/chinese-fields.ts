@@ -25,29 +25,30 @@ const names: Readonly<Record<string, string>> = {
   loss: "丢包率 丟包率",
   expect: "预期 預期",
 };
-const meant = new Map(
+const fieldByAlias = new Map(
   Object.entries(names).flatMap(([name, all]) => all.split(" ").map((one) => [one, name] as const)),
 );
 
 /** All Chinese field names, used to detect that an input is a scenario. */
-export const chineseFieldNames: readonly string[] = [...meant.keys()];
+export const chineseFieldNames: readonly string[] = [...fieldByAlias.keys()];
 
 /** Returns the schema's name for a Chinese alias, and any other name unchanged. */
-function nameMeant(name: string): string {
-  return meant.get(name) ?? name;
+function translateName(name: string): string {
+  return fieldByAlias.get(name) ?? name;
 }
 
 /** Renames Chinese fields to the schema's names. Error locations still point to the names that the user wrote. */
 export function translateChineseFields(description: Description): Description {
   const { data: written } = description;
   if (!isMapping(written)) return description;
-  const data = renamed(written);
+  const data = translateKeys(written);
   const { steps } = data;
   const list = isMapping(steps) ? [steps] : steps;
-  if (Array.isArray(list)) data["steps"] = list.map((step) => (isMapping(step) ? renamed(step) : inWords(step)));
+  if (Array.isArray(list))
+    data["steps"] = list.map((step) => (isMapping(step) ? translateKeys(step) : translateStepString(step)));
   for (const field of ["expect", "network"]) {
     const value = data[field];
-    if (isMapping(value)) data[field] = renamed(value);
+    if (isMapping(value)) data[field] = translateKeys(value);
   }
   return {
     ...description,
@@ -55,7 +56,7 @@ export function translateChineseFields(description: Description): Description {
     place: (path, key) => {
       let at: unknown = written;
       const nameIn = (part: string | number) =>
-        isMapping(at) && typeof part === "string" ? writtenIn(at, part) : part;
+        isMapping(at) && typeof part === "string" ? findOriginalKey(at, part) : part;
       const parts = path.map((part) => {
         const name = nameIn(part);
         at = isMapping(at) || Array.isArray(at) ? (at as Record<string | number, unknown>)[name] : undefined;
@@ -67,20 +68,20 @@ export function translateChineseFields(description: Description): Description {
 }
 
 /** Translates the leading word of a step that is written as a string, such as `宕机 3,5`. */
-function inWords(step: unknown): unknown {
-  return typeof step === "string" ? step.replace(/^\s*\p{Script=Han}+/u, (word) => nameMeant(word.trim())) : step;
+function translateStepString(step: unknown): unknown {
+  return typeof step === "string" ? step.replace(/^\s*\p{Script=Han}+/u, (word) => translateName(word.trim())) : step;
 }
 
-function renamed(object: Data): Record<string, unknown> {
+function translateKeys(object: Data): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(object).map(([name, value]) => {
-      const other = nameMeant(name);
+      const other = translateName(name);
       // If the English name is also present, keep the alias, so that it is reported as an unknown field.
       return [other !== name && Object.hasOwn(object, other) ? name : other, value];
     }),
   );
 }
 
-function writtenIn(object: Data, name: string): string {
-  return Object.hasOwn(object, name) ? name : (Object.keys(object).find((one) => nameMeant(one) === name) ?? name);
+function findOriginalKey(object: Data, name: string): string {
+  return Object.hasOwn(object, name) ? name : (Object.keys(object).find((one) => translateName(one) === name) ?? name);
 }

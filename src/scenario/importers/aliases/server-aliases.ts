@@ -37,10 +37,10 @@ export function canonicalizeServers(data: Data): Servers {
       : undefined;
   if (!listed)
     return { servers: typeof written === "string" ? parseCellValue("epoch", written) : written, pathOf: asWritten };
-  const named = listed.servers.map((server) => (isMapping(server) ? usual(server, data) : undefined));
-  const told = named.flatMap((one) => (one ? [one.told] : []));
-  const { servers, ...others } = serversToDescription(told, typeof sidOf(data["leader"]) === "number");
-  const described = new Map(told.map((one, at) => [one, servers[at]]));
+  const named = listed.servers.map((server) => (isMapping(server) ? canonicalizeServer(server, data) : undefined));
+  const parsed = named.flatMap((one) => (one ? [one.parsed] : []));
+  const { servers, ...others } = serversToDescription(parsed, typeof sidOf(data["leader"]) === "number");
+  const described = new Map(parsed.map((one, at) => [one, servers[at]]));
   const unread = [...new Set(named.flatMap((one) => one?.unread ?? []))];
   const names = [
     ...(Array.isArray(written) ? written : Object.keys(written as Data)),
@@ -49,7 +49,7 @@ export function canonicalizeServers(data: Data): Servers {
   return {
     ...others,
     notices: [...unreadFieldNotices(unread), ...renamedServerNotices(findLetteredServers(names))],
-    servers: listed.servers.map((server, at) => (named[at] ? described.get(named[at].told) : server)),
+    servers: listed.servers.map((server, at) => (named[at] ? described.get(named[at].parsed) : server)),
     pathOf: (index, [field, ...rest]) => {
       const name = named[index]?.names.get(String(field)) ?? field;
       return listed.pathOf(index, name === undefined ? [] : [name, ...rest]);
@@ -109,15 +109,15 @@ function bySid(entries: readonly [string, unknown][], places: readonly number[])
   if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
   // If other servers have a zxid, null means that this server's zxid is missing.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
-  const isAlone = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
+  const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {
     servers: entries.map(([key, server]) => ({
       sid: sidOf(key),
-      ...(isAlone(server) ? { zxid: server } : (server as Data | null)),
+      ...(isBareZxid(server) ? { zxid: server } : (server as Data | null)),
     })),
     pathOf: (index, rest) => {
       const [key, server] = entries[index] ?? [index];
-      return [...places.slice(index, index + 1), key, ...(isAlone(server) ? [] : rest)];
+      return [...places.slice(index, index + 1), key, ...(isBareZxid(server) ? [] : rest)];
     },
   };
 }
@@ -132,16 +132,17 @@ function sidOf(written: unknown): number | undefined {
  * Field names that identify the output of ZooKeeper's `zabstate` admin command. Its other fields vary by version and
  * add nothing to the zxid, so they are ignored.
  */
-const ofZabState = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|client)_address|command|error)$/;
+const zabStateFields = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|client)_address|command|error)$/;
 
 /** Renames a server's fields to the schema's names. The returned `names` maps each schema name to the user's. */
-function usual(server: Data, { leader }: Data) {
+function canonicalizeServer(server: Data, { leader }: Data) {
   const names = new Map<string, string>();
-  const said: ServerField[] = [];
+  const recognized: ServerField[] = [];
   const others: Record<string, unknown> = {};
   const unread: string[] = [];
   const fields = Object.entries(server).map(([name, value]) => ({ name, value, ...matchColumnName(name) }));
-  const isAnswer = fields.some(({ name }) => ofZabState.test(name)) && fields.some(({ column }) => column === "zxid");
+  const isZabState =
+    fields.some(({ name }) => zabStateFields.test(name)) && fields.some(({ column }) => column === "zxid");
   for (const { name, value, column, rank = 0 } of fields) {
     const isBest = fields.every((one) => one.name === name || one.column !== column || (one.rank ?? 0) > rank);
     const isNone =
@@ -149,21 +150,21 @@ function usual(server: Data, { leader }: Data) {
       (isStatusColumn(column) && !parseStatusCell(column, String(value ?? "?")));
     if (column && isBest && !isNone) {
       names.set(column, name);
-      said.push({ column, name, value });
-    } else if (isAnswer) {
+      recognized.push({ column, name, value });
+    } else if (isZabState) {
       // Extra `zabstate` fields carry no information, so they are dropped without a notice.
     } else if (ignoredColumnPattern.test(name) || (column === "sid" && !isBest && typeof value === "string"))
       unread.push(name);
     else others[name] = value;
   }
-  const { server: plain, standing } = buildServerFromFields(said);
-  const isSaidElsewhere = standing.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
-  const name = said.find(({ column }) => column === "sid")?.value;
-  if (!isSaidElsewhere) return { told: { server: { ...others, ...plain }, standing }, names, unread, name };
+  const { server: plain, standing } = buildServerFromFields(recognized);
+  const contradictsLeader = standing.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
+  const name = recognized.find(({ column }) => column === "sid")?.value;
+  if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, standing }, names, unread, name };
   // This server's role contradicts the scenario's `leader`. Keep the fields as written, so that validation rejects
   // them.
-  const standings = said.filter(({ column }) => column === "role" || isStatusColumn(column));
+  const standings = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(standings.map(({ name, value }) => [name, value]));
-  const told = { server: { ...others, ...plain, ...asWritten }, standing: {} };
-  return { told, names, unread, name };
+  const parsed = { server: { ...others, ...plain, ...asWritten }, standing: {} };
+  return { parsed, names, unread, name };
 }

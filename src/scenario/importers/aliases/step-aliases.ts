@@ -6,7 +6,7 @@ import { parseStepFlag, type StepFlag, stepFlags } from "../../flags/parse-flags
 /** Converts step shorthand: a single step without a list, and flag syntax such as `fail 3,5` or `fail: S3`. */
 export function canonicalizeSteps(steps: unknown): unknown {
   const list = isMapping(steps) ? [steps] : steps;
-  return Array.isArray(list) ? list.map(usualStep) : list;
+  return Array.isArray(list) ? list.map(canonicalizeStep) : list;
 }
 
 /** Returns the name of a step that is written as a top-level field, if there is exactly one and no `steps` field. */
@@ -19,12 +19,12 @@ export function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepF
  * Returns the setup steps to run before the scenario's own steps, so that the servers are in their stated states.
  * Servers that the scenario's own steps start are left out.
  *
- * @param standing the setup steps that would be used if the scenario had no steps
+ * @param setupSteps the setup steps that would be used if the scenario had no steps
  */
-export function buildSetupSteps(steps: unknown, standing: readonly object[] = []): readonly object[] {
+export function buildSetupSteps(steps: unknown, setupSteps: readonly object[] = []): readonly object[] {
   if (!Array.isArray(steps)) return [];
   const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
-  return standing.flatMap((step) =>
+  return setupSteps.flatMap((step) =>
     Object.entries(step).flatMap(([name, sids]) => {
       // If the scenario has a start step, the servers that it does not name stay down anyway.
       const others = (sids as readonly unknown[]).filter((sid) => !started.includes(sid));
@@ -33,25 +33,25 @@ export function buildSetupSteps(steps: unknown, standing: readonly object[] = []
   );
 }
 
-function usualStep(step: unknown): unknown {
+function canonicalizeStep(step: unknown): unknown {
   if (typeof step === "string") {
     const [, flag = "", text = ""] = /^(\w+)(?:\s+(\S.*))?$/.exec(step.trim()) ?? [];
-    const given = givenTo(flag, text);
+    const given = parseArgument(flag, text);
     return given === undefined ? step : { [flag]: given };
   }
   if (!isMapping(step)) return step;
-  return Object.fromEntries(Object.entries(step).map(([name, value]) => [name, usualValue(name, value)]));
+  return Object.fromEntries(Object.entries(step).map(([name, value]) => [name, canonicalizeArgument(name, value)]));
 }
 
-function usualValue(name: string, value: unknown): unknown {
+function canonicalizeArgument(name: string, value: unknown): unknown {
   // `heal` takes no argument, so an empty value means true.
   if (name === "heal" && value === null) return true;
   const isText = typeof value === "string" || (typeof value === "number" && name !== "write");
-  return (isText ? givenTo(name, String(value)) : undefined) ?? value;
+  return (isText ? parseArgument(name, String(value)) : undefined) ?? value;
 }
 
 /** Parses `text` as the value of the step flag `name`. Returns undefined unless it yields exactly one step. */
-function givenTo(name: string, text: string): unknown {
+function parseArgument(name: string, text: string): unknown {
   const flag = stepFlags.find((one): one is StepFlag["flag"] => one === name);
   const given = flag && parseStepFlag(flag, text);
   return given?.length === 1 ? given[0] : undefined;

@@ -34,7 +34,7 @@ export async function readContainers(text: string, file: string): Promise<Descri
     // A container without `server.N` lines runs standalone, so prefer one that has them.
     const described = settings.find(hasServerLines) ?? settings[0] ?? [];
     return servers.length > 0
-      ? startedAs(matchContainers(servers, file), propertiesToDescription(described, file))
+      ? applyContainerState(matchContainers(servers, file), propertiesToDescription(described, file))
       : undefined;
   }
   return looksLikeManifest(text) ? readManifests(text, file) : undefined;
@@ -75,8 +75,8 @@ async function readManifests(text: string, file: string): Promise<Description | 
     const others: ConfiguredContainer[] = unknown.map((one) => ({ ...one, copies: 1, myid: undefined }));
     const ensemble = matchContainers([...servers, ...others], file);
     const isNumbered = set !== undefined && servers.length === 0;
-    const told = isNumbered ? podsAgainst(set, first.settings, file) : ensemble;
-    return startedAs(told, propertiesToDescription(first.settings, file), set?.order);
+    const merged = isNumbered ? matchPods(set, first.settings, file) : ensemble;
+    return applyContainerState(merged, propertiesToDescription(first.settings, file), set?.order);
   }
   if (typeof set?.replicas !== "number") return undefined;
   const place = { file, line: set.line, column: 1 };
@@ -85,7 +85,7 @@ async function readManifests(text: string, file: string): Promise<Description | 
 }
 
 /** Adds to the scenario what the containers show: which servers are not started, the start order, and any errors. */
-function startedAs(
+function applyContainerState(
   { faults, off, elsewhere }: ContainerEnsemble,
   description: Description,
   order?: PodOrder,
@@ -93,12 +93,12 @@ function startedAs(
   const { servers } = fieldsOf(description.data);
   const isOff = Array.isArray(servers) && servers.length <= off.length;
   const nobody: LocatedError[] = isOff ? [{ ...description.place(["servers"]), fault: ["nobodyToStart"] }] : [];
-  const told = { ...description, faults: [...description.faults, ...faults, ...nobody] };
+  const merged = { ...description, faults: [...description.faults, ...faults, ...nobody] };
   const notices = mergeNotices(
-    told.notices,
+    merged.notices,
     elsewhere.length > 0 ? [{ kind: "external-servers", sids: elsewhere }] : [],
   );
-  return applyPodOrder(order, { ...told, ...(off.length > 0 && { off }), notices });
+  return applyPodOrder(order, { ...merged, ...(off.length > 0 && { off }), notices });
 }
 
 /** Returns the replica count and start order of a Kubernetes object, or undefined if it runs no ZooKeeper pods. */
@@ -127,7 +127,7 @@ interface Pods {
 }
 
 /** Compares the pods named in the `server.N` lines (ordinals start at 0) with the StatefulSet's replica count. */
-function podsAgainst({ name, replicas, line }: Pods, settings: readonly Property[], file: string): ContainerEnsemble {
+function matchPods({ name, replicas, line }: Pods, settings: readonly Property[], file: string): ContainerEnsemble {
   const count = typeof replicas === "number" ? replicas : 1;
   const pods = settings.flatMap(({ key, value }) => {
     const [, set, number] = /^([\w-]+)-(\d+)[.:]/.exec(value) ?? [];

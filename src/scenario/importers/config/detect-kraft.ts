@@ -5,7 +5,7 @@
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 
 /** Patterns for KRaft settings in server.properties, container variables, manifests and Helm charts. */
-const signs = [
+const kraftPatterns = [
   /\b(?:process[._]roles|controller[._]quorum[._](?:voters|bootstrap[._]servers))["']?\s*[:=]/i,
   /\bKAFKA_(?:CFG_)?(?:PROCESS_ROLES|CONTROLLER_QUORUM_\w+)\b/,
   /strimzi\.io\/kraft["']?\s*:\s*["']?enabled|^[^\S\n]*kind\s*:\s*KafkaNodePool\b/m,
@@ -28,8 +28,12 @@ export function detectKeeperConfig(text: string): ErrorCode | undefined {
 /** Returns an error that suggests `--protocol raft` if the text is a Kafka KRaft configuration. */
 export function detectKraftConfig(text: string): ErrorCode | undefined {
   // Ignore comments, because a scenario may mention KRaft in one.
-  const said = text.replace(/^[^\S\n]*#.*/gm, "");
-  if (!signs.some((sign) => sign.test(said)) || /^(?:[^\S\r\n]|\{)*["']?servers["']?\s*:/m.test(said)) return undefined;
+  const withoutComments = text.replace(/^[^\S\n]*#.*/gm, "");
+  if (
+    !kraftPatterns.some((pattern) => pattern.test(withoutComments)) ||
+    /^(?:[^\S\r\n]|\{)*["']?servers["']?\s*:/m.test(withoutComments)
+  )
+    return undefined;
   const sids = new Set([...text.matchAll(voter)].map(([, sid]) => sid));
   return [
     "isKraft",

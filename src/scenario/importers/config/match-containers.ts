@@ -24,11 +24,11 @@ export interface ContainerEnsemble {
  * @param all all containers of the file; the first one that has a server list selects the ensemble
  */
 export function matchContainers(all: readonly ConfiguredContainer[], file: string): ContainerEnsemble {
-  const members = membersWith(all.find(isListed), all.filter(isListed));
+  const members = findEnsembleMembers(all.find(isListed), all.filter(isListed));
   const [first] = members;
   if (!first) return { faults: [], off: [], elsewhere: [] };
   const running = members.filter(({ copies }) => copies > 0);
-  const faults = [...differentLists(members), ...sameIds(running), ...unlistedIds(running)];
+  const faults = [...findListMismatches(members), ...findDuplicateIds(running), ...findUnlistedIds(running)];
   const own = new Set(members.map(({ myid }) => Number(myid?.text)));
   const off = members.flatMap(({ copies, myid }) => (copies === 0 && myid ? [Number(myid.text)] : []));
   const isKnown = all.every(
@@ -50,7 +50,7 @@ export function hasServerLines(settings: readonly Property[]): boolean {
  * Returns the containers in the same ensemble as `first`, that is, linked to it by shared host names. A file may define
  * several ensembles.
  */
-function membersWith(
+function findEnsembleMembers(
   first: ConfiguredContainer | undefined,
   all: readonly ConfiguredContainer[],
 ): readonly ConfiguredContainer[] {
@@ -60,14 +60,14 @@ function membersWith(
   for (
     let next: ConfiguredContainer | undefined = first;
     next;
-    next = all.find((one) => !members.has(one) && isNear(one))
+    next = all.find((one) => !members.has(one) && sharesHost(one))
   ) {
     members.add(next);
     for (const host of hostsOf(next)) hosts.add(host);
   }
   return all.filter((one) => members.has(one));
 
-  function isNear(one: ConfiguredContainer): boolean {
+  function sharesHost(one: ConfiguredContainer): boolean {
     return hostsOf(one).some((host) => hosts.has(host));
   }
 }
@@ -86,7 +86,7 @@ function rolesIn({ settings }: ConfiguredContainer): Map<number, string> {
   );
 }
 
-function differentLists([first, ...others]: readonly ConfiguredContainer[]): LocatedError[] {
+function findListMismatches([first, ...others]: readonly ConfiguredContainer[]): LocatedError[] {
   if (!first) return [];
   const roles = rolesIn(first);
   return others.flatMap((one): LocatedError[] => {
@@ -97,7 +97,7 @@ function differentLists([first, ...others]: readonly ConfiguredContainer[]): Loc
   });
 }
 
-function sameIds(members: readonly ConfiguredContainer[]): LocatedError[] {
+function findDuplicateIds(members: readonly ConfiguredContainer[]): LocatedError[] {
   const known = members.flatMap(({ myid, ...one }) => (myid ? [{ ...one, myid }] : []));
   return groupBy(known, ({ myid }) => myid.text).flatMap((group): LocatedError[] => {
     const [{ myid, setup }] = group;
@@ -109,7 +109,7 @@ function sameIds(members: readonly ConfiguredContainer[]): LocatedError[] {
   });
 }
 
-function unlistedIds(members: readonly ConfiguredContainer[]): LocatedError[] {
+function findUnlistedIds(members: readonly ConfiguredContainer[]): LocatedError[] {
   return members.flatMap((one): LocatedError[] => {
     const { name, myid, setup } = one;
     const sids = [...rolesIn(one).keys()];

@@ -24,20 +24,20 @@ const timings: readonly string[] = ["tickTime", "initLimit", "syncLimit"];
 const unsimulated = ["oraclePath", "reconfigEnabled", "observerMasterPort"];
 
 /** Scenario fields that a user might put into a zoo.cfg by mistake. */
-const ofDescriptions = ["leader", "epoch", "zxid", "steps", "network", "expect", "protocol", "committed"];
+const scenarioFields = ["leader", "epoch", "zxid", "steps", "network", "expect", "protocol", "committed"];
 
 /** Detects a zoo.cfg by its `server.N` or `group.N` lines, or by the file extension. */
 export function looksLikeZooCfg(text: string, file: string): boolean {
   if (/^[^\S\n]*servers["']?\s*[:=]/m.test(text)) return false;
   return (
     /^[ \t]*server\.\w+[ \t]*[=:]/m.test(text) ||
-    isWhole(file) ||
+    hasConfigExtension(file) ||
     /^[ \t]*group\.\d+[ \t]*=[ \t]*\d+(?::\d+)+/m.test(text)
   );
 }
 
 /** Returns true if the file has a configuration extension, and so is a complete file rather than a pasted excerpt. */
-function isWhole(file: string): boolean {
+function hasConfigExtension(file: string): boolean {
   return /\.(?:cfg|conf|properties|dynamic)$/i.test(file);
 }
 
@@ -47,10 +47,10 @@ export function readZooCfg(text: string, file: string): Description {
 
 /** Builds a scenario from zoo.cfg properties, which may also come from container variables. */
 export function propertiesToDescription(written: readonly Property[], file: string): Description {
-  const grouped = isWhole(file) ? [] : written.filter(({ key }) => key.startsWith("group."));
+  const grouped = hasConfigExtension(file) ? [] : written.filter(({ key }) => key.startsWith("group."));
   const hasServers = written.some(({ key }) => key.startsWith("server."));
   if (!hasServers && grouped.length === 0) throw new InputError([noServers(written, file)]);
-  const reader = new Reader(file);
+  const reader = new ZooCfgReader(file);
   // Examples in documentation often show only the `group.N` lines.
   if (!hasServers) for (const property of grouped) reader.members(property);
   const properties = written.map((property) => reader.withoutComment(property));
@@ -61,7 +61,7 @@ export function propertiesToDescription(written: readonly Property[], file: stri
   }
   for (const property of properties) {
     reader.timing(property);
-    reader.others(property);
+    reader.checkIgnoredKey(property);
   }
   const names = unsimulated.filter((name) => isOn(name, properties));
   return { ...reader.description(), notices: names.length > 0 ? [{ kind: "unsimulated-settings", names }] : [] };
@@ -76,17 +76,17 @@ function isOn(name: string, properties: readonly Property[]): boolean {
 /**
  * Returns the intended key if the property is a misspelt `server.N` or timing key, which ZooKeeper silently ignores.
  */
-function misspelt({ key, value }: Property): string | undefined {
+function findIntendedKey({ key, value }: Property): string | undefined {
   const [, id] = /^(?!(?:server|group|weight)\.)\w+\.(\d+)$/.exec(key) ?? [];
   if (id !== undefined && parseServerRole(value)) return `server.${id}`;
   return timings.find((name) => name !== key && name.toLowerCase() === key.toLowerCase());
 }
 
 function noServers(properties: readonly Property[], file: string): LocatedError {
-  const [almost] = properties.filter((property) => misspelt(property)?.startsWith("server."));
+  const [almost] = properties.filter((property) => findIntendedKey(property)?.startsWith("server."));
   if (almost) {
     const { line, column, key } = almost;
-    return { file, line, column, fault: ["unknownNear", "field", quote(key), [misspelt(almost) ?? ""]] };
+    return { file, line, column, fault: ["unknownNear", "field", quote(key), [findIntendedKey(almost) ?? ""]] };
   }
   const elsewhere = properties.find(({ key }) => key === "dynamicConfigFile");
   if (!elsewhere) return { file, fault: ["noServerLine"] };
@@ -95,7 +95,7 @@ function noServers(properties: readonly Property[], file: string): LocatedError 
 }
 
 /** Collects the servers and timing from zoo.cfg properties, and remembers the source line of each value. */
-class Reader {
+class ZooCfgReader {
   private readonly file: string;
   private readonly servers = new Map<number, ServerData>();
   private readonly timings: Record<string, number | string> = {};
@@ -199,9 +199,9 @@ class Reader {
   }
 
   /** Reports scenario fields and misspelt keys, which ZooKeeper would silently ignore. */
-  others(property: Property): void {
-    if (ofDescriptions.includes(property.key)) this.report(property, ["notInZooCfg"]);
-    const meant = misspelt(property);
+  checkIgnoredKey(property: Property): void {
+    if (scenarioFields.includes(property.key)) this.report(property, ["notInZooCfg"]);
+    const meant = findIntendedKey(property);
     if (meant !== undefined) {
       const { line, column, key } = property;
       this.faults.push({ file: this.file, line, column, fault: ["unknownNear", "field", quote(key), [meant]] });

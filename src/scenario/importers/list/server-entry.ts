@@ -9,7 +9,7 @@ import { voteNumberPattern } from "../../values/vote-tuples.ts";
 
 export interface ServerEntry {
   /** The values found in the entry, keyed by column name, such as "sid" or "zxid". */
-  readonly said: ReadonlyMap<string, string>;
+  readonly values: ReadonlyMap<string, string>;
   /** The unlabelled numbers in brackets, as in the vote `(1, 8)`. */
   readonly numbers: readonly string[];
   /** The first words that could not be parsed, and their offset in the entry. */
@@ -26,7 +26,7 @@ const brackets = new RegExp(
   "iu",
 );
 /** Matches an unlabelled zxid directly after a server name. `name:2181` does not match, because that is a port. */
-const alone = new RegExp(
+const bareZxid = new RegExp(
   String.raw`^(?:\s*(?:=|:\s|->?|→|,)?\s*(0x[\da-f]+)|\s*(?:=|:\s|->|→)\s*(${voteNumberPattern}))(?![\w:]|\.\S)`,
   "iu",
 );
@@ -35,10 +35,10 @@ const port = /^(?:[1-9]\d{3,4})$/;
 const counter = /^:(\d+)(?![\w:]|\.\S)/;
 const answers = /(\p{L}+)\s*[=:]\s*(\p{L}+)/gu;
 /** Matches the punctuation and conjunctions that separate the parts of an entry. */
-const joints = /[,;:=()、。>→]|\s-(?=\s)|(?<!\S)(?:的|and|has|had|with|its|和|以及)(?!\S)|\.(?=\s|$)|^\s*[*•-]+/giu;
+const separators = /[,;:=()、。>→]|\s-(?=\s)|(?<!\S)(?:的|and|has|had|with|its|和|以及)(?!\S)|\.(?=\s|$)|^\s*[*•-]+/giu;
 
 /** Maximum length of one entry. The patterns take more than linear time, so longer input is not parsed. */
-const longest = 500;
+const maxEntryLength = 500;
 
 const blank = (text: string) => " ".repeat(text.length);
 
@@ -47,14 +47,14 @@ const blank = (text: string) => " ".repeat(text.length);
  * spaces, so the offsets of the rest stay valid.
  */
 export function parseServerEntry(text: string): ServerEntry | undefined {
-  if (text.length > longest) return undefined;
-  const said = new Map<string, string>();
+  if (text.length > maxEntryLength) return undefined;
+  const values = new Map<string, string>();
   const [bullet = ""] = /^(?:[\s*•,-]|and\s|和|以及)*/i.exec(text) ?? [];
   const [first = ""] = /^\p{L}+\s+/u.exec(text.slice(bullet.length)) ?? [];
   // `leader S3 (3, 8)`
   const begin = bullet.length + (parseStatusWords(first) ? first.length : 0);
-  const name = nameBefore(text.slice(begin));
-  if (name !== undefined) said.set("sid", name);
+  const name = findLeadingName(text.slice(begin));
+  if (name !== undefined) values.set("sid", name);
   const end = begin + (name?.length ?? 0);
   let isNamed = name !== undefined;
   let numbers: readonly string[] = [];
@@ -64,22 +64,22 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     return blank(all);
   });
   rest = rest.replace(pairs, (all: string, title: string, given: string) => {
-    const own = ownTitle(title);
+    const own = findColumnSuffix(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
     // An explicit id overrides the sid derived from the server's name.
-    if (own === undefined || column === undefined || (said.has(column) && !(column === "sid" && isNamed))) return all;
+    if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isNamed))) return all;
     if (column === "sid") isNamed = false;
-    said.set(column, given);
+    values.set(column, given);
     const before = title.length - own.length;
     return all.slice(0, before) + blank(all.slice(before));
   });
-  const [zxid = "", hex, given] = alone.exec(rest.slice(end)) ?? counterBehind(name, rest.slice(end)) ?? [];
+  const [zxid = "", hex, given] = bareZxid.exec(rest.slice(end)) ?? matchZxidAfterColon(name, rest.slice(end)) ?? [];
   // Require a digit in the name: `a: 8` could be a setting of some other program.
-  if (zxid !== "" && /\d/.test(name ?? "") && !said.has("zxid") && numbers.length === 0) {
-    said.set("zxid", hex ?? given ?? "");
+  if (zxid !== "" && /\d/.test(name ?? "") && !values.has("zxid") && numbers.length === 0) {
+    values.set("zxid", hex ?? given ?? "");
     rest = rest.slice(0, end) + blank(zxid) + rest.slice(end + zxid.length);
   }
-  if (!said.has("sid")) return undefined;
+  if (!values.has("sid")) return undefined;
   const states: string[] = [];
   rest = rest.replace(answers, (all: string, title: string, answer: string) => {
     const column = matchColumnName(title)?.column;
@@ -91,32 +91,32 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     return blank(all);
   });
   let unknown: ServerEntry["unknown"];
-  for (const { 0: words, index } of rest.replace(joints, (sign) => "\n".repeat(sign.length)).matchAll(/[^\n]+/g)) {
+  for (const { 0: words, index } of rest.replace(separators, (sign) => "\n".repeat(sign.length)).matchAll(/[^\n]+/g)) {
     const state = words.trim();
     if (state === "") continue;
     states.push(state);
     unknown ??= parseStatusWords(state) ? undefined : { text: state, at: index + words.search(/\S/) };
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
-  if (all !== "") said.set("state", all);
+  if (all !== "") values.set("state", all);
   // Some status words are valid only in combination: `was leader, crashed`.
-  return { said, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
+  return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 
 /** Matches the zxid in `S1:8`, unless the number looks like a port. The result is shaped like a regex match. */
-function counterBehind(name = "", text: string): readonly (string | undefined)[] | undefined {
+function matchZxidAfterColon(name = "", text: string): readonly (string | undefined)[] | undefined {
   const [all, digits = ""] = counter.exec(text) ?? [];
   return all !== undefined && /^s\d+$/i.test(name) && !port.test(digits) ? [all, undefined, digits] : undefined;
 }
 
 /** Returns the longest run of words at the end of `title` that is a column name. */
-function ownTitle(title: string): string | undefined {
-  const starts = [0, ...[...title.matchAll(/\s+|^的/g)].map(({ 0: blanks, index }) => index + blanks.length)];
+function findColumnSuffix(title: string): string | undefined {
+  const starts = [0, ...[...title.matchAll(/\s+|^的/g)].map(({ 0: spaces, index }) => index + spaces.length)];
   return starts.map((at) => title.slice(at)).find((part) => matchColumnName(part));
 }
 
 /** Returns the server name at the start of the text, such as `S1` or `Server A`, if there is one. */
-function nameBefore(text: string): string | undefined {
+function findLeadingName(text: string): string | undefined {
   const found = [/^[^\s,;:=(的]+(?=的)/, /^[^\s,;:=(]+\s[^\s,;:=(]+/, /^[^\s,;:=(]+/].flatMap(
     (form) => form.exec(text)?.[0] ?? [],
   );

@@ -15,18 +15,18 @@ import { tableToDescription } from "../table/rows-to-servers.ts";
 import { parseServerEntry, type ServerEntry } from "./server-entry.ts";
 
 /** Matches input that looks like a JSON or YAML scenario, and so is not a plain list. */
-const described = /[{}[\]]|^[^\S\n]*servers["']?\s*[:=]/m;
+const scenarioSyntax = /[{}[\]]|^[^\S\n]*servers["']?\s*[:=]/m;
 export const maxLength = 100_000;
 
 /** The possible separators between servers, most reliable first. */
-const signs = [/\n/, /[\n;]/, /[\n;。]|\.(?=\s|$)/, /[\n;,、]|\s(?:and|和|以及)\s/] as const;
+const separators = [/\n/, /[\n;]/, /[\n;。]|\.(?=\s|$)/, /[\n;,、]|\s(?:and|和|以及)\s/] as const;
 
 interface Part {
   readonly text: string;
   readonly at: number;
 }
 
-interface Told extends Part {
+interface ParsedPart extends Part {
   readonly phrase: ServerEntry;
 }
 
@@ -38,44 +38,44 @@ interface Told extends Part {
 export function readServerList(text: string, file: string): Description | undefined {
   if (text.length > maxLength) return undefined;
   const plain = text.normalize("NFKC");
-  if (described.test(plain)) return undefined;
-  const ways = [...signs.map((sign) => partsOf(plain, sign)), partsByName(plain)]
-    .map(toldBy)
-    .filter((way) => way !== undefined);
-  const told = ways.find((way) => way.every(({ phrase }) => !phrase.unknown)) ?? ways[0];
-  const [first] = told ?? [];
-  if (!told || !first) return undefined;
+  if (scenarioSyntax.test(plain)) return undefined;
+  const readings = [...separators.map((separator) => splitAtSeparator(plain, separator)), splitBeforeNames(plain)]
+    .map(parseParts)
+    .filter((reading) => reading !== undefined);
+  const entries = readings.find((reading) => reading.every(({ phrase }) => !phrase.unknown)) ?? readings[0];
+  const [first] = entries ?? [];
+  if (!entries || !first) return undefined;
   const refusal = (at: number, fault: ErrorCode) => new InputError([{ file, ...positionAt(plain, at), fault }]);
-  const odd = told.find(({ phrase }) => phrase.unknown);
+  const odd = entries.find(({ phrase }) => phrase.unknown);
   if (odd?.phrase.unknown) {
     const { text: found, at } = odd.phrase.unknown;
     throw refusal(odd.at + at, ["expected", ["oneOf", statusWords], ["written", quote(found)]]);
   }
-  const voting = told.map(({ phrase }) => phrase).filter(({ numbers }) => numbers.length > 0);
-  const sids = voting.map(({ said }) => sidFromName(said.get("sid") ?? "") ?? "");
+  const voting = entries.map(({ phrase }) => phrase).filter(({ numbers }) => numbers.length > 0);
+  const sids = voting.map(({ values }) => sidFromName(values.get("sid") ?? "") ?? "");
   const order = detectTupleOrder(
     voting.map(({ numbers }) => numbers),
     sids,
   );
   if (!order) throw refusal(first.at, tupleOrderErrorCode(first.text));
-  const lines = told.map(({ phrase: { said, numbers } }) => {
+  const lines = entries.map(({ phrase: { values, numbers } }) => {
     const voted = numbers.flatMap((one, at) => (order[at] && order[at] !== "sid" ? [[order[at], one] as const] : []));
-    return new Map<string, string>([...said, ...voted]);
+    return new Map<string, string>([...values, ...voted]);
   });
   const names = [...new Set(lines.flatMap((line) => [...line.keys()]))];
   const rows = lines.map((line, index) => {
     const cells = names.map((name) => line.get(name) ?? "");
-    return rowFromCells(plain, told[index]?.at ?? first.at, cells);
+    return rowFromCells(plain, entries[index]?.at ?? first.at, cells);
   });
   const description = tableToDescription({ header: rowFromCells(plain, first.at, names), rows }, file);
   return recordAssumedOrder(description, voting[0]?.numbers ?? [], order);
 }
 
 /** Splits the text at a separator, ignoring separators inside parentheses. */
-function partsOf(text: string, sign: RegExp): readonly Part[] {
+function splitAtSeparator(text: string, separator: RegExp): readonly Part[] {
   const parts: Part[] = [];
   let begin = 0;
-  for (const { 0: found, index } of text.matchAll(new RegExp(String.raw`\([^()\n]*\)|${sign.source}`, "giu"))) {
+  for (const { 0: found, index } of text.matchAll(new RegExp(String.raw`\([^()\n]*\)|${separator.source}`, "giu"))) {
     if (found.startsWith("(")) continue;
     parts.push({ text: text.slice(begin, index), at: begin });
     begin = index + found.length;
@@ -90,13 +90,13 @@ const firstName = /^(?:[^\n\d:]*[:\n])?\W*?(?:(\p{L}{1,20})[\s_=:#-]*\d|[a-j](?=
  * Splits the text before each server name. Needed if the same separator also occurs within entries: `sid=1, zxid=8,
  * sid=2, zxid=8`.
  */
-function partsByName(text: string): readonly Part[] {
+function splitBeforeNames(text: string): readonly Part[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
   // If the list has punctuation, a word before a name could belong to either entry, so split only after a separator.
-  const isSigned = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
-  const before = isSigned ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
+  const hasSeparators = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
+  const before = hasSeparators ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
   // The lookahead comes first for speed: running the lookbehind at every space is slow.
   const begins = [...text.matchAll(new RegExp(`(?=${name})${before}${name}`, "giu"))].map(({ index }) => index);
   const ends = [0, ...begins.slice(1), text.length];
@@ -107,25 +107,25 @@ function partsByName(text: string): readonly Part[] {
  * Parses each part as a server entry. Returns undefined unless there are at least two entries, and at least half of
  * them are fully parsed and have a zxid or a vote.
  */
-function toldBy(parts: readonly Part[]): readonly Told[] | undefined {
+function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
   const all = parts.flatMap(({ text, at }): readonly Part[] => {
-    const blanks = text.length - text.trimStart().length;
-    return text.trim() === "" ? [] : [{ text: text.trim(), at: at + blanks }];
+    const indent = text.length - text.trimStart().length;
+    return text.trim() === "" ? [] : [{ text: text.trim(), at: at + indent }];
   });
   const [first] = all;
-  const told: (Part & { readonly phrase: ServerEntry | undefined })[] = [];
+  const entries: (Part & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
     const phrase = parseServerEntry(part.text);
     // Only the first part can be a title.
-    if (!phrase && told.length > 0) return undefined;
-    told.push({ ...part, phrase });
+    if (!phrase && entries.length > 0) return undefined;
+    entries.push({ ...part, phrase });
   }
-  if (first && (!told[0]?.phrase || told[0].phrase.unknown)) told.splice(0, 1, ...withoutTitle(first));
-  const servers = told.flatMap(({ phrase, ...part }) => (phrase ? [{ ...part, phrase }] : []));
+  if (first && (!entries[0]?.phrase || entries[0].phrase.unknown)) entries.splice(0, 1, ...withoutTitle(first));
+  const servers = entries.flatMap(({ phrase, ...part }) => (phrase ? [{ ...part, phrase }] : []));
   const clear = servers.filter(
-    ({ phrase }) => !phrase.unknown && (phrase.said.has("zxid") || phrase.numbers.length > 0),
+    ({ phrase }) => !phrase.unknown && (phrase.values.has("zxid") || phrase.numbers.length > 0),
   );
-  const isList = servers.length > 1 && servers.length === told.length && clear.length * 2 >= servers.length;
+  const isList = servers.length > 1 && servers.length === entries.length && clear.length * 2 >= servers.length;
   return isList ? servers : undefined;
 }
 

@@ -17,18 +17,21 @@ export function countWordsToDigits(text: string): string {
 }
 
 /** Prefixes of English words for roles, server and network events, and the values that decide an election. */
-const beginnings =
+const prefixes =
   `lead follow observ learner non-?vot fail crash down dead dies? dying kill stop shut paus froz freez hang hung lost lose
   losing miss leav unreach isolat partition split link network connect cut switch restart recover return rejoin start boot join
   remov replac wip weight group epoch zxid transaction txn writ commit late behind ahead cent(?:er|re) region rack zone same equal
   except`.split(/\s+/);
 const words =
   "term terms left back log logs new old other others rest all each every half but no not never none add site sites";
-const weight = new RegExp(String.raw`\b(?:${beginnings.join("|")}|(?:${words.replaceAll(" ", "|")})\b)|n't`, "i");
-const weightInChinese =
+const significantEnglish = new RegExp(
+  String.raw`\b(?:${prefixes.join("|")}|(?:${words.replaceAll(" ", "|")})\b)|n't`,
+  "i",
+);
+const significantChinese =
   /[领領]导|[领領]導|主节点|主節點|leader|follower|observer|learner|epoch|zxid|[跟追][随隨]|[观觀]察|故障|宕|[当當]机|挂|掛|崩|死|停|[断斷]|失|[离離]|分[区區]|[网網]|机房|機房|重[启啟]|恢[复復]|[启啟][动動]|加入|新|旧|移除|[权權]重|分[组組]|[纪紀]元|任期|事[务務]|[写寫]|落后|落後|其[他它余餘]|[都均各每除不没沒未]/i;
 
 /** Returns true if the text contains a digit or a word that could affect the election. */
 export function hasSignificantWords(text: string): boolean {
-  return /\d/.test(text) || weight.test(text) || weightInChinese.test(text);
+  return /\d/.test(text) || significantEnglish.test(text) || significantChinese.test(text);
 }

@@ -51,7 +51,7 @@ export function readVoteList(text: string, file: string): Description | undefine
     throw new InputError([{ file, ...positionAt(plain, first.at), fault }]);
   }
   const sids = votes.map(({ numbers }) => numbers[order.indexOf("sid")] ?? "");
-  if (saysMore(around, sids)) return undefined;
+  if (hasOtherInformation(around, sids)) return undefined;
   const rows = votes.map(({ numbers, at }) => rowFromCells(plain, at, numbers));
   const description = tableToDescription({ header: rowFromCells(plain, first.at, order), rows }, file);
   return heading ? description : recordAssumedOrder(description, first.numbers, order);
@@ -62,25 +62,25 @@ const outcome =
   /[[(]\s*(?:(?:not |un)?elected|(?:new |the )?leader|winner|wins|loses|lost|[未没]?(?:被?选中|当选)(?:为?新?的?\s*(?:leader|领导者))?|落选|胜出)\s*[\])]/giu;
 
 /** Matches harmless words between votes. Any other word after a vote could be a statement about that server. */
-const between =
+const harmlessWords =
   /(?:server|node|zk|sid|myid|votes?|voted|for|and|or|round|服务器|伺服器|节点|節點|机器|機器|投票|投给|选票|選票|第?[一二三四]?[次轮輪]|还是|[和与或])/gi;
 
 const voter =
   /(?<![\p{L}\d])(?:server|node|s|服务器|节点)\s*(\d+)(?=\s*(?:votes?|voted|的?投票|投给?)(?![\p{L}\d]))/giu;
 
 /** Returns true if the text around the votes contains more than a title, the servers' names and their count. */
-function saysMore(around: string, sids: readonly string[]): boolean {
+function hasOtherInformation(around: string, sids: readonly string[]): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
   // `Server 1 votes (1, 8)`
   const unnamed = around.replace(voter, (all, sid: string) => (sids.includes(sid) ? " " : all));
   const others = countWordsToDigits(unnamed).replace(counted, (all, number: string, of?: string) =>
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
-  const behind = others.slice(others.indexOf("\0")).replace(between, " ");
+  const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
   // In `A (7, 1)`, the numbers may not be a vote: the letter names the server, and 7 may be its epoch.
   return (
     hasSignificantWords(others) ||
-    /\p{L}{2}/u.test(behind) ||
+    /\p{L}{2}/u.test(afterFirstVote) ||
     findLetteredServers(around.split(/[^\p{L}\d]+/u)).length > 0
   );
 }

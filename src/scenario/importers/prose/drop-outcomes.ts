@@ -7,14 +7,14 @@ import type { Fact } from "./facts.ts";
 import type { ParsedSentence } from "./parse-sentence.ts";
 
 interface Read {
-  readonly said: ParsedSentence;
+  readonly parsed: ParsedSentence;
 }
 
 /** The kinds of fact, other than starts, that are kept in a step-by-step narrative. */
 const happens: ReadonlySet<Fact["says"]> = new Set(["event", "split", "heal", "absent", "observers", "zxid", "epoch"]);
 
-function startOf({ said }: Read): Fact | undefined {
-  const [first] = said.facts.filter(({ says }) => says !== "count");
+function startOf({ parsed }: Read): Fact | undefined {
+  const [first] = parsed.facts.filter(({ says }) => says !== "count");
   return first?.says === "start" && !first.inOrder && first.who.sids.length > 0 ? first : undefined;
 }
 
@@ -26,15 +26,15 @@ export function dropOutcomes<Sentence extends Read>(sentences: readonly Sentence
   const begin = sentences.findIndex(startOf);
   if (sentences.filter(startOf).length < 2) return sentences;
   return sentences.map((sentence, at) => {
-    const { said } = sentence;
+    const { parsed } = sentence;
     const start = startOf(sentence);
-    if (at < begin || (!said.hasTalk && !start)) return sentence;
-    const facts = said.facts.filter((fact) =>
+    if (at < begin || (!parsed.hasTalk && !start)) return sentence;
+    const facts = parsed.facts.filter((fact) =>
       fact.says === "start"
         ? fact.who.sids.length > 0 || fact.who.meant === "others"
         : happens.has(fact.says) || (fact.says === "unsupported" && fact.isRecognized),
     );
-    const gaps = said.gaps.filter(({ isComment }) => !isComment);
-    return { ...sentence, said: { ...said, facts, gaps, hasUnreadEvent: false, hasNumbers: false } };
+    const gaps = parsed.gaps.filter(({ isComment }) => !isComment);
+    return { ...sentence, parsed: { ...parsed, facts, gaps, hasUnreadEvent: false, hasNumbers: false } };
   });
 }

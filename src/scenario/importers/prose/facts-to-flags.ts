@@ -32,7 +32,7 @@ export const maxProseServers = 99;
 const isStep = ({ says }: Fact) => says === "event" || says === "split" || says === "heal";
 
 /** Processes facts in text order and builds the scenario flags from them. */
-class Teller {
+class FlagBuilder {
   private readonly unused: Fact[] = [];
   private readonly steps: StepFlag[] = [];
   private readonly facts: readonly Fact[];
@@ -60,7 +60,7 @@ class Teller {
     return this.facts.filter((fact): fact is Of<Says> => fact.says === says);
   }
 
-  private leave(fact: Fact): void {
+  private markUnused(fact: Fact): void {
     this.unused.push(fact);
   }
 
@@ -83,7 +83,7 @@ class Teller {
   }
 
   /** Resolves a reference such as "the leader" or "the others" to sids. Returns undefined if it is ambiguous. */
-  private whom({ sids, meant, any }: ServerReference): readonly number[] | undefined {
+  private resolveReference({ sids, meant, any }: ServerReference): readonly number[] | undefined {
     const { leader } = this;
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
@@ -112,21 +112,22 @@ class Teller {
 
   private isMember = (sid: number) => this.sids.includes(sid);
 
-  told(): FlagConversion | undefined {
+  conversion(): FlagConversion | undefined {
     if (this.sids.length === 0 || (!this.known && this.sids.length < 2)) return undefined;
     const isStory = this.startOrder() !== undefined;
     this.findLeader(isStory);
     const observers = this.all("observers").flatMap((fact) => {
       if (fact.sids.every(this.isMember)) return fact.sids;
-      this.leave(fact);
+      this.markUnused(fact);
       return [];
     });
-    for (const fact of this.facts) this.take(fact);
-    for (const fact of this.all("unsupported")) this.leave(fact);
+    for (const fact of this.facts) this.addFact(fact);
+    for (const fact of this.all("unsupported")) this.markUnused(fact);
     const given = this.known ? this.known.zxids.filter((zxid) => zxid !== undefined) : this.all("zxid");
     const areAllEqual = !this.known && new Set(this.all("zxid").flatMap(({ values }) => values)).size === 1;
-    for (const fact of this.all("data")) if (given.length === 0 || (areAllEqual && !fact.isEqual)) this.leave(fact);
-    for (const fact of this.all("count")) if (fact.count !== this.sids.length) this.leave(fact);
+    for (const fact of this.all("data"))
+      if (given.length === 0 || (areAllEqual && !fact.isEqual)) this.markUnused(fact);
+    for (const fact of this.all("count")) if (fact.count !== this.sids.length) this.markUnused(fact);
     const start = this.start();
     const zxid = this.values("zxid");
     const epoch = this.values("epoch");
@@ -155,7 +156,7 @@ class Teller {
         0,
         this.facts.findIndex(({ says }) => says === "start"),
       );
-      for (const fact of before) if (fact.says === "leader" && fact.sid !== this.leader) this.leave(fact);
+      for (const fact of before) if (fact.says === "leader" && fact.sid !== this.leader) this.markUnused(fact);
       return;
     }
     const firstEvent = this.facts.findIndex(({ says }) => says === "event");
@@ -166,11 +167,11 @@ class Teller {
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
         // Later events would happen under a leader that the flags do not name.
-        if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.leave(fact);
+        if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }
       if (this.leader !== undefined && firstEvent !== -1 && at > firstEvent) continue;
-      if (this.leader !== undefined || !this.isMember(fact.sid)) this.leave(fact);
+      if (this.leader !== undefined || !this.isMember(fact.sid)) this.markUnused(fact);
       else this.leader = fact.sid;
     }
     const isNeeded = this.all("event").some(({ who }) => who.meant === "leader" || who.meant === "followers");
@@ -178,41 +179,41 @@ class Teller {
       this.leader = this.all("leader").find(({ sid }) => this.isMember(sid))?.sid;
   }
 
-  private take(fact: Fact): void {
-    if (fact.says === "event") this.happen(fact);
+  private addFact(fact: Fact): void {
+    if (fact.says === "event") this.addEvent(fact);
     else if (fact.says === "absent") {
-      const who = this.whom(fact.who);
+      const who = this.resolveReference(fact.who);
       const started = this.all("start").flatMap((start) => start.who.sids);
       const isAbsent = (sid: number) => this.isMember(sid) && !started.includes(sid) && !this.down.has(sid);
       if (fact.who.meant === "others" && started.length > 0) {
         for (const sid of this.sids.filter(isAbsent)) this.absent.add(sid);
-      } else if (!who?.every(isAbsent) || fact.who.meant === "all") this.leave(fact);
+      } else if (!who?.every(isAbsent) || fact.who.meant === "all") this.markUnused(fact);
       else for (const sid of who) this.absent.add(sid);
     } else if (fact.says === "start") {
       // The flags run all starts before the other steps.
       const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
-      if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.meant ?? "")) this.leave(fact);
+      if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.meant ?? "")) this.markUnused(fact);
       // "Then S3 starts" does not say which servers started before it.
       const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
-      if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.leave(fact);
+      if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
       this.hasStarted = true;
       if (fact.who.sids.length > 0) this.last = fact.who.sids;
-    } else if (fact.says === "up") this.stay(fact);
+    } else if (fact.says === "up") this.checkStillUp(fact);
     else if (fact.says === "split") this.split(fact);
     else if (fact.says === "heal") {
       if (this.steps.some(({ flag }) => flag === "partition")) this.steps.push({ flag: "heal", text: "" });
-      else this.leave(fact);
+      else this.markUnused(fact);
     } else if (fact.says === "leader" || fact.says === "observers") {
       this.last = fact.says === "leader" ? [fact.sid] : fact.sids;
     }
   }
 
-  private happen(fact: Of<"event">): void {
+  private addEvent(fact: Of<"event">): void {
     const { event, isTogether } = fact;
-    const who = this.whom(fact.who);
+    const who = this.resolveReference(fact.who);
     const isDown = (sid: number) => this.down.has(sid);
     if (!who || who.length === 0 || !who.every(this.isMember) || this.isMisplaced(fact) || this.isAmbiguous(fact)) {
-      this.leave(fact);
+      this.markUnused(fact);
       return;
     }
     this.last = who;
@@ -221,17 +222,17 @@ class Teller {
       // A clause like `After it crashes` repeats an earlier event, so skip servers that are already down.
       const sids = who.filter((sid) => !isDown(sid));
       if (sids.length === 0) {
-        if (fact.isFurther) this.leave(fact);
+        if (fact.isFurther) this.markUnused(fact);
         return;
       }
       const isAll = this.sids.every((sid) => isDown(sid) || sids.includes(sid));
-      if (isAll && this.isUnled()) {
-        this.leave(fact);
+      if (isAll && this.isBeforeFirstElection()) {
+        this.markUnused(fact);
         return;
       }
       for (const sid of sids) this.down.add(sid);
       const before = this.steps.at(-1);
-      if (this.isUnled()) for (const sid of sids) this.absent.add(sid);
+      if (this.isBeforeFirstElection()) for (const sid of sids) this.absent.add(sid);
       else if (isTogether && before?.flag === "fail" && who.length === 1) {
         this.steps.splice(-1, 1, { flag: "fail", text: `${before.text},${sids.join(",")}` });
       } else this.steps.push({ flag: "fail", text: sids.join(",") });
@@ -244,7 +245,7 @@ class Teller {
     const isPossible =
       event === "restart" ? who.every(isDown) && !who.some((sid) => this.absent.has(sid)) : !who.some(isDown);
     if (!isPossible) {
-      this.leave(fact);
+      this.markUnused(fact);
       return;
     }
     if (event === "restart") for (const sid of who) this.down.delete(sid);
@@ -278,29 +279,29 @@ class Teller {
   }
 
   /** Checks a statement like `Servers 1 and 2 are left`: all other servers must already have crashed. */
-  private stay(fact: Of<"up">): void {
+  private checkStillUp(fact: Of<"up">): void {
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const { any, sids, meant } = fact.who;
     const isSame =
       any !== undefined
         ? any === up.length
-        : (this.whom(fact.who) ?? []).length > 0 && sids.every((sid) => up.includes(sid));
+        : (this.resolveReference(fact.who) ?? []).length > 0 && sids.every((sid) => up.includes(sid));
     const isAll = sids.length < 2 || sids.length === up.length;
-    if (!isSame || (!isAll && meant === undefined)) this.leave(fact);
+    if (!isSame || (!isAll && meant === undefined)) this.markUnused(fact);
   }
 
   /**
    * Returns true if a crashed server should be treated as never started. That is the case if there is no leader yet,
    * nothing has happened, and the servers have their own zxids or epochs.
    */
-  private isUnled(): boolean {
+  private isBeforeFirstElection(): boolean {
     const differ = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
     return this.leader === undefined && differ && this.steps.length === 0 && !this.hasStarted;
   }
 
   private split(fact: Of<"split">): void {
     const [given = [], second] = fact.sides;
-    const first = fact.who ? (this.whom(fact.who) ?? []) : given;
+    const first = fact.who ? (this.resolveReference(fact.who) ?? []) : given;
     const others = (sids: readonly number[]) => this.sids.filter((sid) => !sids.includes(sid));
     const rest = others(fact.sides.flat());
     const sides = fact.isLink
@@ -313,7 +314,7 @@ class Teller {
     this.mayHaveNewLeader = true;
     const isClear = !isStale && sides.every((side) => side.length > 0 && side.every(this.isMember));
     if (isClear) this.steps.push({ flag: "partition", text: sides.map((side) => side.join(",")).join("/") });
-    else this.leave(fact);
+    else this.markUnused(fact);
   }
 
   /** Returns the start facts if they define a start order, and undefined otherwise. */
@@ -330,7 +331,7 @@ class Teller {
     for (const fact of this.all("start")) {
       const isOut = fact.who.sids.some((sid) => !this.isMember(sid)) || fact.who.meant === "it";
       if (isOut || (fact.who.sids.includes(this.leader ?? -1) && starts.includes(fact))) {
-        this.leave(fact);
+        this.markUnused(fact);
         return undefined;
       }
     }
@@ -363,7 +364,7 @@ class Teller {
       // "S1 starts first, then S2" does not say whether the other servers start at all.
       const isRestUnclear =
         between.length > 0 && starts.length > 1 && (fact.when === undefined || fact.when === "later");
-      if (isMisplaced || isRestUnclear) this.leave(fact);
+      if (isMisplaced || isRestUnclear) this.markUnused(fact);
     }
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
@@ -390,7 +391,7 @@ class Teller {
             (other) => !other.of.some((sid) => of.includes(sid)) && (other.of.length > 0 || other.values.length === 1),
           );
       const isChanged = of.some((sid, at) => values.has(sid) && values.get(sid) !== fact.values[isOne ? 0 : at]);
-      if (!isKnown || (isChanged && !isDefault)) this.leave(fact);
+      if (!isKnown || (isChanged && !isDefault)) this.markUnused(fact);
       else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
     }
     if (this.known) {
@@ -403,13 +404,13 @@ class Teller {
       const [fact] = facts;
       const isMissing = says === "epoch" ? !this.known.hasEpochs : !isOther && given.some(isUnknown);
       const isNew = isMissing && values.size === this.sids.length;
-      if (fact && isOther && !isNew) this.leave(fact);
+      if (fact && isOther && !isNew) this.markUnused(fact);
       if (!isNew) return undefined;
     }
     if (values.size === 0) return undefined;
     const all = this.sids.map((sid) => values.get(sid));
     if (says === "epoch" && all.includes(undefined)) {
-      for (const fact of facts) this.leave(fact);
+      for (const fact of facts) this.markUnused(fact);
       return undefined;
     }
     const isAll = facts.length === 1 && facts[0]?.values.length === 1 && values.size === this.sids.length;
@@ -422,12 +423,12 @@ class Teller {
  *
  * @param known the servers from an accompanying list or table
  */
-function flagsTold(facts: readonly Fact[], known?: KnownServers): FlagConversion | undefined {
-  return new Teller(facts, known).told();
+function buildFlags(facts: readonly Fact[], known?: KnownServers): FlagConversion | undefined {
+  return new FlagBuilder(facts, known).conversion();
 }
 
 /** Maximum number of facts in one input. */
-export const mostFacts = 200;
+export const maxFacts = 200;
 
 /**
  * Returns the facts of all sentences.
@@ -436,10 +437,10 @@ export const mostFacts = 200;
  */
 export function collectFacts(sentences: readonly Sentence[], text: string, file: string): readonly Fact[] {
   const facts: Fact[] = [];
-  for (const { said, at, text: found } of sentences) {
-    facts.push(...said.facts);
-    if (facts.length <= mostFacts) continue;
-    throw new InputError([{ file, ...positionAt(text, at + found.search(/\S/)), fault: ["tooMuchSaid", mostFacts] }]);
+  for (const { parsed, at, text: found } of sentences) {
+    facts.push(...parsed.facts);
+    if (facts.length <= maxFacts) continue;
+    throw new InputError([{ file, ...positionAt(text, at + found.search(/\S/)), fault: ["tooMuchSaid", maxFacts] }]);
   }
   return facts;
 }
@@ -453,10 +454,10 @@ export function factsToFlags(
   facts: readonly Fact[],
   known?: KnownServers,
 ): FlagConversion | undefined {
-  const told = flagsTold(facts, known);
-  const isLed = known?.leader !== undefined || told?.flags.leader !== undefined;
-  if (!isLed || told?.flags.steps || !sentences.some(({ said }) => said.isAsked)) return told;
+  const conversion = buildFlags(facts, known);
+  const isLed = known?.leader !== undefined || conversion?.flags.leader !== undefined;
+  if (!isLed || conversion?.flags.steps || !sentences.some(({ parsed }) => parsed.isAsked)) return conversion;
   const rules = sentences.flatMap(({ general = [] }) => general);
   const failure = rules.find((fact) => fact.says === "event" && fact.event === "fail" && fact.who.meant === "leader");
-  return failure ? flagsTold([...facts, failure], known) : told;
+  return failure ? buildFlags([...facts, failure], known) : conversion;
 }

@@ -5,7 +5,7 @@ import { isServerNameToken } from "./parse-sentence.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
 
 /** The token kinds for events and settings that could change an election. */
-const eventful: ReadonlySet<TokenKind> = new Set<TokenKind>([
+const eventKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "observer", "cut", "split", "heal"] as const),
   ...(["network", "weight", "start", "inTurn", "last"] as const),
 ]);
@@ -23,7 +23,7 @@ const rule =
 /** Matches a generic subject with a relative clause: `A server that restarts`. */
 const relative = /^\s*(?:an?|any|every|each|servers|nodes|followers|observers|leaders)\b.*\b(?:that|which|who|with)\b/;
 /** Matches a conditional prediction: `It will rejoin when it comes back`. */
-const foretold = /\b(?:will|would|can)\b.*\b(?:if|when|once|after)\b/;
+const prediction = /\b(?:will|would|can)\b.*\b(?:if|when|once|after)\b/;
 const attribute = /^(?:的|后的|的时候)/;
 
 /** Matches words that are typical of explanations rather than of events, such as "protocol" or "phase". */
@@ -54,14 +54,14 @@ const isCount = (words: readonly Token[], at: number) =>
 export function isGeneralStatement(text: string, words: readonly Token[]): boolean {
   const lower = text.toLowerCase();
   if (words.some(isServerNameToken)) return false;
-  let isSupposed = false;
+  let isHypothetical = false;
   let isEventful = false;
   let isOfObservers = false;
   let isRuled = false;
   if (entry.test(lower) && !words.some(({ kind }) => kind === "number")) return true;
   const isExplained = explained.test(lower);
   const isMeant = clausesOf(lower, words).every((clause) => {
-    const events = clause.words.filter(({ kind }, at) => eventful.has(kind) || isCount(clause.words, at));
+    const events = clause.words.filter(({ kind }, at) => eventKinds.has(kind) || isCount(clause.words, at));
     const [first] = events;
     const wasRuled = isRuled;
     isRuled ||= rule.test(clause.text);
@@ -69,10 +69,10 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     if (!first || !last) return true;
     isEventful = true;
     const before = clause.text.slice(0, first.at - clause.at).replace(passing, "");
-    const behind = clause.text.slice(last.at + last.text.length - clause.at);
+    const after = clause.text.slice(last.at + last.text.length - clause.at);
     // Remove the event words first, because some of them (`cannot reach`) would match the rule pattern.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
-    const isCondition = condition.test(before) || (moment.test(behind) && /\p{Script=Han}/u.test(behind));
+    const isCondition = condition.test(before) || (moment.test(after) && /\p{Script=Han}/u.test(after));
     // `an odd number of servers, for example 3`
     const isExample = wasRuled && events.every(({ kind }) => kind === "number");
     const isOwn =
@@ -80,24 +80,24 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
       isExample ||
       rule.test(others) ||
       relative.test(before) ||
-      foretold.test(clause.text) ||
-      attribute.test(behind);
+      prediction.test(clause.text) ||
+      attribute.test(after);
     // The consequences of a condition are hypothetical too.
-    const isRule = isOwn || isSupposed || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
-    isSupposed ||= isCondition && events.some(({ kind }) => kind !== "start");
-    isOfObservers ||= saysOfObservers(clause);
-    return isRule || isListed(clause) || isOfObservers;
+    const isRule = isOwn || isHypothetical || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
+    isHypothetical ||= isCondition && events.some(({ kind }) => kind !== "start");
+    isOfObservers ||= describesObservers(clause);
+    return isRule || listsAllRoles(clause) || isOfObservers;
   });
   return isEventful && isMeant;
 }
 
 /** Returns true if the clause lists all three roles: leader, follower and observer. */
-function isListed({ words }: Clause): boolean {
+function listsAllRoles({ words }: Clause): boolean {
   return ["leader", "follower", "observer"].every((role) => words.some(({ kind }) => kind === role));
 }
 
 /** Returns true for a general statement about observers, such as `Observers do not vote`. */
-function saysOfObservers({ words }: Clause): boolean {
+function describesObservers({ words }: Clause): boolean {
   const [first, next] = words.filter(({ kind }) => kind !== "fill");
   return first?.kind === "observer" && next !== undefined && !/^(?:is|sign|number|and)$/.test(next.kind);
 }

@@ -22,7 +22,7 @@ export interface ParsedSentence {
 }
 
 /** The token kinds that can change an election's outcome. */
-const changing: ReadonlySet<TokenKind> = new Set<TokenKind>([
+const significantKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "back", "pause", "wipe", "observer", "cut", "split", "network", "weight"] as const),
 ]);
 
@@ -43,17 +43,17 @@ export const isServerNameToken = ({ kind, value }: Token) =>
   value !== undefined && (kind === "name" || kind === "letter");
 
 /** Returns true if the reference is to specific servers: by sid, as "the leader", or as "it". */
-const isOne = (who: ServerReference | undefined): boolean =>
+const isSpecific = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.meant === "leader" || who.meant === "it");
 
 /** Matches the nouns that make "all" mean the whole ensemble, not just the servers mentioned last. */
-const wholeOf = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
+const ensembleNouns = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
 
 const isNamed = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.meant === "leader");
 
 /** Detects a later clause whose verb is not in the lexicon: `S3 is the leader and explodes`, `服务器3是leader，炸了`. */
-function hasStray(words: readonly Token[]): boolean {
+function hasUnknownVerb(words: readonly Token[]): boolean {
   const isEnd = ({ kind, text }: Token) =>
     kind === "and" || kind === "joint" || (kind === "sign" && /[,;:]/.test(text));
   let isStray = false;
@@ -71,13 +71,13 @@ function hasStray(words: readonly Token[]): boolean {
 }
 
 /** Reads the tokens of one sentence from left to right and collects facts. */
-class Reader {
+class SentenceParser {
   readonly facts: Fact[] = [];
   isAsked = false;
   hasNumbers = false;
   private subject: ServerReference | undefined;
   /** True once the current subject has a predicate, so the next server name starts a new subject. */
-  private isToldOf = false;
+  private hasPredicate = false;
   private isNot = false;
   /** The meaning of the next list of servers: the observers, or the start order. */
   private awaits: "observers" | "order" | undefined;
@@ -112,15 +112,15 @@ class Reader {
     // A yes/no question: `Is S3 the leader?`
     if (this.isQuestion && /^(?:is|are)$/.test(this.words[0]?.text ?? "")) this.ask();
     while (this.at < this.words.length) this.word();
-    this.leave();
+    this.finishSubject();
     if (this.awaits === "observers") this.refuse();
-    if (!this.isAsked && this.facts.length > 0 && hasStray(this.words)) this.refuseUnknown();
+    if (!this.isAsked && this.facts.length > 0 && hasUnknownVerb(this.words)) this.refuseUnknown();
     const isRead = this.facts.length > 0 || this.isAsked;
     const { facts, isAsked, hasNumbers, words, consumed, actions, claims } = this;
     return {
       facts,
       isAsked,
-      hasUnreadEvent: !isRead && words.some(({ kind }) => changing.has(kind)),
+      hasUnreadEvent: !isRead && words.some(({ kind }) => significantKinds.has(kind)),
       isOpaque: !isRead && isOpaque(text, words),
       gaps: findGaps(text, { words, consumed, actions, claims }),
       hasNumbers,
@@ -133,7 +133,7 @@ class Reader {
     const word = this.words[this.at];
     if (!word) return;
     this.trigger = this.at;
-    const who = this.whoHere();
+    const who = this.referenceHere();
     if (who) {
       this.name(who.found, who.next);
       for (let at = this.trigger; at < this.at; at++) this.subjectWords.push(at);
@@ -146,7 +146,7 @@ class Reader {
   /**
    * Parses a server reference at the current token. A bare number counts only if the context shows that it is a server.
    */
-  private whoHere() {
+  private referenceHere() {
     const found = parseServerReference(this.words, this.at);
     const word = this.words[this.at];
     if (!found || !word) return undefined;
@@ -168,14 +168,14 @@ class Reader {
       "pause",
       "joint",
     ];
-    const isSaid = next !== undefined && says.includes(next.kind);
-    const isExpected = this.awaits !== undefined || (this.subject?.meant === "leader" && !this.isToldOf);
+    const isBeforeVerb = next !== undefined && says.includes(next.kind);
+    const isExpected = this.awaits !== undefined || (this.subject?.meant === "leader" && !this.hasPredicate);
     if (found.found.sids.length > 1) {
       const isCounted = this.subject?.any === found.found.sids.length;
-      return isSaid || isExpected || isCounted || this.subject?.sids.length ? found : undefined;
+      return isBeforeVerb || isExpected || isCounted || this.subject?.sids.length ? found : undefined;
     }
     if (isPlural) return { found: { sids: [], any: word.value ?? 0 }, next: found.next };
-    return isSaid || isExpected ? found : undefined;
+    return isBeforeVerb || isExpected ? found : undefined;
   }
 
   private name(who: ServerReference, next: number): void {
@@ -185,12 +185,12 @@ class Reader {
     const isJoined = before?.kind === "and" || (before?.kind === "sign" && before.text === ",");
     this.at = next;
     // In `the rack of server 3`, the subject remains the rack, which may hold other servers too.
-    if (this.subject?.meant === "network" && !this.isToldOf && before?.text === "of") return;
-    if (this.subject?.meant === "newLeader" && !this.isToldOf && !this.asksHere && who.sids.length === 1) {
+    if (this.subject?.meant === "network" && !this.hasPredicate && before?.text === "of") return;
+    if (this.subject?.meant === "newLeader" && !this.hasPredicate && !this.asksHere && who.sids.length === 1) {
       // `The winner is S3`
       this.add({ says: "leader", sid: who.sids[0] ?? 0, isOutcome: true });
       this.subject = who;
-      this.isToldOf = true;
+      this.hasPredicate = true;
       return;
     }
     if (this.awaits === "observers" && who.sids.length > 0) {
@@ -199,32 +199,43 @@ class Reader {
     } else if (this.awaits === "order" && who.sids.length > 1) {
       this.add({ says: "start", who, inOrder: true });
       this.awaits = undefined;
-    } else if (this.subject?.meant === "leader" && !this.isToldOf && before?.kind !== "and" && who.sids.length > 0) {
+    } else if (
+      this.subject?.meant === "leader" &&
+      !this.hasPredicate &&
+      before?.kind !== "and" &&
+      who.sids.length > 0
+    ) {
       const [sid = 0] = who.sids;
       // Take only the first sid, because more servers may follow: `leader S3 and S1 crash`, `the leader is S3 and S1
       // crashes`.
       this.at = from + 1;
       if (!this.asksHere) this.add({ says: "leader", sid });
-      if (before?.kind === "is") this.isToldOf = true;
+      if (before?.kind === "is") this.hasPredicate = true;
       this.subject = { sids: [sid] };
       return;
-    } else if (isJoined && this.subject && !this.isToldOf && this.subject.any === undefined && who.any === undefined) {
+    } else if (
+      isJoined &&
+      this.subject &&
+      !this.hasPredicate &&
+      this.subject.any === undefined &&
+      who.any === undefined
+    ) {
       this.subject = { ...this.subject, sids: [...new Set([...this.subject.sids, ...who.sids])] };
       return;
-    } else if (this.subject && !this.isToldOf && !this.isOrderAt(next)) {
+    } else if (this.subject && !this.hasPredicate && !this.isOrderAt(next)) {
       // `3 servers: 1, 2 and 4`; `S1, S2 and S4, three servers`
       const { subject } = this;
       if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
-        this.tell({ says: "members", sids: who.sids });
+        this.addPredicate({ says: "members", sids: who.sids });
         this.subject = who;
         return;
       }
       if (who.any !== undefined && who.any === subject.sids.length) {
-        this.tell({ says: "members", sids: subject.sids });
+        this.addPredicate({ says: "members", sids: subject.sids });
         return;
       }
     }
-    this.leave();
+    this.finishSubject();
     this.subject = who;
   }
 
@@ -234,11 +245,12 @@ class Reader {
   }
 
   /** Finishes the current subject before the next one begins, and records any fact that is only implied for it. */
-  private leave(): void {
+  private finishSubject(): void {
     const { subject } = this;
-    if (subject?.any !== undefined && !subject.isPart && !this.isToldOf)
+    if (subject?.any !== undefined && !subject.isPart && !this.hasPredicate)
       this.addAboutSubject({ says: "count", count: subject.any });
-    const isOpen = subject !== undefined && isOne(subject) && !this.isToldOf && !this.hasTalk && !this.asksHere;
+    const isOpen =
+      subject !== undefined && isSpecific(subject) && !this.hasPredicate && !this.hasTalk && !this.asksHere;
     const lastWord = this.subjectWords.at(-1);
     if (lastWord !== undefined && isInRemark(this.words, lastWord)) this.consumeSubject();
     const last = this.facts.findLast(({ says }) => says !== "count");
@@ -253,7 +265,7 @@ class Reader {
       this.addAboutSubject({ says: "unsupported", isRecognized: false });
     // "S1 crashes, then the rest"
     const isGroup =
-      /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !this.isToldOf && !this.hasTalk;
+      /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !this.hasPredicate && !this.hasTalk;
     if (isGroup && isSame && !this.asksHere && last !== undefined && actionFacts.has(last.says))
       this.addAboutSubject({ says: "unsupported", isRecognized: true });
     // "Who wins among S1 and S2?" is answered only if no other server is up.
@@ -271,7 +283,7 @@ class Reader {
     if (subject !== undefined) this.unknownFrom = undefined;
     this.subject = undefined;
     this.subjectWords = [];
-    this.isToldOf = false;
+    this.hasPredicate = false;
     this.hasTalk = false;
     this.isAlso = false;
   }
@@ -279,7 +291,7 @@ class Reader {
   /** Returns true if the subject is followed by unknown words instead of a known predicate. */
   private isUnclear(): boolean {
     const isUnknown = this.unknownFrom !== undefined && this.unknownFrom > this.subjectFrom;
-    return isUnknown && isOne(this.subject) && !this.isToldOf && !this.hasTalk && !this.asksHere;
+    return isUnknown && isSpecific(this.subject) && !this.hasPredicate && !this.hasTalk && !this.asksHere;
   }
 
   /** Adds a fact that accounts for the subject and for the words of the current step. */
@@ -301,11 +313,11 @@ class Reader {
   }
 
   private refuse(): void {
-    this.tell({ says: "unsupported", isRecognized: true });
+    this.addPredicate({ says: "unsupported", isRecognized: true });
   }
 
   private refuseUnknown(): void {
-    this.tell({ says: "unsupported", isRecognized: false });
+    this.addPredicate({ says: "unsupported", isRecognized: false });
   }
 
   /** Marks the words of the current step as accounted for. */
@@ -345,11 +357,11 @@ class Reader {
   }
 
   /** Adds a fact about the subject. If the subject is a count ("five servers"), adds that count as a fact too. */
-  private tell(content: Content): void {
-    if (this.subject?.any !== undefined && !this.subject.isPart && !this.isToldOf)
+  private addPredicate(content: Content): void {
+    if (this.subject?.any !== undefined && !this.subject.isPart && !this.hasPredicate)
       this.add({ says: "count", count: this.subject.any });
     this.add(content);
-    this.isToldOf = true;
+    this.hasPredicate = true;
   }
 
   private ask(): void {
@@ -357,10 +369,10 @@ class Reader {
     this.asksHere = true;
   }
 
-  private mean(meant: NonNullable<ServerReference["meant"]>, before = this.words[this.at - 2]): void {
-    const isJoined = before?.kind === "and" && this.subject !== undefined && !this.isToldOf;
+  private setSubjectByRole(meant: NonNullable<ServerReference["meant"]>, before = this.words[this.at - 2]): void {
+    const isJoined = before?.kind === "and" && this.subject !== undefined && !this.hasPredicate;
     const { sids } = isJoined && this.subject ? this.subject : { sids: [] };
-    if (!isJoined) this.leave();
+    if (!isJoined) this.finishSubject();
     this.subject = { sids, meant };
     this.subjectFrom = this.words[this.at - 1]?.at ?? 0;
   }
@@ -368,7 +380,7 @@ class Reader {
   /**
    * Records an event for the subject, or for the servers named after the verb: `S3 crashes`, `挂了2台`, `the loss of S3`.
    */
-  private happen(event: ServerEventKind): void {
+  private addEvent(event: ServerEventKind): void {
     const order = this.orderOfEvent();
     this.isThen = false;
     const isTogether = this.isNear("together");
@@ -385,18 +397,18 @@ class Reader {
       return;
     }
     let who = subject;
-    const isCountBehind = parseServerReference(this.words, this.at)?.found.any !== undefined;
-    if (isCountBehind) this.leave();
-    if (!who || isCountBehind) {
+    const isCountNext = parseServerReference(this.words, this.at)?.found.any !== undefined;
+    if (isCountNext) this.finishSubject();
+    if (!who || isCountNext) {
       while (["fill", "sign"].includes(this.words[this.at]?.kind ?? "") && this.words[this.at]?.text !== ",") this.at++;
-      const behind = parseServerReference(this.words, this.at);
+      const following = parseServerReference(this.words, this.at);
       const { kind } = this.words[this.at] ?? {};
       const meant = kind === "leader" || kind === "it" ? kind : undefined;
-      if (behind || meant) {
-        this.at = behind?.next ?? this.at + 1;
-        who = behind?.found ?? { sids: [], ...(meant && { meant }) };
+      if (following || meant) {
+        this.at = following?.next ?? this.at + 1;
+        who = following?.found ?? { sids: [], ...(meant && { meant }) };
         // `loses 2`
-        if (behind && this.words[behind.next - 1]?.kind === "number" && who.sids.length === 1)
+        if (following && this.words[following.next - 1]?.kind === "number" && who.sids.length === 1)
           who = { sids: [], any: who.sids[0] ?? 0 };
       }
     }
@@ -409,7 +421,7 @@ class Reader {
       for (const one of each) this.add({ says: "event", event, who: one, ...order, ...(isTogether && { isTogether }) });
       this.subject = who;
     }
-    this.isToldOf = true;
+    this.hasPredicate = true;
   }
 
   /** Returns what the words around the current event say about its place among the events. */
@@ -429,19 +441,19 @@ class Reader {
   /** Returns true if a token of this kind is in the same clause and within six tokens of the current position. */
   private isNear(kind: TokenKind): boolean {
     const isEnd = ({ kind: other, text }: Token) => other === "joint" || (other === "sign" && /[,:]/.test(text));
-    const behind = this.words.slice(this.at);
-    const end = behind.findIndex(isEnd);
+    const following = this.words.slice(this.at);
+    const end = following.findIndex(isEnd);
     const before = this.words.slice(Math.max(this.at - 6, 0), this.at);
     const start = before.findLastIndex(isEnd);
-    return [...before.slice(start + 1), ...behind.slice(0, end === -1 ? 6 : Math.min(end, 6))].some(
+    return [...before.slice(start + 1), ...following.slice(0, end === -1 ? 6 : Math.min(end, 6))].some(
       (word) => word.kind === kind,
     );
   }
 
   private field(says: "zxid" | "epoch" | "sid"): void {
     if (says !== "sid") this.lastField = says;
-    let of = this.isToldOf ? [] : (this.subject?.sids ?? []);
-    const isIts = this.subject?.meant === "it" && !this.isToldOf;
+    let of = this.hasPredicate ? [] : (this.subject?.sids ?? []);
+    const isIts = this.subject?.meant === "it" && !this.hasPredicate;
     const skip = () => {
       while (
         ["is", "fill", "all", "unit"].includes(this.words[this.at]?.kind ?? "") ||
@@ -459,7 +471,7 @@ class Reader {
     if (this.words[this.at]?.kind !== "number") {
       // "S1 has the highest zxid" compares data without giving a value.
       const isCompared = clauseAround(this.words, this.trigger).some(({ kind }) => kind === "talk");
-      if (says !== "sid" && isCompared && !this.asksHere && isOne(this.subject)) this.add({ says: "data" });
+      if (says !== "sid" && isCompared && !this.asksHere && isSpecific(this.subject)) this.add({ says: "data" });
       return;
     }
     const { found: values, next } = parseNumberList(this.words, this.at);
@@ -477,52 +489,54 @@ class Reader {
     // In "S1 starts with zxid 9", the value is not that of every server.
     const isShared =
       this.subject?.sids.length === 1 && clauseAround(this.words, this.trigger).some(({ kind }) => kind === "all");
-    const isAboutSome = isOne(this.subject) || this.subject?.isPart;
+    const isAboutSome = isSpecific(this.subject) || this.subject?.isPart;
     if (says !== "sid" && of.length === 0 && values.length === 1 && isAboutSome && !isShared) return;
-    this.tell(says === "sid" ? { says: "members", sids: values } : { says, of, values });
+    this.addPredicate(says === "sid" ? { says: "members", sids: values } : { says, of, values });
   }
 
   /** The handler for each token kind. Kinds without a handler are skipped. */
   private readonly handlers: { readonly [kind in TokenKind]?: (word: Token) => void } = {
     leader: () => {
       const before = this.words[this.at - 2];
-      const said = this.words.slice(0, this.at - 1).filter(({ kind }) => kind !== "fill");
+      const preceding = this.words.slice(0, this.at - 1).filter(({ kind }) => kind !== "fill");
       // `S3 is elected as the leader, S1 and S2 follow`
-      if (said.findLast(({ kind }) => kind !== "is")?.kind === "elected" && this.isToldOf) return;
+      if (preceding.findLast(({ kind }) => kind !== "is")?.kind === "elected" && this.hasPredicate) return;
       // `S3 wins the election and is the leader, S1 and S2 follow`
-      const own = said.slice(said.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1);
+      const own = preceding.slice(
+        preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1,
+      );
       const isIt = this.subject?.meant === "it";
-      const [one, ...more] = isIt ? [said.findLast(isServerNameToken)?.value] : (this.subject?.sids ?? []);
+      const [one, ...more] = isIt ? [preceding.findLast(isServerNameToken)?.value] : (this.subject?.sids ?? []);
       const isPredicate =
         own.some(({ kind }) => kind === "is") &&
-        ((this.isToldOf && !this.isThen) || isIt) &&
+        ((this.hasPredicate && !this.isThen) || isIt) &&
         !this.asksHere &&
         !this.isNot;
       if (isPredicate && one !== undefined && more.length === 0) {
         if (!this.facts.some((fact) => fact.says === "leader" && fact.sid === one))
           this.add({ says: "leader", sid: one });
-        this.isToldOf = true;
+        this.hasPredicate = true;
         return;
       }
       const { subject } = this;
-      const isOther = before?.kind === "and" || (this.isToldOf && (this.isThen || before?.kind !== "is"));
+      const isOther = before?.kind === "and" || (this.hasPredicate && (this.isThen || before?.kind !== "is"));
       if (this.asksHere) {
         if (this.words[0]?.kind === "is") this.consumeSubject();
-        this.isToldOf = true;
+        this.hasPredicate = true;
       } else if (subject && subject.sids.length > 0 && !isOther) {
         const [sid = 0] = subject.sids;
         if (this.isNot) this.refuse();
-        else if (subject.sids.length > 1) this.mean("leader");
+        else if (subject.sids.length > 1) this.setSubjectByRole("leader");
         else this.add({ says: "leader", sid });
-        this.isToldOf = true;
-      } else this.mean("leader");
+        this.hasPredicate = true;
+      } else this.setSubjectByRole("leader");
       this.isNot = false;
     },
     elected: () => {
       const [sid, ...others] = this.subject?.sids ?? [];
-      if (sid !== undefined && others.length === 0 && !this.asksHere && !this.isNot && !this.isToldOf) {
+      if (sid !== undefined && others.length === 0 && !this.asksHere && !this.isNot && !this.hasPredicate) {
         this.add({ says: "leader", sid, isOutcome: true });
-        this.isToldOf = true;
+        this.hasPredicate = true;
       } else if (this.subject === undefined && !this.asksHere) this.subject = { sids: [], meant: "newLeader" };
       this.hasTalk = true;
       this.isNot = false;
@@ -531,40 +545,40 @@ class Reader {
       const { subject } = this;
       if (this.asksHere) return;
       this.consume();
-      if (subject && subject.sids.length > 0 && !this.isToldOf) {
+      if (subject && subject.sids.length > 0 && !this.hasPredicate) {
         if (this.isNot) this.refuse();
         else this.add({ says: "observers", sids: subject.sids });
-        this.isToldOf = true;
+        this.hasPredicate = true;
       } else if (subject?.any !== undefined || subject?.meant !== undefined) this.refuse();
       else this.awaits = "observers";
     },
     follower: () => {
       // "S3 crashes, and a follower too" introduces another server.
       const isAnother =
-        this.isToldOf &&
+        this.hasPredicate &&
         clauseAround(this.words, this.trigger).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&
         this.words[this.at]?.kind === "also";
       if (this.subject && this.subject.sids.length > 0 && !isAnother) {
         this.consumeSubject();
-        this.isToldOf = true;
-      } else this.mean("followers");
+        this.hasPredicate = true;
+      } else this.setSubjectByRole("followers");
     },
     it: () => {
-      if (!this.subject || this.isToldOf) this.mean("it");
+      if (!this.subject || this.hasPredicate) this.setSubjectByRole("it");
     },
     others: () => {
-      if (!this.subject || this.isToldOf) this.mean("others");
+      if (!this.subject || this.hasPredicate) this.setSubjectByRole("others");
     },
     all: () => {
       // `S3 leads, all servers restart`; but `S3 and S5 fail, both restart`.
       const [before, word] = this.words.slice(Math.max(0, this.at - 2), this.at).slice(-2);
-      const isWhole = before?.kind === "kind" || wholeOf.test(word?.text ?? "");
-      if (!this.subject || (this.isToldOf && isWhole)) this.mean("all");
+      const isWhole = before?.kind === "kind" || ensembleNouns.test(word?.text ?? "");
+      if (!this.subject || (this.hasPredicate && isWhole)) this.setSubjectByRole("all");
     },
     network: () => {
-      if (!this.subject || this.isToldOf) this.mean("network");
+      if (!this.subject || this.hasPredicate) this.setSubjectByRole("network");
     },
-    down: () => this.happen("fail"),
+    down: () => this.addEvent("fail"),
     lose: () => {
       // `The cluster loses its leader`
       while (this.words[this.at]?.kind === "it") this.at++;
@@ -574,18 +588,18 @@ class Reader {
         if (isNamed(this.subject)) this.refuse();
         return;
       }
-      this.leave();
-      this.happen("fail");
+      this.finishSubject();
+      this.addEvent("fail");
     },
     failure: () => {
-      const isTold = this.asksHere || this.words.some(({ kind }) => kind === "joint");
-      if (this.words[this.at]?.text === "of" || (this.subject?.meant === "leader" && isTold)) this.happen("fail");
+      const isEvent = this.asksHere || this.words.some(({ kind }) => kind === "joint");
+      if (this.words[this.at]?.text === "of" || (this.subject?.meant === "leader" && isEvent)) this.addEvent("fail");
     },
-    back: () => this.happen("restart"),
+    back: () => this.addEvent("restart"),
     pause: () => {
-      if (this.subject) this.happen("pause");
+      if (this.subject) this.addEvent("pause");
     },
-    resume: () => this.happen("resume"),
+    resume: () => this.addEvent("resume"),
     wipe: () => this.refuse(),
     write: () => {
       const isCounted = [this.at - 2, this.at, this.at + 1].some((at) => this.words[at]?.kind === "number");
@@ -604,13 +618,13 @@ class Reader {
     },
     start: () => this.start(),
     inTurn: () => this.order(),
-    first: () => this.patch("first"),
-    last: ({ text }) => this.patch(text === "later" ? "later" : "last"),
+    first: () => this.markLastStart("first"),
+    last: ({ text }) => this.markLastStart(text === "later" ? "later" : "last"),
     cut: () => this.cut(),
     split: () => this.split(),
     heal: () => {
       this.add({ says: "heal" });
-      this.isToldOf = true;
+      this.hasPredicate = true;
     },
     zxid: () => this.field("zxid"),
     epoch: () => this.field("epoch"),
@@ -619,7 +633,7 @@ class Reader {
       const before = this.words.slice(0, this.at - 1).findLast(({ kind }) => kind !== "fill");
       // `It learns who leads`
       if (!this.isQuestion && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
-      this.leave();
+      this.finishSubject();
       this.ask();
     },
     whether: () => {
@@ -633,7 +647,7 @@ class Reader {
       const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
       const isAboutData =
         clause.some(({ text }) => /^(?:data|history|据)$/.test(text)) &&
-        (!isOne(this.subject) || this.facts.at(-1)?.says === "members");
+        (!isSpecific(this.subject) || this.facts.at(-1)?.says === "members");
       // 不同 means "different".
       const isIdiom = this.words[this.at]?.text === "同" && this.words[this.at - 1]?.text === "不";
       const isAboutNobody =
@@ -649,8 +663,8 @@ class Reader {
       const isNext =
         this.words[this.at - 2]?.text === "," && /^(?:then|然后|接着|随后)$/.test(this.words[this.at - 1]?.text ?? "");
       const isThen = /^(?:then|然后|接着|随后)$/.test(this.words[this.at - 1]?.text ?? "");
-      if (this.subject?.any !== undefined || (isNext && !this.isToldOf)) this.leave();
-      else this.isToldOf = this.subject !== undefined;
+      if (this.subject?.any !== undefined || (isNext && !this.hasPredicate)) this.finishSubject();
+      else this.hasPredicate = this.subject !== undefined;
       this.isThen ||= isThen;
     },
     talk: () => {
@@ -659,36 +673,36 @@ class Reader {
     },
     up: () => {
       const { subject } = this;
-      const behind = subject ? undefined : parseServerReference(this.words, this.at);
-      const who = subject ?? behind?.found;
-      this.at = behind?.next ?? this.at;
+      const following = subject ? undefined : parseServerReference(this.words, this.at);
+      const who = subject ?? following?.found;
+      this.at = following?.next ?? this.at;
       if (this.asksHere || !who) return;
       if (this.isNot && who.meant === "all") return;
       if (this.isNot) this.add({ says: "event", event: "fail", who });
       else if (who.meant !== "others" && who.meant !== "all") this.add({ says: "up", who });
       this.consumeNot();
       this.subject = who;
-      this.isToldOf = true;
+      this.hasPredicate = true;
     },
     data: ({ text }) => {
       if (!this.asksHere) this.add({ says: "data", isEqual: /same|一样/.test(text) });
       this.hasTalk = true;
-      this.isToldOf = this.subject !== undefined;
+      this.hasPredicate = this.subject !== undefined;
     },
     except: () => this.refuse(),
     work: () => {
       this.hasTalk = true;
     },
     also: () => {
-      if (isOne(this.subject) && !this.isToldOf) this.isAlso = true;
+      if (isSpecific(this.subject) && !this.hasPredicate) this.isAlso = true;
       else this.isThen = true;
     },
     number: ({ value = 0 }) => {
       const before = this.words.slice(0, this.at - 1).findLast(({ kind }) => kind !== "fill" && kind !== "is");
-      const [sid, ...more] = this.isToldOf ? [] : (this.subject?.sids ?? []);
+      const [sid, ...more] = this.hasPredicate ? [] : (this.subject?.sids ?? []);
       // `Server 1 has a zxid of 100, server 2 one of 90`
       if (sid !== undefined && more.length === 0 && this.lastField !== undefined && before?.value === sid)
-        this.tell({ says: this.lastField, of: [sid], values: [value] });
+        this.addPredicate({ says: this.lastField, of: [sid], values: [value] });
       // `3 votes`, `votes for 3`
       else if (this.words[this.at]?.kind !== "talk" && before?.kind !== "talk") this.hasNumbers = true;
       else if (!/^(?:zxid|epoch)$/.test(this.words[this.at]?.kind ?? "")) this.consume();
@@ -705,7 +719,7 @@ class Reader {
     const { subject } = this;
     if (this.asksHere) {
       // "Who leads after startup?"
-      if (!isOne(subject)) this.consume();
+      if (!isSpecific(subject)) this.consume();
       return;
     }
     if (this.isNot) {
@@ -733,11 +747,11 @@ class Reader {
           : this.isNear("first")
             ? "first"
             : undefined;
-      const behind = subject && subject.any === undefined ? undefined : parseServerReference(this.words, this.at);
+      const following = subject && subject.any === undefined ? undefined : parseServerReference(this.words, this.at);
       // `3 servers: start 1, then 2`
-      if (behind) this.leave();
-      const who = behind?.found ?? subject;
-      this.at = behind?.next ?? this.at;
+      if (following) this.finishSubject();
+      const who = following?.found ?? subject;
+      this.at = following?.next ?? this.at;
       // "At startup" names nobody, and all servers start by default.
       if (
         !who &&
@@ -760,7 +774,7 @@ class Reader {
       const isFurther = opener?.kind === "joint" && /then|后|再|接着/.test(opener.text);
       if (who && who.any === undefined) this.add({ says: "start", who, isFurther, ...(when && { when }) });
     }
-    this.isToldOf = true;
+    this.hasPredicate = true;
   }
 
   private order(): void {
@@ -802,14 +816,14 @@ class Reader {
         this.add({ says: "start", who: { sids: [], meant: "all" }, inOrder: true });
       }
     }
-    this.isToldOf = true;
+    this.hasPredicate = true;
   }
 
   /** Adds "first", "later" or "last" to the preceding start fact, as in `S3 starts last`. */
-  private patch(when: "first" | "later" | "last"): void {
+  private markLastStart(when: "first" | "later" | "last"): void {
     const last = this.facts.at(-1);
     const isNext = this.words[this.at - 2]?.text === ",";
-    if (last?.says === "start" && !last.inOrder && !last.when && this.isToldOf && !isNext)
+    if (last?.says === "start" && !last.inOrder && !last.when && this.hasPredicate && !isNext)
       this.facts.splice(-1, 1, { ...last, when });
   }
 
@@ -822,9 +836,9 @@ class Reader {
     else if (this.words[this.at]?.kind === "others") this.at++;
     const sides = [subject?.sids ?? [], ...(from ? [from.found.sids] : [])];
     if (!this.isNot && !from && (subject?.meant === "it" || subject?.meant === "leader"))
-      this.tell({ says: "split", sides: [[]], who: subject });
+      this.addPredicate({ says: "split", sides: [[]], who: subject });
     else if (this.isNot || sides.some(({ length }) => length === 0)) this.refuse();
-    else this.tell({ says: "split", sides, ...(isOneLink && from && { isLink: true }) });
+    else this.addPredicate({ says: "split", sides, ...(isOneLink && from && { isLink: true }) });
   }
 
   private split(): void {
@@ -842,11 +856,11 @@ class Reader {
     const { sids = [], before } = first ?? {};
     const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
     if (this.isNot || !first || more.length > 8 || (!second && before === undefined)) this.refuse();
-    else this.tell({ says: "split", sides });
+    else this.addPredicate({ says: "split", sides });
   }
 }
 
 /** Parses one sentence. `words` are the words of `text`. */
 export function parseSentence(text: string, words: readonly Token[]): ParsedSentence {
-  return new Reader(words, text.includes("?")).read(text);
+  return new SentenceParser(words, text.includes("?")).read(text);
 }

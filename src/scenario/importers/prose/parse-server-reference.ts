@@ -38,7 +38,12 @@ export function parseNumberList(
     found.push(value);
     next = at + 1;
     const last = words[next + 1];
-    if (isRange(words[next]) && last?.value !== undefined && last.value > value && last.value - value < mostInRange) {
+    if (
+      isRange(words[next]) &&
+      last?.value !== undefined &&
+      last.value > value &&
+      last.value - value < maxRangeLength
+    ) {
       for (let one = value + 1; one <= last.value; one++) found.push(one);
       next += 2;
     }
@@ -56,16 +61,19 @@ export function parseNumberList(
 const isNumbered = (words: readonly Token[], at: number) =>
   words[at - 1]?.kind === "and" && /^\d+ ?号$/.test(words[at]?.text ?? "");
 
-const mostInRange = 100;
+const maxRangeLength = 100;
 
 /** Returns true if the number at `at` is a count rather than a sid: `2 servers`, `2台`. */
 function isCounted(words: readonly Token[], at: number): boolean {
   // In `3和5服务器`, the numbers are sids.
   const isListed = words[at - 1]?.kind === "and" && words[at - 2]?.kind === "number";
   if (isListed && /^\p{Script=Han}/u.test(words[at + 1]?.text ?? "") && words[at + 1]?.kind === "kind") return false;
-  const behind = words[at + 1]?.text === "-" ? words[at + 2] : words[at + 1];
+  const following = words[at + 1]?.text === "-" ? words[at + 2] : words[at + 1];
   return (
-    behind?.kind === "kind" || behind?.kind === "unit" || behind?.kind === "observer" || behind?.kind === "follower"
+    following?.kind === "kind" ||
+    following?.kind === "unit" ||
+    following?.kind === "observer" ||
+    following?.kind === "follower"
   );
 }
 

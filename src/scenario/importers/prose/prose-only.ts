@@ -28,19 +28,19 @@ export function readProseOnly(text: string, file: string): Description {
   if (plain.length > maxProseLength) throw new InputError([{ file, fault: ["tooWordy", maxProseLength] }]);
   const parts = splitAtBoundaries(plain, 0, boundaryPatterns.sentence);
   const sentences = dropOutcomes(parts.filter((part) => part.text.length <= maxSentenceLength).map(readSentence));
-  const told = factsToFlags(sentences, collectFacts(sentences, plain, file));
-  if (!told) {
+  const conversion = factsToFlags(sentences, collectFacts(sentences, plain, file));
+  if (!conversion) {
     const [line = ""] = text.trim().split("\n", 1);
     throw new InputError([
       { file, ...positionAt(text, text.search(/\S/)), fault: ["noDescription", quote(line.trim())] },
     ]);
   }
   const unclear =
-    findUnaccounted(sentences, told.unused) ??
+    findUnaccounted(sentences, conversion.unused) ??
     parts.find((part) => part.text.length > maxSentenceLength) ??
-    sentences.find(({ said }) => said.hasNumbers || said.hasUnreadEvent);
+    sentences.find(({ parsed }) => parsed.hasNumbers || parsed.hasUnreadEvent);
   if (unclear) throw notUnderstood(unclear, plain, file);
-  const description = applyFlags(undefined, told.flags);
-  const args = ["simulate", ...flagsToArgv(told.flags, {})];
+  const description = applyFlags(undefined, conversion.flags);
+  const args = ["simulate", ...flagsToArgv(conversion.flags, {})];
   return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
 }

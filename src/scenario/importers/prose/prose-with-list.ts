@@ -29,10 +29,10 @@ import {
 } from "./split-sentences.ts";
 
 /** Matches input that is a YAML or JSON scenario rather than prose. */
-const described = /^[^\S\n]*(?:- )?["']?(?:servers|steps|服务器|步骤)["']?[^\S\n]*[:=：]|^[^\S\n]*[{[]\s*["{\w]/m;
+const scenarioSyntax = /^[^\S\n]*(?:- )?["']?(?:servers|steps|服务器|步骤)["']?[^\S\n]*[:=：]|^[^\S\n]*[{[]\s*["{\w]/m;
 
 /** Replaces the given fragments with spaces, so that the remaining text keeps its offsets. */
-function without(text: string, parts: readonly TextFragment[]): string {
+function blankOut(text: string, parts: readonly TextFragment[]): string {
   const pieces: string[] = [];
   let begin = 0;
   for (const { text: part, at } of parts) {
@@ -52,27 +52,27 @@ type ReadList = (list: string) => Description | undefined;
  */
 export function readProseWithList(text: string, file: string, readList: ReadList): Description | undefined {
   const plain = text.normalize("NFKC");
-  if (plain.length > maxProseLength || described.test(plain)) return readList(text);
+  if (plain.length > maxProseLength || scenarioSyntax.test(plain)) return readList(text);
   const sentences = dropOutcomes(splitProseFromList(plain));
-  const list = sentences.length > 0 ? listAmong(sentences, plain, readList) : undefined;
-  if (list) return withSentences(list, sentences, plain, file);
+  const list = sentences.length > 0 ? readListWithout(sentences, plain, readList) : undefined;
+  if (list) return applySentences(list, sentences, plain, file);
   try {
     const alone = readList(text);
     if (alone) return alone;
   } catch (error) {
-    if (error instanceof InputError) refuseOdd(plain, file, sentences, readList);
+    if (error instanceof InputError) rejectUnclearSentence(plain, file, sentences, readList);
     throw error;
   }
-  refuseOdd(plain, file, sentences, readList);
+  rejectUnclearSentence(plain, file, sentences, readList);
   return undefined;
 }
 
 /** Removes the sentences from the text and parses the rest as a list. Returns undefined if it is not a list. */
-function listAmong(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
+function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
   // Try keeping headings such as `Votes are written (sid, zxid)` first, because the list may depend on them.
   const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
-  const headed = others.length < sentences.length ? listIn(without(plain, others), readList) : undefined;
-  return headed?.faults.length === 0 ? headed : listIn(without(plain, sentences), readList);
+  const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
+  return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
 }
 
 /**
@@ -80,9 +80,14 @@ function listAmong(sentences: readonly Sentence[], plain: string, readList: Read
  *
  * @throws {InputError} quoting the first such sentence
  */
-function refuseOdd(text: string, file: string, sentences: readonly TextFragment[], readList: ReadList): void {
-  const isOdd = ({ text: one, said }: Sentence) =>
-    isProse(one) && one.search(votePattern) === -1 && !said.facts.some(({ says }) => listFactKinds.has(says));
+function rejectUnclearSentence(
+  text: string,
+  file: string,
+  sentences: readonly TextFragment[],
+  readList: ReadList,
+): void {
+  const isOdd = ({ text: one, parsed }: Sentence) =>
+    isProse(one) && one.search(votePattern) === -1 && !parsed.facts.some(({ says }) => listFactKinds.has(says));
   let next = 0;
   const others = splitAtBoundaries(text, 0, boundaryPatterns.sentence).filter((part) => {
     while ((sentences[next]?.at ?? Infinity) < part.at) next++;
@@ -96,8 +101,8 @@ function refuseOdd(text: string, file: string, sentences: readonly TextFragment[
   const [first] = odd;
   if (
     !first ||
-    !listIn(
-      without(
+    !tryReadList(
+      blankOut(
         text,
         [...sentences, ...odd].sort((a, b) => a.at - b.at),
       ),
@@ -108,7 +113,7 @@ function refuseOdd(text: string, file: string, sentences: readonly TextFragment[
   throw notUnderstood(first, text, file);
 }
 
-function listIn(text: string, readList: ReadList): Description | undefined {
+function tryReadList(text: string, readList: ReadList): Description | undefined {
   try {
     return readList(text);
   } catch (error) {
@@ -118,19 +123,25 @@ function listIn(text: string, readList: ReadList): Description | undefined {
 }
 
 /** Applies the facts from the sentences to the scenario that was read from the list. */
-function withSentences(list: Description, sentences: readonly Sentence[], text: string, file: string): Description {
+function applySentences(list: Description, sentences: readonly Sentence[], text: string, file: string): Description {
   const facts = collectFacts(sentences, text, file);
-  const whole = withOthers(list, facts);
-  const known = knownIn(whole);
-  refuseStrangers(sentences, known.sids, text, file);
-  const told = factsToFlags(sentences, facts, known);
-  const unused = told?.unused ?? [];
-  refuseIncomplete(sentences, unused[0], known.leader !== undefined || told?.flags.leader !== undefined, text, file);
+  const whole = addMentionedServers(list, facts);
+  const known = findKnownServers(whole);
+  rejectUnknownServers(sentences, known.sids, text, file);
+  const conversion = factsToFlags(sentences, facts, known);
+  const unused = conversion?.unused ?? [];
+  refuseIncomplete(
+    sentences,
+    unused[0],
+    known.leader !== undefined || conversion?.flags.leader !== undefined,
+    text,
+    file,
+  );
   const unclear = findUnaccounted(sentences, unused);
   if (unclear) throw notUnderstood(unclear, text, file);
-  if (!told || Object.values(told.flags).length === 0) return whole;
-  const description = applyFlags(whole, told.flags);
-  const args = [...(findNotice(whole.notices, "read-as")?.args ?? []), ...flagsToArgv(told.flags, {})];
+  if (!conversion || Object.values(conversion.flags).length === 0) return whole;
+  const description = applyFlags(whole, conversion.flags);
+  const args = [...(findNotice(whole.notices, "read-as")?.args ?? []), ...flagsToArgv(conversion.flags, {})];
   return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
 }
 
@@ -143,23 +154,28 @@ function refuseIncomplete(
   file: string,
 ): void {
   if (fact?.says !== "event") return;
-  const { text: found = "", at = 0 } = sentences.find(({ said }) => said.facts.includes(fact)) ?? {};
+  const { text: found = "", at = 0 } = sentences.find(({ parsed }) => parsed.facts.includes(fact)) ?? {};
   const place = { file, ...positionAt(text, at + found.search(/\S/)) };
   if (fact.who.meant === "leader" && !hasLeader) throw new InputError([{ ...place, fault: ["leaderUnsaid"] }]);
   if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
 }
 
 /** Throws an InputError if a sentence that produced no facts names a server that is not in the list. */
-function refuseStrangers(sentences: readonly Sentence[], sids: readonly number[], text: string, file: string): void {
+function rejectUnknownServers(
+  sentences: readonly Sentence[],
+  sids: readonly number[],
+  text: string,
+  file: string,
+): void {
   const odd = sentences.find(
-    ({ said }) => said.facts.length === 0 && !said.isAsked && said.names.some((sid) => !sids.includes(sid)),
+    ({ parsed }) => parsed.facts.length === 0 && !parsed.isAsked && parsed.names.some((sid) => !sids.includes(sid)),
   );
   if (!odd) return;
   throw notUnderstood(odd, text, file);
 }
 
 /** Extracts the servers, leader and crashed servers from a parsed list, as the context for the sentences. */
-function knownIn({ data }: Description): KnownServers {
+function findKnownServers({ data }: Description): KnownServers {
   const { servers, leader, steps } = isMapping(data) ? data : {};
   const all = Array.isArray(servers) ? servers.filter(isMapping) : [];
   const sids = all.map(({ sid }) => Number(sid));
@@ -180,9 +196,9 @@ function knownIn({ data }: Description): KnownServers {
 /**
  * Adds the servers that only the sentences mention. Lists often omit crashed servers, which still count for the quorum.
  */
-function withOthers(list: Description, facts: readonly Fact[]): Description {
+function addMentionedServers(list: Description, facts: readonly Fact[]): Description {
   const { data } = list;
-  const { sids, leader, down } = knownIn(list);
+  const { sids, leader, down } = findKnownServers(list);
   if (!isMapping(data) || !Array.isArray(data["servers"]) || sids.length === 0) return list;
   const counts = facts.flatMap((fact) => (fact.says === "count" ? [fact.count] : []));
   const count = Math.min(Math.max(0, ...counts), maxProseServers);
@@ -203,11 +219,11 @@ function withOthers(list: Description, facts: readonly Fact[]): Description {
   const servers = [...data["servers"], ...added].sort((a, b) => Number(a.sid) - Number(b.sid));
   const isDown = new Set([...down, ...off]);
   const up = servers.map(({ sid }) => Number(sid)).filter((sid) => !isDown.has(sid));
-  const told: StepFlag[] =
+  const conversion: StepFlag[] =
     off.length === 0 ? [] : [isLed ? { flag: "fail", text: off.join(",") } : { flag: "start", text: up.join("+") }];
   const steps = isDown.size === 0 ? [] : isLed ? [{ fail: [...isDown] }] : [{ start: up }];
   const args = flagsToArgv(
-    { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: told },
+    { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: conversion },
     {},
   );
   return {

@@ -18,13 +18,13 @@ function partAt({ text, at }: TextFragment, offset: number): TextFragment {
 
 /** Returns the first part of the text with a word that no fact accounts for, or with one of the `unused` facts. */
 export function findUnaccounted(sentences: readonly Sentence[], unused: readonly Fact[]): TextFragment | undefined {
-  const hasFailure = sentences.some(({ said }) =>
-    said.facts.some((fact) => fact.says === "event" && fact.event === "fail"),
+  const hasFailure = sentences.some(({ parsed }) =>
+    parsed.facts.some((fact) => fact.says === "event" && fact.event === "fail"),
   );
-  const firstFact = sentences.findIndex(({ said }) => said.facts.length > 0);
-  const lastQuestion = sentences.findLastIndex(({ said }) => said.isAsked);
+  const firstFact = sentences.findIndex(({ parsed }) => parsed.facts.length > 0);
+  const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.isAsked);
   for (const [index, sentence] of sentences.entries()) {
-    const { facts, gaps, isOpaque } = sentence.said;
+    const { facts, gaps, isOpaque } = sentence.parsed;
     // Titles come before the facts, and instructions after the question. A sentence between them belongs to the exercise.
     if (isOpaque && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
     // "After the crash" refers to a failure that another sentence describes.

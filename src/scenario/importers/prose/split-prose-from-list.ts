@@ -34,15 +34,15 @@ export function isProse(text: string): boolean {
 }
 
 /** Returns true if the sentence is not part of the server list: it is a question, an event, or unrelated prose. */
-function isBeside({ text, said, general }: Sentence, isBesideVotes = false): boolean {
-  const { facts, isAsked, hasUnreadEvent, hasNumbers, hasTalk, names } = said;
+function isOutsideList({ text, parsed, general }: Sentence, textHasVotes = false): boolean {
+  const { facts, isAsked, hasUnreadEvent, hasNumbers, hasTalk, names } = parsed;
   // `S1 votes for S2`
   const isNothing = general !== undefined || (!hasNumbers && !hasUnreadEvent && (hasTalk || names.length === 0));
   if (facts.length === 0 && !isAsked && isNothing) return isProse(text);
   // `The SIDs are 1 to 5, S3 is the leader, and the zxids are in the table below`
   const isStory = facts.some(({ says }) => says === "leader" || says === "event");
   const isAgain = (says: Fact["says"]) =>
-    isStory && (isBesideVotes || (says === "members" && /下表|table|below/i.test(text)));
+    isStory && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
   return (
     !facts.some(({ says }) => listFactKinds.has(says) && !isAgain(says)) &&
     (isAsked || facts.some((fact) => fact.says !== "unsupported" || fact.isRecognized))
@@ -70,7 +70,7 @@ export function isTableRow(written: string): boolean {
 }
 
 /** Returns a test for whether a fragment of `text` is part of a semicolon-separated table row. */
-function rowsOf(text: string): (part: TextFragment) => boolean {
+function semicolonRowTest(text: string): (part: TextFragment) => boolean {
   let line = { from: 0, to: -1, isRow: false };
   return ({ text: part, at }) => {
     if (!part.endsWith(";") && text[at - 1] !== ";") return false;
@@ -88,26 +88,26 @@ function rowsOf(text: string): (part: TextFragment) => boolean {
  * Returns the sentences that are not part of the server list. If a sentence mixes both, returns only its prose clauses.
  */
 export function splitProseFromList(text: string): readonly Sentence[] {
-  const isInRow = rowsOf(text);
-  const isBesideVotes = text.search(votePattern) !== -1;
+  const isInRow = semicolonRowTest(text);
+  const textHasVotes = text.search(votePattern) !== -1;
   return splitAtBoundaries(text, 0, boundaryPatterns.sentence).flatMap((part) => {
     if (part.text.length > maxSentenceLength || isTableRow(part.text) || isInRow(part)) return [];
     const hasVotes = part.text.search(votePattern) !== -1;
     const whole = hasVotes ? undefined : readSentence(part);
-    if (whole && isBeside(whole, isBesideVotes)) return [whole];
-    if (!hasVotes && !whole?.said.facts.length) return [];
-    const around = hasVotes ? aroundVotes(part) : [];
+    if (whole && isOutsideList(whole, textHasVotes)) return [whole];
+    if (!hasVotes && !whole?.parsed.facts.length) return [];
+    const around = hasVotes ? findProseAroundVotes(part) : [];
     if (around.length > 0) return around;
     const clauses = splitAtBoundaries(part.text, part.at, boundaryPatterns.clause).map((clause) => {
       const sentence = clause.text.search(votePattern) === -1 ? readSentence(clause) : undefined;
-      return sentence && isBeside(sentence) ? sentence : undefined;
+      return sentence && isOutsideList(sentence) ? sentence : undefined;
     });
     const from = clauses.lastIndexOf(undefined) + 1;
     const [first] = clauses.slice(from);
     // Parse the trailing clauses together, because one may depend on another.
     const trailing = first
       ? [
-          (whole?.said.names.length ? readSpecific : readSentence)({
+          (whole?.parsed.names.length ? readSpecific : readSentence)({
             text: text.slice(first.at, part.at + part.text.length),
             at: first.at,
           }),
@@ -122,7 +122,7 @@ function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];
   if (title === undefined) return [];
   const sentence = readSpecific({ text: title, at });
-  const { facts, hasUnreadEvent } = sentence.said;
+  const { facts, hasUnreadEvent } = sentence.parsed;
   const isEvent =
     hasUnreadEvent || facts.some(({ says }) => /^(?:event|start|absent|split|heal|unsupported)$/.test(says));
   return isEvent && !facts.some(({ says }) => listFactKinds.has(says)) ? [sentence] : [];
@@ -132,20 +132,20 @@ function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
  * Returns the prose around the votes in a sentence: an introduction before them, and a question or a statement about a
  * named server after them.
  */
-function aroundVotes({ text, at }: TextFragment): readonly Sentence[] {
+function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const votes = [...text.matchAll(votePattern)];
   const [first, last] = [votes[0], votes.at(-1)];
   const end = (last?.index ?? 0) + (last?.[0].length ?? 0);
   const before = text.slice(0, first?.index);
   const [title = ""] = text.includes("?") ? [before] : (/^.*:/s.exec(before) ?? []);
-  const behind = /^[\s,]*(?=\S)/.exec(text.slice(end))?.[0].length ?? 0;
-  const rest = text.slice(end + behind);
+  const gap = /^[\s,]*(?=\S)/.exec(text.slice(end))?.[0].length ?? 0;
+  const rest = text.slice(end + gap);
   const isOwn = rest.includes("?") || parseServerReference(tokenize(toSimplifiedChinese(rest)), 0) !== undefined;
-  const isEmpty = ({ said: { facts, hasUnreadEvent, names, hasNumbers } }: Sentence) =>
+  const isEmpty = ({ parsed: { facts, hasUnreadEvent, names, hasNumbers } }: Sentence) =>
     facts.length + names.length === 0 && !hasUnreadEvent && !hasNumbers;
-  return [{ text: title, at }, ...(isOwn ? [{ text: rest, at: at + end + behind }] : [])]
+  return [{ text: title, at }, ...(isOwn ? [{ text: rest, at: at + end + gap }] : [])]
     .map(readSentence)
-    .filter((part) => part.text !== "" && (isBeside(part) || (text.includes("?") && isEmpty(part))));
+    .filter((part) => part.text !== "" && (isOutsideList(part) || (text.includes("?") && isEmpty(part))));
 }
 
 /**
@@ -158,8 +158,8 @@ export function rejectUnparsedProse(text: string, file: string, lines: ReadonlyS
   for (const [index, line] of text.normalize("NFKC").split("\n").entries()) {
     if (lines.has(index + 1) || line.trim() === "") continue;
     for (const part of splitAtBoundaries(line, 0, boundaryPatterns.sentence)) {
-      const said = part.text.length > maxSentenceLength ? undefined : readSentence(part).said;
-      if (said && !said.hasUnreadEvent && said.facts.every(({ says }) => listFactKinds.has(says))) continue;
+      const parsed = part.text.length > maxSentenceLength ? undefined : readSentence(part).parsed;
+      if (parsed && !parsed.hasUnreadEvent && parsed.facts.every(({ says }) => listFactKinds.has(says))) continue;
       const fault: ErrorCode = ["unclearSentence", quote(part.text.trim())];
       throw new InputError([{ file, line: index + 1, column: part.at + part.text.search(/\S/) + 1, fault }]);
     }

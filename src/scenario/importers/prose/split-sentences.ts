@@ -12,7 +12,7 @@ export interface TextFragment {
 }
 
 export interface Sentence extends TextFragment {
-  readonly said: ParsedSentence;
+  readonly parsed: ParsedSentence;
   /** The facts of a sentence about elections in general. They are kept apart from the facts about this ensemble. */
   readonly general?: readonly Fact[];
 }
@@ -47,28 +47,28 @@ export function splitAtBoundaries(text: string, from: number, end: RegExp): read
 /** Parses a clause that is known to be about these servers, even if it would be a general rule by itself. */
 export function readSpecific({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);
-  return { text, at, said: parseSentence(plain, tokenize(plain)) };
+  return { text, at, parsed: parseSentence(plain, tokenize(plain)) };
 }
 
 export function readSentence({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);
   const words = tokenize(plain);
-  const said = parseSentence(plain, words);
+  const parsed = parseSentence(plain, words);
   // In "When it crashes, …", "it" is a server of an earlier sentence.
   const subject = words.find(({ kind }) => /^(?:it|leader|follower|observer|kind|others|all|elected)$/.test(kind));
   const refersBack = subject?.text === "it" || subject?.text === "它";
   if (
-    said.isAsked ||
-    (refersBack && said.facts.some(({ says }) => says === "event")) ||
-    said.facts.some(isOfServers) ||
+    parsed.isAsked ||
+    (refersBack && parsed.facts.some(({ says }) => says === "event")) ||
+    parsed.facts.some(isOfServers) ||
     !isGeneralStatement(plain, words)
   )
-    return { text, at, said };
+    return { text, at, parsed };
   return {
     text,
     at,
-    said: { ...said, facts: [], gaps: [], isOpaque: false, hasUnreadEvent: false, hasNumbers: false },
-    general: said.facts,
+    parsed: { ...parsed, facts: [], gaps: [], isOpaque: false, hasUnreadEvent: false, hasNumbers: false },
+    general: parsed.facts,
   };
 }
 

@@ -8,7 +8,7 @@ import { matchColumnName, parseCellValue } from "../../values/field-names.ts";
 import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
 
 /** The header must be among this many non-empty lines at the start. The lines above it are titles. */
-const mostTitles = 20;
+const maxHeaderSearchLines = 20;
 
 /**
  * Reads a table with one server per row or per column. Its header must include a sid field. Returns undefined if the
@@ -19,7 +19,7 @@ const mostTitles = 20;
 export function readTable(text: string, file: string): Description | undefined {
   if (/^[^\S\n]*servers["']?[^\S\n]*[:：=]/m.test(text)) return undefined;
   const lines = text.split("\n");
-  const begin = lines.flatMap((line, at) => (line.trim() === "" ? [] : [at])).slice(0, mostTitles);
+  const begin = lines.flatMap((line, at) => (line.trim() === "" ? [] : [at])).slice(0, maxHeaderSearchLines);
   for (const separator of separators) {
     const rowAt = (line: string, at: number) => parseRow(line, at + 1, separator);
     const below = (line: number) => withoutComments(lines, line).map((one, at) => rowAt(one, line + at));
@@ -29,22 +29,23 @@ export function readTable(text: string, file: string): Description | undefined {
     const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
     if (
       table &&
-      (isSid(table) || (separator.isSure && header.cells.filter(({ text }) => matchColumnName(text)).length > 1))
+      (startsWithSid(table) ||
+        (separator.isSure && header.cells.filter(({ text }) => matchColumnName(text)).length > 1))
     ) {
       const description = tableToDescription(table, file);
       const unclear = findUnclearComments(table, lines, rowAt).map((fault) => ({ file, ...fault }));
       return { ...description, faults: [...description.faults, ...unclear] };
     }
-    const rows = head.map((row) => (separator.isSure ? row : cornered(row)));
+    const rows = head.map((row) => (separator.isSure ? row : withCornerCell(row)));
     const sids = rows.find(areSids);
     const others = sids && below(sids.line);
     const isTable = separator.isSure || (sids && others && areFields(others, sids.cells.length));
-    const turned = sids && others && isTable && turnedRound([sids, ...others]);
+    const turned = sids && others && isTable && transpose([sids, ...others]);
     if (turned) return tableToDescription(turned, file);
   }
-  const stacked = cellsBelowEachOther(lines);
+  const stacked = readOneCellPerLine(lines);
   if (stacked) return tableToDescription(stacked, file);
-  checkNames(lines, file);
+  rejectMissingHeader(lines, file);
   return undefined;
 }
 
@@ -95,7 +96,7 @@ function isHeader({ cells }: Row): boolean {
   return known.includes("sid") && known.length * 2 >= cells.length;
 }
 
-function isSid(table: Table): boolean {
+function startsWithSid(table: Table): boolean {
   return typeof parseCellValue("sid", table.rows[0]?.cells[findSidColumn(table.header)]?.text ?? "") === "number";
 }
 
@@ -108,7 +109,7 @@ function areSids({ cells: [first, ...others] }: Row): boolean {
 /**
  * Adds the empty corner cell to a space-separated row that starts with a sid, since spaces cannot show an empty cell.
  */
-function cornered(row: Row): Row {
+function withCornerCell(row: Row): Row {
   const { cells, line } = row;
   const [first] = cells;
   const isSidAlone = first !== undefined && typeof parseCellValue("sid", first.text) === "number";
@@ -124,7 +125,7 @@ function areFields(rows: readonly Row[], length: number): boolean {
 }
 
 /** Transposes a table with one server per column. Returns undefined if no row starts with a field name. */
-function turnedRound(rows: readonly Row[]): Table | undefined {
+function transpose(rows: readonly Row[]): Table | undefined {
   const named = rows.filter(({ cells, isSeparated }) => isSeparated && cells.length > 0);
   if (!named.slice(1).some(({ cells }) => matchColumnName(cells[0]?.text ?? ""))) return undefined;
   const [first] = named;
@@ -142,14 +143,14 @@ function turnedRound(rows: readonly Row[]): Table | undefined {
 }
 
 /** Maximum number of columns tried for a table that has one cell per line. */
-const mostColumns = 9;
+const maxStackedColumns = 9;
 
 /** Reads a table with one cell per line, header first. Some programs copy tables from web pages this way. */
-function cellsBelowEachOther(lines: readonly string[]): Table | undefined {
+function readOneCellPerLine(lines: readonly string[]): Table | undefined {
   const cells = lines.flatMap((line, at): Cell[] =>
     line.trim() === "" ? [] : [{ text: line.trim(), line: at + 1, column: 1 }],
   );
-  for (let count = 2; count <= mostColumns && count * 3 <= cells.length; count++) {
+  for (let count = 2; count <= maxStackedColumns && count * 3 <= cells.length; count++) {
     if (cells.length % count > 0) continue;
     const rows = Array.from({ length: cells.length / count }, (_, at): Row => {
       const own = cells.slice(at * count, (at + 1) * count);
@@ -158,14 +159,14 @@ function cellsBelowEachOther(lines: readonly string[]): Table | undefined {
     const [header, ...servers] = rows;
     // If the next cell is also a column name, the header is longer than `count`.
     if (matchColumnName(cells[count]?.text ?? "")) continue;
-    const isServer = (row: Row) => header && isSid({ header, rows: [row] });
+    const isServer = (row: Row) => header && startsWithSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };
   }
   return undefined;
 }
 
 /** Throws an InputError if the input is only rows of numbers, without a header that names the columns. */
-function checkNames(lines: readonly string[], file: string): void {
+function rejectMissingHeader(lines: readonly string[], file: string): void {
   for (const separator of separators) {
     const isNumbers = ({ cells }: Row) =>
       cells.length > 1 && cells.every(({ text }) => /^(?:s?\d+|0x[\da-f]+)$/i.test(text));

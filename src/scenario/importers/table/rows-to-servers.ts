@@ -50,7 +50,7 @@ export function findSidColumn(header: Row): number {
 export function tableToDescription(written: Table, file: string): Description {
   const table = expandVoteColumns(written, findSidColumn(written.header));
   const { header } = table;
-  const columns = usable(columnsOf(header), table);
+  const columns = keepUsableColumns(columnsOf(header), table);
   const faults: LocatedError[] = [];
   const report = ({ line, column }: Cell, fault: ErrorCode) => faults.push({ file, line, column, fault });
   const unread: string[] = [];
@@ -66,25 +66,26 @@ export function tableToDescription(written: Table, file: string): Description {
       report(cell, ["maybeZxids", quote(cell.text)]);
     } else unread.push(cell.text);
   }
-  const rows = serverRows(table, columns, report).flatMap((row) => forEach(row, columns.indexOf("sid")));
+  const rows = serverRows(table, columns, report).flatMap((row) => expandSidRange(row, columns.indexOf("sid")));
   const isUsed = columns.map((_, at) => rows.some(({ cells }) => (cells[at]?.text ?? "") !== ""));
-  const told = rows.map(({ cells }) => {
+  const parsed = rows.map(({ cells }) => {
     // An unnamed first column is allowed, because it may hold row numbers.
     const spare = cells.find(({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "");
     if (spare) report(spare, other(spare));
     return buildServerFromFields(
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
-        if (!column || (text === "" && !mustHave(column, isUsed[at]))) return [];
+        if (!column || (text === "" && !isRequiredCell(column, isUsed[at]))) return [];
         // An empty epoch cell may come from merged cells. Pass null so that it is reported rather than defaulted.
         return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
       }),
     );
   });
-  const leader = told.findIndex(({ standing }) => standing.role === "leader");
-  const data = serversToDescription(told);
+  const leader = parsed.findIndex(({ standing }) => standing.role === "leader");
+  const data = serversToDescription(parsed);
   const sidAt = columns.indexOf("sid");
-  const renamed = otherNames(header, rows, sidAt) ?? findLetteredServers(rows.map(({ cells }) => cells[sidAt]?.text));
+  const renamed =
+    findMismatchedNames(header, rows, sidAt) ?? findLetteredServers(rows.map(({ cells }) => cells[sidAt]?.text));
   return {
     data,
     faults,
@@ -117,7 +118,7 @@ function mayBeZxids({ header, rows }: Table, at: number): boolean {
 /**
  * Returns the servers whose name in a second identifier column suggests a different sid. Undefined if there are none.
  */
-function otherNames(header: Row, rows: readonly Row[], sidAt: number): NamedServer[] | undefined {
+function findMismatchedNames(header: Row, rows: readonly Row[], sidAt: number): NamedServer[] | undefined {
   const at = header.cells.findIndex(({ text }, index) => index !== sidAt && matchColumnName(text)?.column === "sid");
   const named = rows.flatMap(({ cells }) => {
     const { text: name = "" } = cells[at] ?? {};
@@ -129,7 +130,7 @@ function otherNames(header: Row, rows: readonly Row[], sidAt: number): NamedServ
 }
 
 /** Expands a row whose sid cell lists several servers (`S1-S3`, `1、2`) into one row per server. */
-function forEach(row: Row, at: number): readonly Row[] {
+function expandSidRange(row: Row, at: number): readonly Row[] {
   const { text = "" } = row.cells[at] ?? {};
   const [sids] = typeof parseCellValue("sid", text) === "number" ? [] : (parseStepFlag("fail", text) ?? []);
   if (!Array.isArray(sids)) return [row];
@@ -139,14 +140,14 @@ function forEach(row: Row, at: number): readonly Row[] {
 }
 
 /** Returns true if an empty cell in this column must still be parsed, because the value affects the election. */
-function mustHave(column: Column, isUsed: boolean | undefined): boolean {
+function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
   return column === "zxid" || (isUsed === true && ["epoch", "counter", "isUp"].includes(column));
 }
 
 /**
  * Drops status columns whose cells cannot all be parsed, and a counter column that cannot form a zxid with an epoch.
  */
-function usable(columns: Columns, { rows }: Table): Columns {
+function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const isHalf = columns.includes("epoch") && !columns.includes("zxid");
   return columns.map((column, at) => {
     if (column === "counter") return isHalf ? column : undefined;
