@@ -1,6 +1,6 @@
-// Measures how fast logs are read, beside grep over the same file, in turn: once for the texts that the command itself seeks
-// there, and once for the few that somebody would type. The logs are what five servers wrote, mixed as `docker compose logs`
-// does: recorded elections, one a day, among lines about clients or with nothing between them.
+// Benchmarks log reading against grep on the same file, in alternating runs. grep runs once with all the keywords that
+// the command searches for, and once with the five that a user would type. The input imitates `docker compose logs` for
+// five servers: one recorded election per day, with or without client lines in between.
 import { spawnSync } from "node:child_process";
 import {
   closeSync,
@@ -18,17 +18,17 @@ import { join } from "node:path";
 import { soughtTexts } from "./bench-sought.mjs";
 
 const turns = 5;
-/** With the number of lines about clients for each line that was recorded. */
+/** The test logs. `clientLines` is the number of client lines added after each recorded line. */
 const logs = [
   { label: "a gigabyte of mixed logs", bytes: 1e9, clientLines: 20 },
   { label: "a gigabyte of nothing but elections", bytes: 1e9, clientLines: 0 },
 ];
 const recording = new URL("../fixtures/logs/rejoin-established/", import.meta.url);
 const typed = "Notification|New election|LOOKING|LEADING|FOLLOWING";
-const tellPeak =
+const printPeakMemory =
   'process.on("exit", () => require("node:fs").writeSync(2, "\\npeak " + process.resourceUsage().maxRSS / 1024));';
 
-/** @param median of a list of numbers */
+/** Runs the log benchmarks. `median` is a function that returns the median of a list. */
 export async function benchLogs(program, print, median) {
   const sought = await soughtTexts();
   for (const log of logs) benchLog(log, sought, program, print, median);
@@ -68,7 +68,7 @@ function benchLog({ label, bytes, clientLines }, sought, program, print, median)
     const file = join(folder, "mixed.log");
     writeMixedLog(file, bytes, clientLines);
     const preload = join(folder, "peak.cjs");
-    writeFileSync(preload, tellPeak);
+    writeFileSync(preload, printPeakMemory);
     const [few, all, trace, diagnose] = [[], { trace: [], diagnose: [] }, [], []];
     for (let turn = 0; turn < turns; turn++) {
       few.push(run("grep", ["-cE", typed, file]));
@@ -111,7 +111,7 @@ function writeMixedLog(file, bytes, clientLines) {
   closeSync(out);
 }
 
-/** The same with all epochs higher by so many: no line of one day stands again in another. */
+/** Raises all epochs in a log by `more`, so that different days have no identical lines. */
 function inEpochs(text, more) {
   const higherBy = (step) => (_, before, digits) => `${before}0x${(BigInt(`0x${digits}`) + step).toString(16)}`;
   const zxids = /(n\.zxid:|proposed zxid=|highest zxid is |from (?:the )?leader |processed zxid: )0x([\da-f]+)/g;
@@ -120,7 +120,7 @@ function inEpochs(text, more) {
     .replace(zxids, higherBy(BigInt(more) << 32n));
 }
 
-/** All servers' lines in the order of time, with so many lines about clients behind each. */
+/** Merges the servers' logs by time, and adds `clientLines` client lines after each entry. */
 function mixedDay(clientLines) {
   const lines = readdirSync(recording)
     .filter((name) => name.endsWith(".log"))
@@ -129,7 +129,7 @@ function mixedDay(clientLines) {
   return lines.map(({ text, at, sid }) => text + clients(at, sid, clientLines)).join("");
 }
 
-/** Each line with those of an exception below it. */
+/** Splits a log into entries, each with its stack trace, and adds the Compose prefix. */
 function linesOf(text, sid) {
   return text.split(/\n(?=\d{4}-)/).map((entry) => {
     const prefixed = entry.trimEnd().replaceAll(/^/gm, `zoo${sid}-1  | `);

@@ -1,5 +1,5 @@
-// Measures how fast long traces are read, beside what reading cannot do without: going through the bytes (wc -l), and
-// JSON.parse of every line. All are processes of their own and take turns, so that a noisy machine slows each of them.
+// Benchmarks the reading of long traces against two lower bounds: `wc -l`, and JSON.parse of every line. Each runs in
+// its own process, in alternation, so machine noise affects all of them equally.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -21,8 +21,8 @@ const parseLines = `
 const inBatches = (module) => `
   const { readTraceInBatches } = await import(${JSON.stringify(module)});
   for await (const batch of readTraceInBatches(text)) for (const { line } of batch) seen += line.type.length;`;
-// What a process that has come to its end has used.
-const tellPeak =
+// A preload script that prints the process's peak memory when it exits.
+const printPeakMemory =
   'process.on("exit", () => require("node:fs").writeSync(2, "peak " + process.resourceUsage().maxRSS / 1024));';
 
 /** Runs a snippet on the text of a file, in a process of its own. */
@@ -40,7 +40,7 @@ function measure(file, snippet) {
   return JSON.parse(stdout);
 }
 
-/** The whole program: reads the file and prints its answer. */
+/** Times a complete run of `zk-elect explain --brief` on a file. */
 function explainBriefly(program, preload, file) {
   const begin = process.hrtime.bigint();
   const args = ["--require", preload, program, "explain", "--brief", file];
@@ -55,12 +55,12 @@ function countLines(file) {
   return { ms: Number(process.hrtime.bigint() - begin) / 1e6 };
 }
 
-/** @param median of a list of numbers */
+/** Runs the trace benchmarks. `median` is a function that returns the median of a list. */
 export async function benchReading(program, print, median) {
   const folder = mkdtempSync(join(tmpdir(), "zk-elect-bench-"));
   try {
     const preload = join(folder, "peak.cjs");
-    writeFileSync(preload, tellPeak);
+    writeFileSync(preload, printPeakMemory);
     const reader = join(folder, "read.mjs");
     const entryPoints = ["src/trace/read/read-trace.ts"];
     await build({ entryPoints, bundle: true, platform: "node", target: "node20", format: "esm", outfile: reader });

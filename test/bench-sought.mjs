@@ -1,4 +1,4 @@
-// The texts that the program seeks in logs, as expressions for grep.
+// Builds grep patterns from the keywords that the program searches for in logs.
 import { build } from "esbuild";
 
 const source = `
@@ -13,7 +13,7 @@ const source = `
   export const diagnose = wordsOf(electionPatterns, failurePatterns);
 `;
 
-/** By the command that seeks them. */
+/** Returns the grep pattern for `trace` and the one for `diagnose`. */
 export async function soughtTexts() {
   const resolveDir = new URL("../src/logs", import.meta.url).pathname;
   const { outputFiles } = await build({
@@ -26,7 +26,7 @@ export async function soughtTexts() {
   return { trace: expressionFor(trace), diagnose: expressionFor(diagnose) };
 }
 
-/** One that finds each line that has one of the words; some have a line break, as they begin or end a line. */
+/** Returns a pattern that matches any of the words. A leading or trailing newline in a word becomes a line anchor. */
 function expressionFor(words) {
   const escaped = words.map((word) => word.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
   return escaped.map((word) => word.replace(/^\n/, "^").replace(/\n$/, "$")).join("|");

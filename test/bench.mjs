@@ -1,5 +1,5 @@
-// Measures what the documents claim. Whole processes are timed beside bare `node -e 0`, in turn, so that a noisy machine
-// slows both; medians are printed, and for work inside one process the best batch too.
+// Measures the performance figures in the docs. Whole processes are timed in alternation with `node -e 0`, so machine
+// noise affects both. It prints medians, and also the best batch for in-process measurements.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { benchLogs } from "./bench-logs.mjs";

@@ -1,6 +1,6 @@
-// Installs the package into an empty project outside the checkout, where none of its development tools are found, runs
-// its program, and compiles and runs another that uses the library. What is built is packed as it is; an argument, such as
-// git+file:///path/to/a/clone, is installed instead. It is also installed globally, with a temporary prefix.
+// Installs the package into an empty project outside the checkout, runs its program, and compiles and runs a library
+// client. It also installs it globally under a temporary prefix. By default it packs the current build. Pass an
+// argument such as git+file:///path/to/a/clone to install that instead.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -11,7 +11,7 @@ import { fileURLToPath } from "node:url";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const project = mkdtempSync(join(tmpdir(), "zk-elect-package-"));
 
-/** What a command prints in the project, or in `cwd`. */
+/** Runs a command in the test project, or in `cwd`, and returns its output. Fails if the exit code is not 0. */
 function run(command, args, cwd = project) {
   const { status, stdout, stderr } = spawnSync(command, args, { cwd, encoding: "utf8" });
   assert.equal(status, 0, `${command} ${args.join(" ")}\n${stdout}${stderr}`);
@@ -25,7 +25,7 @@ function pack() {
   return join(project, filename);
 }
 
-/** As strict as TypeScript is: the package's own declarations are checked, and there are no types of node's or a browser's. */
+/** Strict compiler options: the package's declarations are checked too, without Node or DOM types. */
 const compilerOptions = {
   strict: true,
   module: "nodenext",

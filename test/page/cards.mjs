@@ -1,10 +1,12 @@
-/** What a server is by the lines of a trace, read one by one: the page's cards are held against it. */
+/** Computes a server's state directly from a trace, as an independent check of the server cards on the HTML page. */
 
 /**
- * @param {readonly object[]} lines of a trace, the header first
+ * Returns the expected card of a server after a given trace line.
+ *
+ * @param {readonly object[]} lines the trace, starting with its header
  * @param {number} sid
- * @param {number} until the last line that counts; the header is line 1
- * @returns {{ leads: boolean, text: RegExp | undefined }} `text`: of a ZooKeeper server in English
+ * @param {number} until the last line to apply; the header is line 1
+ * @returns {{ leads: boolean, text: RegExp | undefined }} `text` is the English label, for ZooKeeper traces only
  */
 export function cardAt(lines, sid, until) {
   const [{ cluster, protocol }] = lines;

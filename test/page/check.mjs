@@ -1,4 +1,5 @@
-// Plays pages in the system's Chromium: `npm run test:page`. Without a Chromium nothing is tried, and it says so.
+// Tests the HTML pages in the system's Chromium: `npm run test:page`. If there is no Chromium, it reports that it was
+// skipped.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,7 +17,7 @@ function browserPath() {
     try {
       return execFileSync("sh", ["-c", `command -v ${name}`], { encoding: "utf8" }).trim();
     } catch {
-      // Not under this name.
+      // Try the next name.
     }
   }
   return process.env.CHROMIUM;
@@ -57,7 +58,10 @@ async function openPage(browser, name, ...words) {
   return page;
 }
 
-/** The cards of the scene that is shown. `leads`: it is a filled one; `line`: up to which line of the trace it tells. */
+/**
+ * Returns the server cards of the current scene. `leads` means a filled card, and `line` is the last trace line that it
+ * reflects.
+ */
 const cardsOf = (page) =>
   page.$$eval(".stage g[data-column]", (cards) =>
     cards.map((card) => {
@@ -69,10 +73,10 @@ const cardsOf = (page) =>
 
 const leaders = async (page) => (await cardsOf(page)).flatMap(({ name, leads }) => (leads ? [name] : []));
 
-/** Each card is what the trace says of its server up to its line. */
-function holdCards(cards, trace, where) {
+/** Checks each card against the server's state in the trace at the card's line. */
+function checkCards(cards, trace, where) {
   for (const { name, text, leads, line } of cards) {
-    // What a candidate is answered, and what is no server, come of no single line.
+    // Replies to a candidate, and cards that are not servers, have no trace line.
     if (line === 0) continue;
     const own = cardAt(trace, Number(name.slice(1)), line);
     const holds = leads === own.leads && (own.text?.test(text) ?? true);
@@ -80,11 +84,11 @@ function holdCards(cards, trace, where) {
   }
 }
 
-async function holdTexts(page, where) {
+async function checkOverlaps(page, where) {
   for (const found of await overlapsIn(page)) problems.push(`${where}: ${found}`);
 }
 
-/** Every built-in scenario, forwards on a screen and backwards on a phone. */
+/** Plays a built-in scenario forwards at desktop size and backwards at phone size, checking every scene. */
 async function playsToTheEndAndBack(browser, name) {
   const page = await open(browser, name, name);
   const count = async () => (await page.textContent(".count")).split("/").map(Number);
@@ -95,8 +99,8 @@ async function playsToTheEndAndBack(browser, name) {
   for (let at = 1; at <= last; at++) {
     captions.push(await page.textContent(".caption"));
     check((await count())[0] === at, `${name}: scene ${at} is ${(await count())[0]}`);
-    holdCards(await cardsOf(page), trace, `${name}, scene ${at}`);
-    await holdTexts(page, `${name}, scene ${at}`);
+    checkCards(await cardsOf(page), trace, `${name}, scene ${at}`);
+    await checkOverlaps(page, `${name}, scene ${at}`);
     await page.keyboard.press("ArrowRight");
   }
   check(
@@ -109,38 +113,40 @@ async function playsToTheEndAndBack(browser, name) {
   check(leader === null || shown.includes(`S${leader}`), `${name}: S${leader} leads, the page shows ${shown}`);
   await page.setViewportSize({ width: 390, height: 844 });
   for (let at = last; at > 1; at--) {
-    await holdTexts(page, `${name} on a phone, scene ${at}`);
+    await checkOverlaps(page, `${name} on a phone, scene ${at}`);
     await page.keyboard.press("ArrowLeft");
   }
   check((await page.textContent(".caption")) === captions[0], `${name}: not back at the beginning`);
   await page.close();
 }
 
-/** On a phone, too, what each server wrote last can be read, though nobody votes for it. */
+/** Checks that long zxids do not overlap other text at phone size. */
 async function fitsAPhone(browser) {
   const page = await open(browser, "phone", "--servers", "8", "--zxid", "11922108", "--leader", "8", "--write", "1");
   await page.setViewportSize({ width: 390, height: 844 });
   const scenes = Number((await page.textContent(".count")).split("/")[1]);
   for (let at = 1; at <= scenes; at++) {
-    await holdTexts(page, `long zxids on a phone, scene ${at}`);
+    await checkOverlaps(page, `long zxids on a phone, scene ${at}`);
     await page.keyboard.press("ArrowRight");
   }
   await page.close();
 }
 
-/** Slides of every built-in scenario, in both kinds of letters, and one with votes as long as they get. */
+/**
+ * Checks the SVG slides of the built-in scenarios, alternating English and Chinese, and one slide with very long votes.
+ */
 async function drawsSlides(browser, names) {
   const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
   const long = "0x1200000abc,0x1200000abd,0x1100000fff,0x1200000abc,0x1200000abd,0x1200000aaa,0x1200000abc,1,1";
   const longest = ["--servers", "9", "--zxid", long, "--leader", "9", "--fail", "9"];
   for (const [at, words] of [longest, ...names.map((name) => [name])].entries()) {
     await page.setContent(zkElect("simulate", ...words, "-f", "svg", "--lang", at % 2 ? "zh-CN" : "en"));
-    await holdTexts(page, `the slide of ${words[0]}`);
+    await checkOverlaps(page, `the slide of ${words[0]}`);
   }
   await page.close();
 }
 
-/** What a reader does on the page gives what the program gives for the same cluster. */
+/** Checks that changing the scenario on the page gives the same result as the command-line program. */
 async function runsAgain(browser) {
   const page = await open(browser, "again", "--servers", "5", "--leader", "5", "--fail", "5");
   await page.click(".servers button:has-text('S4')");
@@ -148,7 +154,7 @@ async function runsAgain(browser) {
   const trace = zkElect("simulate", "--servers", "5", "--leader", "5", "--fail", "5", "--fail", "4", "--json");
   const [download] = await Promise.all([page.waitForEvent("download"), page.click(".trial button:has-text('trace')")]);
   check(readFileSync(await download.path(), "utf8") === trace, "the trace of the page is not that of simulate");
-  holdCards(await cardsOf(page), linesOf(trace), "after S4 fails");
+  checkCards(await cardsOf(page), linesOf(trace), "after S4 fails");
   check((await leaders(page)).length === 1, `after S4 fails the page shows ${await leaders(page)}`);
   await page.click(".trial button:has-text('Undo')");
   check((await leaders(page)).join() === "S4", `undone, the page shows ${await leaders(page)}`);
@@ -162,7 +168,7 @@ async function runsAgain(browser) {
   await page.close();
 }
 
-/** The page asks before it shows, and then says why. */
+/** Checks that the page asks for a prediction before it shows a scene, and explains the answer. */
 async function asksFirst(browser) {
   const page = await open(browser, "asks", "five-server-restart");
   await page.keyboard.press("p");
@@ -182,7 +188,7 @@ async function asksFirst(browser) {
   await page.close();
 }
 
-/** A long story opens at its list, and the address then names scene, server and language. */
+/** Checks that a long run opens at its table of contents, and that the URL records the scene, server and language. */
 async function opensAtItsList(browser) {
   const steps = Array.from({ length: 20 }, (_, at) => (at % 2 ? { restart: [5] } : { fail: [5] }));
   const file = join(folder, "long.json");
@@ -197,7 +203,7 @@ async function opensAtItsList(browser) {
   await page.close();
 }
 
-/** A lesson is read, its election plays, its questions are answered, and the next one begins. */
+/** Works through one lesson: reads it, plays its election, answers its questions and opens the next one. */
 async function teaches(browser) {
   const page = await openPage(browser, "lesson", "learn", "3");
   const { questions, lines } = JSON.parse(zkElect("learn", "3", "--json"));
@@ -226,7 +232,7 @@ if (!executablePath) {
 const browser = await chromium.launch({ executablePath, args: ["--disable-quic", "--disable-background-networking"] });
 try {
   const files = readdirSync(join(import.meta.dirname, "../../fixtures/scenarios"));
-  // One name, to look at one page: `node test/page/check.mjs five-server-restart`.
+  // Pass a name to test only one page: `node test/page/check.mjs five-server-restart`.
   const names = files.map((file) => file.replace(/\.yaml$/, "")).filter((name) => (process.argv[2] ?? name) === name);
   for (const name of names) await playsToTheEndAndBack(browser, name);
   await drawsSlides(browser, names);

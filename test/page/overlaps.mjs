@@ -1,4 +1,4 @@
-/** Texts of the page's pictures that lie on each other, and whether the page is wider than its window. */
+/** Returns a message for each pair of overlapping SVG texts, and one if the page is wider than the window. */
 export const overlapsIn = (page) =>
   page.evaluate(() => {
     const { scrollWidth, clientWidth } = document.documentElement;
@@ -9,7 +9,7 @@ export const overlapsIn = (page) =>
     const onEachOther = texts.flatMap(({ words, box }, at) =>
       texts
         .slice(at + 1)
-        // A line's box is higher than its letters.
+        // A text's box is taller than its letters, so a small overlap is allowed.
         .filter((other) => common(box, other.box, ["left", "right"]) > 1.5)
         .filter((other) => common(box, other.box, ["top", "bottom"]) > Math.min(box.height, other.box.height) * 0.3)
         .map((other) => `"${words}" lies on "${other.words}"`),

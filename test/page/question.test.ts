@@ -5,7 +5,7 @@ import type { PageData } from "../../src/render/film/page-data.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
 import { run } from "../cli/fake-io.ts";
 
-test("what is asked before a scene is answered by it, and can be guessed wrong", async () => {
+test("each quiz question is answered by the next scene, and offers a wrong choice", async () => {
   let count = 0;
   const words = pageMessagesOf("en");
   for (const { name } of builtinScenarios().filter(({ protocol }) => protocol === "zookeeper")) {

@@ -4,7 +4,7 @@ import { readJson } from "../../src/parsers/json.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 import { knownFields } from "../scenario/known-fields.ts";
 
-/** JSON that is none, and what is said of it. */
+/** Invalid JSON texts, each with its expected error. */
 const broken: [string, string][] = [
   ['{"servers": 3\n "leader": 1}', '2:2: not valid JSON: expected "," or "}", found "leader"'],
   ['{"servers": 3', '1:14: not valid JSON: expected "," or "}", found the end of the text'],
@@ -19,7 +19,7 @@ const broken: [string, string][] = [
 ];
 
 describe("problems in JSON", () => {
-  test.each(broken)("%s", async (text, problem) => {
+  test.each(broken)("%s is rejected", async (text, problem) => {
     expect(await problemsOf(text, "c.json")).toEqual([`c.json:${problem}`]);
   });
 
@@ -31,7 +31,7 @@ describe("problems in JSON", () => {
     ]);
   });
 
-  test("a zxid beyond 64 bits, or with an exponent", async () => {
+  test("a zxid that exceeds 64 bits, or is inexact with an exponent, is rejected", async () => {
     const text = '{"servers": [{"sid": 1, "zxid": 18446744073709551616}, {"sid": 2, "zxid": 1e17}]}';
     expect(await problemsOf(text, "c.json")).toEqual([
       "c.json:1:33: servers[0].zxid: 18446744073709551616 does not fit in 64 bits (0x0 to 0xffffffffffffffff)",
@@ -39,7 +39,7 @@ describe("problems in JSON", () => {
     ]);
   });
 
-  test("problems of the content have line and column", async () => {
+  test("validation errors have a line and a column", async () => {
     const text = '{\n  "servers": [\n    { "sid": 1, "zxidd": 8 },\n    { "sid": "two" }\n  ],\n  "leader": 4\n}';
     expect(await problemsOf(text, "c.json")).toEqual([
       'c.json:3:17: servers[0]: unknown field "zxidd"; did you mean zxid?',
@@ -47,13 +47,13 @@ describe("problems in JSON", () => {
     ]);
   });
 
-  test("a field given twice, which JSON.parse would pass over", async () => {
+  test("a duplicate key is rejected, although JSON.parse accepts it", async () => {
     expect(await problemsOf('{"servers": 3,\n "servers": 4}', "c.json")).toEqual([
       'c.json:2:2: field "servers" is given twice',
     ]);
   });
 
-  test("names of Object.prototype are fields like others", async () => {
+  test("names from Object.prototype get no special treatment", async () => {
     expect(await problemsOf('{"servers": 3, "toString": 1}', "c.json")).toEqual([
       `c.json:1:16: unknown field "toString"; known: ${knownFields}`,
     ]);
@@ -62,7 +62,7 @@ describe("problems in JSON", () => {
     ]);
   });
 
-  test("escapes, numbers and blanks are read as JSON.parse reads them", async () => {
+  test("escapes, numbers and whitespace are parsed as in JSON.parse", async () => {
     const text = ' {\t"title" : "\\u4e09\\n\\"x\\"" ,\r\n "servers":3e0, "network":{"loss":-0.0,"latency":[1,2E1]} } ';
     const cluster = await read(text, "c.json");
     expect(cluster.title).toBe('三 "x"');
@@ -71,7 +71,7 @@ describe("problems in JSON", () => {
   });
 });
 
-/** Numbers for the integers that a number does not hold exactly, as JSON.parse has them. */
+/** Converts bigints to rounded numbers, for comparison with JSON.parse. */
 const rounded = (value: unknown): unknown => {
   if (typeof value === "bigint") return Number(value);
   if (Array.isArray(value)) return value.map(rounded);
@@ -79,12 +79,12 @@ const rounded = (value: unknown): unknown => {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, rounded(item)]));
 };
 
-test("whatever the JSON, laid out however, it says what it says to JSON.parse; comments and spare commas say nothing", () => {
+test("any JSON parses as in JSON.parse, also with comments and trailing commas", () => {
   const blank = fc.constantFrom("", " ", "\n", "\t\r\n", "/* , ] */", "// }\n");
   fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), fc.nat(3), blank, fc.boolean(), (value, indent, between, isSpare) => {
       const plain = JSON.stringify(value, null, indent);
-      // Texts stay as they are.
+      // Do not insert anything inside strings.
       const text = plain.replace(/"(?:[^"\\]|\\.)*"|[,[{:\]}]/g, (part) => {
         if (part.startsWith('"')) return part;
         return `${between}${part}${between}`;

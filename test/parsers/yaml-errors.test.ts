@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
 import { problemsOf } from "../scenario/helpers.ts";
 
-/** What people get wrong, and the one line that answers it. */
+/** Common YAML mistakes, each with its expected error. */
 test.each([
   ["servers: 5\nleader 3\n", '2:1: expected a field and its value, such as leader: 3, found "leader 3"'],
   [
@@ -26,13 +26,13 @@ test.each([
   ["servers: 5\nleader: {{ leader }}\n", '2:10: not valid YAML: "{" is not expected here'],
   ["servers: 5\nsteps: [{ fail: [3] }]]\n", '2:23: not valid YAML: "]" is not expected here'],
   ["servers: 5\nleader: *3\n", "2:9: a value that begins with * must be quoted"],
-])("%j", async (text, problem) => {
+])("%j gets a clear error", async (text, problem) => {
   expect(await problemsOf(text, "f")).toEqual([`f:${problem}`]);
 });
 
 const signs = `{}[],:- \n\t"'#*&!|>%@\`?=;`.split("");
 
-test("whatever is typed into a description or left out of it, nobody reads the words of the parser", async () => {
+test("no random edit of a scenario produces an error in the parser's jargon", async () => {
   const edit = fc.record({
     text: fc.constantFrom(...builtinScenarios().map(({ text }) => text)),
     at: fc.nat(),

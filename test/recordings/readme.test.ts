@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 
-// The table of the README names lines of the recordings, for people to check findings by: they must be there.
+// The README's table cites lines of the recordings as evidence. These tests check that those lines exist.
 
 const recordings = join(import.meta.dirname, "../../fixtures/logs");
 const readme = readFileSync(join(import.meta.dirname, "README.md"), "utf8");
@@ -18,17 +18,17 @@ const named = [...readme.matchAll(/^\| ([\w-]+) \| .* \| (`.*`) \|$/gm)].map(([,
 }));
 
 describe.each(named)("$folder", ({ folder, lines }) => {
-  test.each(lines)("$file:$number", ({ file, number, text }) => {
+  test.each(lines)("$file:$number has the quoted text", ({ file, number, text }) => {
     expect(readFileSync(join(recordings, folder, file), "utf8").split("\n")[number - 1]).toContain(text);
   });
 
-  test("says who led", () => {
+  test("has cited lines and an observed leader", () => {
     expect(lines).not.toEqual([]);
     expect(readFileSync(join(recordings, folder, "observed.txt"), "utf8")).toContain("Mode: leader");
   });
 });
 
-test("every scenario is in the table, and was recorded", () => {
+test("every scenario is in the README's table and has a recording", () => {
   const [, list = ""] = /^scenarios=\(([^)]*)\)/m.exec(scenarios) ?? [];
   const known = list.trim().split(/\s+/);
   expect(named.map(({ folder }) => folder)).toEqual(known);

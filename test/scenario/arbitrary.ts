@@ -1,4 +1,4 @@
-/** Any cluster that a description can mean. */
+/** Generators of random valid clusters, for property tests. */
 
 import fc from "fast-check";
 import type { Cluster, LinkEnds, Server, Step } from "../../src/scenario/model/cluster.ts";
@@ -9,7 +9,7 @@ const title = fc.oneof(text, fc.record({ en: text, "zh-CN": text, "zh-TW": text 
 const epoch = fc.oneof(fc.nat(5), fc.constant(2 ** 32 - 1));
 const ms = fc.oneof(fc.nat(1000), fc.constant(2 ** 31 - 1));
 
-/** So many transactions from the first, and then some of the next epoch. */
+/** A random log: consecutive transactions of one epoch, optionally followed by some of the next epoch. */
 const log = fc
   .record({ epoch: fc.bigInt(0n, 3n), first: fc.bigInt(1n, 5n), count: fc.nat(4), more: fc.nat(2) })
   .map(({ epoch, first, count, more }) => [
@@ -30,7 +30,9 @@ const server = fc.record({
   group: fc.nat(2),
 });
 
-/** What a server may have on disk: a snapshot somewhat before its end, or, with a log, before that begins. */
+/**
+ * Builds a consistent history. The snapshot is `snapshotBack` before the last zxid, but leaves no gap before the log.
+ */
 function history(
   log: bigint[] | null,
   lastZxid: bigint,
@@ -42,7 +44,9 @@ function history(
   return { zxid, ...(log && { log }), ...(snapshotBack !== null && { snapshot }) };
 }
 
-/** In sid order, the first a participant; weights and groups for all participants or for none. */
+/**
+ * Random servers in sid order, with at least one participant. Either all participants have weights and groups, or none.
+ */
 const servers = fc
   .tuple(fc.uniqueArray(server, { minLength: 1, maxLength: 6, selector: ({ sid }) => sid }), fc.boolean())
   .map(([list, hierarchical]): Server[] =>
@@ -64,7 +68,7 @@ const network = fc
   .record({ a: ms, b: ms, loss: fc.double({ min: 0, max: 1, noNaN: true }), seed: epoch })
   .map(({ a, b, loss, seed }) => ({ latency: { min: Math.min(a, b), max: Math.max(a, b) }, loss: loss + 0, seed }));
 
-/** Single links, by the indexes of their ends; -1 stands for all servers. */
+/** A random link, given as two server indexes. -1 means all servers. */
 const link = fc.record({ from: fc.integer({ min: -1, max: 5 }), to: fc.integer({ min: -1, max: 5 }) });
 const links = fc.record({
   slow: fc.option(fc.array(fc.tuple(link, ms, fc.constantFrom(undefined, 0, 1)), { minLength: 1, maxLength: 3 })),
@@ -72,7 +76,7 @@ const links = fc.record({
   inStep: fc.boolean(),
 });
 
-/** What the links are between these servers; those that are none there are left out. */
+/** Converts links from server indexes to sids, and drops those whose ends are equal. */
 function linksBetween(
   servers: readonly Server[],
   { slow, cut }: typeof links extends fc.Arbitrary<infer L> ? L : never,
@@ -120,7 +124,7 @@ const kinds = [
   { kind: "resume", from: ["paused"], to: "up" },
 ] as const;
 
-/** Steps that can happen, from wishes that may not. */
+/** Converts random step requests to valid steps, dropping what the servers' conditions do not allow. */
 export function possibleSteps(
   conditions: Map<number, Condition>,
   wishes: readonly { kind: number; picks: boolean[]; ms: number; limit: number | null }[],
@@ -153,7 +157,7 @@ export const cluster: fc.Arbitrary<Cluster> = fc
     title: fc.option(title, { nil: undefined }),
     source: fc.option(text, { nil: undefined }),
     servers,
-    inOffice: fc.boolean(),
+    hasLeader: fc.boolean(),
     late: fc.array(fc.boolean(), { minLength: 6, maxLength: 6 }),
     until: fc.constantFrom<Cluster["until"][]>("elected", "established"),
     committed: fc.boolean(),
@@ -166,16 +170,16 @@ export const cluster: fc.Arbitrary<Cluster> = fc
     expectNobody: fc.boolean(),
   })
   .map((parts): Cluster => {
-    const { title, source, servers, inOffice, late, until, wishes, network, timing, expectNobody } = parts;
+    const { title, source, servers, hasLeader, late, until, wishes, network, timing, expectNobody } = parts;
     const { slow, cut } = linksBetween(servers, parts.links);
     const isCutLater = parts.links.inStep && cut.length > 0;
     const fit = servers.filter(({ role, weight }) => role === "participant" && weight !== 0);
-    const leader = inOffice ? (fit[0]?.sid ?? null) : null;
+    const leader = hasLeader ? (fit[0]?.sid ?? null) : null;
     const conditions = new Map<number, Condition>(
       servers.map(({ sid }, index) => [sid, leader === null || (late[index] && sid !== leader) ? "absent" : "up"]),
     );
     const steps = possibleSteps(conditions, wishes);
-    // With a leader, who is never started is up; without one, somebody must start.
+    // With a leader, a server that no step starts counts as running. Without one, at least one server must start.
     const absent = [...conditions].filter(([, condition]) => condition === "absent").map(([sid]) => sid);
     const started = steps.some(({ action }) => action.kind === "start");
     if (absent.length > 0 && (leader !== null || !started)) steps.push({ action: { kind: "start", sids: absent } });
@@ -199,7 +203,7 @@ export const cluster: fc.Arbitrary<Cluster> = fc
     };
   });
 
-/** A write, of which some hear at first. */
+/** Limits a write step to some of the participants. */
 function reaching(step: Step, servers: readonly Server[]): Step {
   if (step.action.kind !== "write") return step;
   const { count } = step.action;
@@ -208,7 +212,7 @@ function reaching(step: Step, servers: readonly Server[]): Step {
   return { ...step, action: { ...step.action, reach } };
 }
 
-/** Up to the last zxid of one server, or the first in its log, and on the disks of all. */
+/** Returns the highest zxid that every server is certain to have. */
 function hadByAll(servers: readonly Server[]): bigint {
   const zxids = servers.map(({ log, zxid }) => log?.[0] ?? zxid);
   return zxids.reduce((least, zxid) => (zxid < least ? zxid : least));

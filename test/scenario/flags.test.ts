@@ -13,7 +13,7 @@ const fail = (text: string): StepFlag => ({ flag: "fail", text });
 const restart = (text: string): StepFlag => ({ flag: "restart", text });
 const partition = (text: string): StepFlag => ({ flag: "partition", text });
 
-/** The cluster of flags, alone or on top of a file. */
+/** Builds a cluster from flags, applied to the scenario text `file` if one is given. */
 async function withFlags(flags: ScenarioFlags, file?: string): Promise<Cluster> {
   return normalize(applyFlags(file === undefined ? undefined : await readDescription(file, "c.yaml"), flags));
 }
@@ -34,8 +34,8 @@ network: { loss: 0 }
 expect: { leader: 2 }
 `;
 
-describe("flags alone", () => {
-  test("the example of five servers", async () => {
+describe("flags without a file", () => {
+  test("flags reproduce the built-in five-server example", async () => {
     const cluster = await withFlags({ servers: "5", zxid: "8,8,8,7,7", epoch: "1", leader: "3", steps: [fail("3,5")] });
     const { title, source, expect: expected, ...builtinCluster } = builtin("five-server-restart") as Cluster;
     expect(cluster).toEqual(builtinCluster);
@@ -47,25 +47,25 @@ describe("flags alone", () => {
     ["an epoch each", { epoch: "1,1,2" }, "3"],
     ["all that start", { zxid: "8", steps: [start("3,1+2"), fail("3")] }, "3"],
     ["both sides", { steps: [partition("1,2/3")] }, "3"],
-  ])("which servers there are, by what is said of them: %s", async (_, flags, servers) => {
+  ])("the servers are inferred without --servers: %s", async (_, flags, servers) => {
     expect(await withFlags(flags)).toEqual(await withFlags({ ...flags, servers }));
   });
 
-  test("one after another, and together", async () => {
+  test("--start uses commas for separate steps and + for servers that start together", async () => {
     expect((await withFlags({ servers: "3", steps: [start("1+2,3")] })).steps).toEqual([
       { action: { kind: "start", sids: [1, 2] } },
       { action: { kind: "start", sids: [3] } },
     ]);
   });
 
-  test("starts come before the failure, which is one step", async () => {
+  test("starts are moved before a crash, and one --fail is one step", async () => {
     expect((await withFlags({ servers: "3", steps: [fail("3,1"), start("1, 2, 3")] })).steps).toEqual([
       ...[1, 2, 3].map((sid) => ({ action: { kind: "start", sids: [sid] } })),
       { action: { kind: "fail", sids: [3, 1] } },
     ]);
   });
 
-  test("each failure is a step, in the order of the flags, like a partition", async () => {
+  test("each --fail and --partition is its own step, in command-line order", async () => {
     const steps = [fail("5"), partition("1,2,3/4"), fail("4")];
     expect((await withFlags({ servers: "5", leader: "5", steps })).steps).toEqual([
       { action: { kind: "fail", sids: [5] } },
@@ -74,7 +74,7 @@ describe("flags alone", () => {
     ]);
   });
 
-  test("servers that are cut off from each other first start so", async () => {
+  test("with --partition first and no leader, the servers start after the partition", async () => {
     const split = { action: { kind: "partition", groups: [[1], [2, 3]] } };
     expect((await withFlags({ servers: "3", steps: [partition("1")] })).steps).toEqual([
       split,
@@ -83,16 +83,16 @@ describe("flags alone", () => {
     expect((await withFlags({ servers: "3", leader: "1", steps: [partition("1/2,3")] })).steps).toEqual([split]);
   });
 
-  test("a zxid that is not known is the highest of the others", async () => {
+  test("an unknown zxid becomes the highest zxid of the other servers", async () => {
     const { servers } = await withFlags({ servers: "4", zxid: "1:3,-,2:1,-", leader: "2" });
     expect(servers.map(({ zxid, epoch }) => [zxid, epoch])).toEqual([
-      // It follows leader 2, and so has written its epoch.
+      // S1 follows leader 2, so it has the leader's epoch.
       [0x100000003n, 2],
       ...[0x200000001n, 0x200000001n, 0x200000001n].map((zxid) => [zxid, 2]),
     ]);
   });
 
-  test("observers", async () => {
+  test("--observers turns servers into observers and rejects unknown sids", async () => {
     const roles = async (servers: string, text?: string) =>
       (await withFlags({ servers, observers: "S2,3" }, text)).servers.map(({ role }) => role);
     expect(await roles("3")).toEqual(["participant", "observer", "observer"]);
@@ -104,13 +104,13 @@ describe("flags alone", () => {
     ]);
   });
 
-  test("zxids in brackets: of epoch and counter, or votes as the board has them", async () => {
+  test("--zxid accepts (epoch, counter) pairs and votes in brackets", async () => {
     const zxids = async (zxid: string) => (await withFlags({ servers: "3", zxid })).servers.map((one) => one.zxid);
     expect(await zxids("(1,3), (1, 2),(1，3)")).toEqual([0x100000003n, 0x100000002n, 0x100000003n]);
     expect(await zxids("1-3,1-2,1-3")).toEqual(await zxids("<1,3>,<1,2>,<1,3>"));
     expect(await zxids("(1,8),(2,8),(3,7)")).toEqual([8n, 8n, 7n]);
     expect(await failure(() => withFlags({ servers: "2", zxid: "(3,8,1),(3,8,1)" }))).toHaveLength(1);
-    // Of three numbers the place of the sids says which is which.
+    // With three numbers, the position of the sids determines the field order.
     for (const votes of ["(1,8,1),(1,8,2),(2,7,4)", "(1，8，1) (2，8，1) (4，7，2)"]) {
       const { servers } = await withFlags({ servers: "1,2,4", zxid: votes });
       expect(servers.map(({ zxid, epoch }) => [zxid, epoch])).toEqual([
@@ -121,14 +121,14 @@ describe("flags alone", () => {
     }
   });
 
-  test("servers as the board names them, and the signs of a Chinese keyboard", async () => {
+  test("flags accept server names such as S1, and full-width characters", async () => {
     const plain = await withFlags({ servers: "1,2,4", zxid: "8,8,7", leader: "4", steps: [fail("4")] });
     expect(await withFlags({ servers: "S1，S2、s4", zxid: "８，8, 7", leader: "S4", steps: [fail(" S4")] })).toEqual(
       plain,
     );
   });
 
-  test("zxids and epochs in the order of the servers, in every form", async () => {
+  test("--zxid and --epoch values follow the order of --servers, in any notation", async () => {
     const flags = { servers: "4,1,2", epoch: "1,1,2", zxid: "0x100000008,1:9,18446744073709551615" };
     expect((await withFlags(flags)).servers.map(({ sid, zxid, epoch }) => [sid, zxid, epoch])).toEqual([
       [1, 0x100000009n, 1],
@@ -137,7 +137,7 @@ describe("flags alone", () => {
     ]);
   });
 
-  test("network", async () => {
+  test("--latency, --loss and --seed set the network", async () => {
     expect((await withFlags({ servers: "1", latency: "1-20", loss: ".1", seed: "7" })).network).toEqual({
       latency: { min: 1, max: 20 },
       loss: 0.1,
@@ -148,7 +148,7 @@ describe("flags alone", () => {
 });
 
 describe("flags on top of a file", () => {
-  test("none change nothing", async () => {
+  test("without flags, the scenario is unchanged", async () => {
     expect(await withFlags({}, five)).toEqual(normalize(await readDescription(five, "c.yaml")));
   });
 
@@ -165,13 +165,13 @@ describe("flags on top of a file", () => {
     { leader: "1" },
     { steps: [fail("1")] },
     { loss: "0" },
-  ])("%j drops what the file says of the outcome", async (flags) => {
+  ])("%j drops title, source and expect", async (flags) => {
     const cluster = await withFlags(flags, five);
     expect(Object.keys(cluster)).not.toEqual(expect.arrayContaining(["title"]));
     expect([cluster.title, cluster.source, cluster.expect]).toEqual([undefined, undefined, undefined]);
   });
 
-  test("servers are selected or added, and keep what the file says of them", async () => {
+  test("--servers selects or adds servers, and keeps their fields from the file", async () => {
     const { servers } = await withFlags({ servers: "6,3,1", zxid: "1,2,3", steps: [fail("3")] }, five);
     expect(servers.map(({ sid, zxid, electionEpoch }) => [sid, zxid, electionEpoch])).toEqual([
       [1, 3n, 4],
@@ -180,7 +180,7 @@ describe("flags on top of a file", () => {
     ]);
   });
 
-  test("one value for all servers of a file that gives only their number", async () => {
+  test("a single --zxid applies to all servers of a file that has only a count", async () => {
     expect((await withFlags({ zxid: "1:5" }, "servers: 2")).servers.map(({ epoch }) => epoch)).toEqual([1, 1]);
   });
 
@@ -192,12 +192,12 @@ describe("flags on top of a file", () => {
     });
   });
 
-  test("a leader who is to start is not in office", async () => {
+  test("a server named in --start is no longer the initial leader", async () => {
     expect((await withFlags({ steps: [start("1,2,3")] }, five)).leader).toBeNull();
   });
 });
 
-describe("problems with flags", () => {
+describe("invalid flags", () => {
   test.each<[ScenarioFlags, string[]]>([
     [{}, ["no servers given; pass --servers, a file, or the name of a built-in scenario"]],
     [{ steps: [start("2,3")] }, ["no servers given; pass --servers, a file, or the name of a built-in scenario"]],
@@ -265,11 +265,11 @@ describe("problems with flags", () => {
       ],
     ],
     [{ servers: "5", steps: [start("1,2,3"), restart("4")] }, ["--restart: server 4 has not crashed; use --start"]],
-  ])("%j", async (flags, problems) => {
+  ])("%j is rejected", async (flags, problems) => {
     expect(await failure(() => withFlags(flags))).toEqual(problems);
   });
 
-  test("what the file says keeps its place, wherever the flags put it", async () => {
+  test("errors keep their position in the file after flags reorder the servers", async () => {
     const text = "servers:\n- { sid: 1 }\n- { sid: 2, zxid: x, foo: 1 }\nsteps:\n- fail: [1]\n";
     expect(await failure(() => withFlags({ servers: "2" }, text))).toEqual([
       'c.yaml:3:19: servers[1].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
@@ -284,20 +284,20 @@ describe("problems with flags", () => {
     ]);
   });
 
-  test("a file that is no description is said to be none", async () => {
+  test("a file that is not a scenario is rejected even with flags", async () => {
     expect(await failure(() => withFlags({ servers: "3" }, "- 1"))).toEqual([
       "c.yaml:1:1: expected a scenario, an object with the field servers, found a list",
     ]);
   });
 
-  test("a built-in scenario is named in place of a file", async () => {
+  test("errors in a built-in scenario show its name instead of a file", async () => {
     expect(
       await failure(() => normalize(applyFlags(builtinDescription("five-server-restart"), { servers: "3" }))),
     ).toEqual(["five-server-restart: steps[0].fail[1]: no server 5; servers are 1 to 3"]);
   });
 });
 
-test("who is down in a table stays so, whatever else flags say happens", async () => {
+test("a server that is down in a table stays down when flags add steps", async () => {
   const table = (leader: string) => `sid,zxid,state\n1,8,up\n2,8,${leader}\n3,8,down\n`;
   const steps = (description: Cluster) => description.steps.map(({ action }) => action);
   expect(steps(await withFlags({ steps: [fail("1")] }, table("leading")))).toEqual([
@@ -313,7 +313,7 @@ test("who is down in a table stays so, whatever else flags say happens", async (
   ]);
 });
 
-test("whatever flags make a cluster, those that are suggested for it make the same", async () => {
+test("converting a cluster to flags and back gives the same cluster", async () => {
   const sids = fc.shuffledSubarray([1, 2, 3, 4, 5], { minLength: 1 });
   const zxid = fc.oneof(fc.nat(9).map(String), fc.constantFrom("1:8", "0x100000009", "18446744073709551615"));
   const flags = fc.record(

@@ -2,17 +2,17 @@ import { readScenario } from "../../src/app/protocols/scenarios.ts";
 import { InputError } from "../../src/errors/input-error.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 
-/** What reading says is wrong, a problem a line. */
+/** Reads a scenario and returns its error messages, one per problem. */
 export async function problemsOf(text: string, file: string): Promise<string[]> {
   return failure(() => readScenario(text, file));
 }
 
-/** The problems that `action` throws; none when it throws nothing. */
+/** Returns the lines of the InputError that `action` throws, or an empty list. */
 export async function failure(action: () => unknown): Promise<string[]> {
   return (await refusal(action))?.message.split("\n") ?? [];
 }
 
-/** The error that `action` throws, for bad input. */
+/** Returns the InputError that `action` throws, if any. Other errors are rethrown. */
 export async function refusal(action: () => unknown): Promise<InputError | undefined> {
   try {
     await action();

@@ -1,4 +1,4 @@
-/** As much of JSON Schema as the cluster description's uses; anything else in a schema is an error. */
+/** A minimal JSON Schema validator with only the keywords that the scenario schema uses. Other keywords throw. */
 
 type Schema = Record<string, unknown>;
 

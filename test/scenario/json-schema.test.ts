@@ -11,8 +11,8 @@ import { accepts } from "./json-schema-check.ts";
 
 const schema = (await clusterJsonSchema(protocolExtensions)) as Record<string, unknown>;
 
-describe("JSON Schema of the description", () => {
-  test("says which draft it is, and what each field means", () => {
+describe("the JSON Schema of a scenario", () => {
+  test("declares its draft and describes every field", () => {
     expect(schema).toMatchObject({
       $schema: "https://json-schema.org/draft/2020-12/schema",
       title: "zk-elect cluster description",
@@ -25,7 +25,7 @@ describe("JSON Schema of the description", () => {
     }
   });
 
-  test("has a named part for every step", () => {
+  test("has a named definition for every kind of step", () => {
     const { step } = schema.$defs as { step: { anyOf: { $ref: string }[] } };
     expect(step.anyOf).toEqual(
       "start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command"
@@ -38,11 +38,11 @@ describe("JSON Schema of the description", () => {
     for (const { text } of builtinScenarios()) expect(accepts(schema, parse(text))).toBe(true);
   });
 
-  test("accepts every description of a cluster", () => {
+  test("accepts every serialized cluster", () => {
     fc.assert(fc.property(cluster, (any) => accepts(schema, JSON.parse(JSON.stringify(serializeCluster(any))))));
   });
 
-  /** Descriptions that are right, or wrong in one field. */
+  /** Scenarios that are valid, or invalid in one field. */
   const values: unknown[] = [
     3,
     [],
@@ -104,7 +104,9 @@ describe("JSON Schema of the description", () => {
     ].map((step) => ({ servers: 3, steps: [step] })),
   ];
 
-  test.each(values.map((value) => [JSON.stringify(value), value]))("and reading agree on %s", async (text, value) => {
+  test.each(
+    values.map((value) => [JSON.stringify(value), value]),
+  )("agrees with the scenario reader on %s", async (text, value) => {
     const problems = await problemsOf(String(text), "c.json");
     expect(accepts(schema, value)).toBe(problems.length === 0);
   });

@@ -1,6 +1,6 @@
 import { protocols } from "../../src/app/protocols/registry.ts";
 
-/** The fields of a description, as an error lists them: last, one for each protocol. */
+/** The top-level fields of a scenario, as listed in an "unknown field" error. */
 export const knownFields = [
   ..."title, source, protocol, servers, epoch, leader, down, committed, commitLogCount, release, until, steps".split(
     ", ",

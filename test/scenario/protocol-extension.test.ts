@@ -1,4 +1,4 @@
-/** What descriptions may say to protocols is what the reader is told of them: here to one that the program lacks. */
+/** Tests that scenarios support any protocol whose extension is passed in, using a fake protocol. */
 import { describe, expect, test } from "vitest";
 import * as program from "../../src/app/protocols/scenarios.ts";
 import { applySettings, findProtocolSettings } from "../../src/scenario/flags/set-option.ts";
@@ -31,8 +31,8 @@ const read = async (data: object, parts: ProtocolExtensions) =>
   normalize(await readDescription(JSON.stringify(data), "c.json"), parts);
 const problems = (data: object, parts: ProtocolExtensions) => failure(() => read(data, parts));
 
-describe("a protocol that the program lacks", () => {
-  test("is described, and simulated so, by handing in its part", async () => {
+describe("a protocol that is not built in", () => {
+  test("can be used in a scenario and simulated if its extension is passed in", async () => {
     const cluster = await read(description, fakeAlone);
     expect(cluster).toMatchObject({ protocol: "fakeProtocol", parts: { fakeProtocol: { quiet: 5 } } });
     expect(cluster.steps[0]).toEqual({ action: { kind: "command", name: "lead", argument: 2 } });
@@ -42,14 +42,14 @@ describe("a protocol that the program lacks", () => {
     expect(runProtocol(protocol, cluster, options as { quiet: number }).leader).toBe(2);
   });
 
-  test("is unknown without it", async () => {
+  test("is unknown without its extension", async () => {
     const [unknown, ...others] = await failure(() => program.readScenario(text, "c.json"));
     expect(unknown).toMatch(/^c\.json:1:13: protocol: unknown protocol "fakeProtocol"; known: zookeeper, raft, /);
     expect(others.join("\n")).toContain('unknown command "lead"');
     expect(others.join("\n")).toContain('unknown field "fakeProtocol"');
   });
 
-  test("has its options checked, and its say on the cluster", async () => {
+  test("has its options validated, and can reject a cluster", async () => {
     expect(await problems({ ...description, fakeProtocol: { quiet: 0 } }, fakeAlone)).toEqual([
       expect.stringContaining("fakeProtocol.quiet: expected an integer from 1 to 10000, found 0"),
     ]);
@@ -59,7 +59,7 @@ describe("a protocol that the program lacks", () => {
     ]);
   });
 
-  test("can be set, changed, and told what it ignores", async () => {
+  test("works with --set, --what-if and the list of ignored fields", async () => {
     const base = await readDescription(text, "c.json");
     expect(applySettings(base, ["fakeProtocol.quiet=7"], fakeAlone).data).toMatchObject({ fakeProtocol: { quiet: 7 } });
     expect(findProtocolSettings(["fakeProtocol.quiet=7", "timing.tickTime=1"], fakeAlone)).toEqual([
@@ -94,7 +94,7 @@ test("servers that a command stops are down for the steps that follow", async ()
   expect(await after({ greet: [2] }, { restart: [2] })).toEqual([expect.stringContaining("steps[1].restart[0]: ")]);
 });
 
-test("without any part there is ZooKeeper's own protocol alone, and no step has commands", async () => {
+test("without extensions, only zookeeper is valid and there are no command steps", async () => {
   expect(await problems({ servers: 3, protocol: "zookeeper" }, {})).toEqual([]);
   const [raft, command] = await problems({ protocol: "raft", servers: 3, steps: [{ command: { close: [1] } }] }, {});
   expect(raft).toContain('protocol: unknown protocol "raft"; known: zookeeper');

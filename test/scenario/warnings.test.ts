@@ -1,4 +1,4 @@
-/** What is noted of starts that are odd, and of tables that may not have all servers. */
+/** Tests the notes about unusual initial states and about tables that may omit servers. */
 import { expect, test } from "vitest";
 import { run } from "../cli/fake-io.ts";
 
@@ -9,7 +9,7 @@ async function notesOn(words: string, table?: string): Promise<string> {
   return err;
 }
 
-test("a leader that lacks what its followers have is noted, and is run all the same", async () => {
+test("followers that are ahead of their leader get a note", async () => {
   expect(await notesOn("--servers 5 --leader 3 --zxid 9,9,1,9,9 --fail 3")).toContain(
     "S1, S2, S4 and S5 have newer writes than leader S3",
   );
@@ -18,7 +18,7 @@ test("a leader that lacks what its followers have is noted, and is run all the s
   );
 });
 
-test("who starts later may have more than the leader, and followers may have less", async () => {
+test("no note is printed for a late starter that is ahead, or for followers that are behind", async () => {
   expect(await notesOn("--servers 3 --zxid 8,8,9 --leader 2 --start 3")).toBe("");
   expect(await notesOn("--servers 5 --zxid 8,7,8,6,8 --leader 3 --fail 3")).toBe("");
 });
@@ -27,12 +27,12 @@ test.each([
   ["sid,zxid\n1,8\n2,8\n4,7\n", "--servers 5 --start 1+2+4"],
   ["sid,zxid\n1,123\n3,122\n", "--servers 3 --start 1+3"],
   ["sid,zxid\n2,8\n3,8\n", "--servers 3 --start 2+3"],
-])("a table may leave out servers that are down: %j", async (table, flags) => {
+])("a table with gaps in its sids gets a note that suggests flags: %j", async (table, flags) => {
   expect(await notesOn("t.csv", table)).toContain(flags);
   expect(await notesOn(`t.csv ${flags}`, table)).toBe("");
 });
 
-test("a table with all sids, or with such as count nothing, is whole", async () => {
+test("a table with consecutive or arbitrary sids gets no note", async () => {
   expect(await notesOn("t.csv", "sid,zxid\n1,8\n2,8\n3,7\n")).toBe("");
   expect(await notesOn("t.csv", "sid,zxid\n10,8\n20,8\n30,7\n")).toBe("");
   expect(await notesOn("--servers 1,2,4")).toBe("");

@@ -1,4 +1,4 @@
-/** The text of `--what-if`: what it says, and the cluster that comes of it. */
+/** Tests the parsing of `--what-if` and the changed clusters that it produces. */
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -40,7 +40,7 @@ test.each([
   ["start=1,2,3+4,5", "start=1,2,3+4,5"],
   ["start = 1, 2 + 3, 4.up", "start=1,2+3 4.up"],
   ["start=2,1,4.zxid=9;5.up", "start=2,1 4.zxid=9 5.up"],
-])("%j says %j", (text, canonical) => {
+])("%j is parsed as %j", (text, canonical) => {
   expect(formatChanges(parseChanges(text))).toBe(canonical);
   expect(parseChanges(canonical)).toEqual(parseChanges(text));
 });
@@ -96,7 +96,7 @@ test.each([
   expect(await failure(() => changed(name, text))).toEqual([problem]);
 });
 
-test("a changed scenario is another one: its text and its expectation are left out", () => {
+test("a changed scenario loses its title, source and expect", () => {
   const { title, source, expect: expected, servers, ...rest } = scenario("five-server-restart");
   expect([title, source, expected]).not.toContain(undefined);
   const { servers: others, ...same } = changed("five-server-restart", "4.zxid=9");
@@ -104,12 +104,12 @@ test("a changed scenario is another one: its text and its expectation are left o
   expect(others).toEqual(servers.map((server) => (server.sid === 4 ? { ...server, zxid: 9n } : server)));
 });
 
-test("a zxid of another epoch leaves the server's epoch as it was", () => {
+test("a zxid from another epoch does not change the server's epoch", () => {
   const [, , third] = changed("epoch-beats-zxid", "3.zxid=7:1").servers;
   expect(third).toMatchObject({ zxid: (7n << 32n) + 1n, epoch: 1 });
 });
 
-test("an observer has no weight and no group any more", () => {
+test("a server that becomes an observer loses its weight and group", () => {
   const { servers } = changed("hierarchical-groups", "9.role=observer 1.weight=3 1.group=2");
   expect(servers.at(-1)).toEqual({ sid: 9, zxid: 8n, epoch: 1, acceptedEpoch: 1, electionEpoch: 1, role: "observer" });
   expect(servers[0]).toMatchObject({ weight: 3, group: 2, role: "participant" });
@@ -132,7 +132,7 @@ test.each([
   expect(stepsOf(changed(name, text))).toEqual(steps);
 });
 
-test("a step that does nothing any more still takes its time", async () => {
+test("a step that becomes empty keeps its duration", async () => {
   const text = JSON.stringify({
     servers: 3,
     leader: 3,
@@ -143,7 +143,7 @@ test("a step that does nothing any more still takes its time", async () => {
   expect(steps).toEqual([{ fail: [3], for: 5 }, { wait: 0 }, { wait: 50, for: 50 }, { wait: 1 }]);
 });
 
-test("a new order leaves the other steps, and how long each start may take, where they were", async () => {
+test("a new start order keeps the other steps and the time limits in place", async () => {
   const text = JSON.stringify({
     servers: 4,
     steps: [{ start: [1, 2], for: 30 }, { wait: 5 }, { start: [3] }, { wait: 6 }, { start: [4], for: 7 }, { wait: 8 }],
@@ -169,7 +169,7 @@ const anyChange: fc.Arbitrary<Change> = fc.oneof(
   }),
 );
 
-test("every change is written as it is read", property, () => {
+test("formatting any changes and parsing them again gives the same changes", property, () => {
   const changes = fc.uniqueArray(anyChange, {
     minLength: 1,
     selector: (change) => (change.field === "start" ? "start" : `${change.sid}.${change.field.replace("down", "up")}`),
@@ -182,7 +182,7 @@ test("every change is written as it is read", property, () => {
   );
 });
 
-test("no text and no change does worse than to be refused", property, async () => {
+test("any text or change is either applied or rejected with an InputError", property, async () => {
   await fc.assert(
     fc.asyncProperty(
       anyCluster,

@@ -1,10 +1,10 @@
-/** Lines of a server log in Apache's layout, as ZooKeeper 3.8 writes them. */
+/** Builds server logs in Apache's layout, as ZooKeeper 3.8 writes them. */
 import { diagnosed } from "./rule-tester.ts";
 
-/** What one server logs: seconds since the start of the test's day, the message, and exceptions below it. */
+/** One log entry: the seconds since 10:00, the message, and any stack trace lines. */
 export type Said = readonly [seconds: number, message: string, ...below: string[]];
 
-/** The log of one server. */
+/** Formats entries as the log of server `sid`. */
 export function logOf(sid: number, ...said: readonly Said[]): string {
   const lines = said.flatMap(([seconds, message, ...below]) => [
     `2026-11-22 ${clock(seconds)} [myid:${sid}] - WARN  [main:Some@1] - ${message}`,
@@ -20,13 +20,13 @@ function clock(seconds: number): string {
   return `${part(10 + Math.floor(minutes / 60))}:${part(minutes % 60)}:${part(Math.floor(ms / 1000) % 60)},${part(ms % 1000, 3)}`;
 }
 
-/** `server.N` lines for these ids, on hosts of their own, and what else a zoo.cfg must have. */
+/** Returns a valid zoo.cfg with one host per id, followed by any extra lines. */
 export function cfg(ids: readonly number[], ...more: readonly string[]): string {
   const servers = ids.map((id) => `server.${id}=zk${id}:2888:3888`);
   return `${["tickTime=2000", "initLimit=10", "syncLimit=5", "dataDir=/data", "clientPort=2181", ...servers, ...more].join("\n")}\n`;
 }
 
-/** What a server hears. */
+/** Returns the log entry for a received notification. */
 export function heard(seconds: number, from: number, state = "LOOKING", leader = from): Said {
   return [
     seconds,
@@ -34,7 +34,7 @@ export function heard(seconds: number, from: number, state = "LOOKING", leader =
   ];
 }
 
-/** A connection that is refused. */
+/** Returns the log entry for a refused election connection. */
 export function refused(seconds: number, to: number): Said {
   return [
     seconds,
@@ -44,7 +44,7 @@ export function refused(seconds: number, to: number): Said {
   ];
 }
 
-/** A connection that nothing answers. */
+/** Returns the log entry for an election connection that timed out. */
 export function timedOut(seconds: number, to: number): Said {
   return [
     seconds,
@@ -53,7 +53,7 @@ export function timedOut(seconds: number, to: number): Said {
   ];
 }
 
-/** The findings of these files but for what does not matter to a test: kinds, servers, severity and first lines. */
+/** Diagnoses the files, and summarizes each finding as its severity, kind, sids and evidence lines. */
 export async function findingsOf(files: Readonly<Record<string, string>>): Promise<string[]> {
   const { findings } = await diagnosed(files);
   return findings.map(({ severity, kind, sids, evidence }) => {

@@ -15,7 +15,10 @@ import { readLog } from "../../../src/logs/read/read-log.ts";
 
 const patterns = [...electionPatterns, ...failurePatterns].map(withClientPortCheck);
 
-/** What is found in files, given by name and text; those of configurations and myid files are told by their names. */
+/**
+ * Diagnoses files that are given as a map from name to text. The kind of each file is detected from its name or
+ * content.
+ */
 export async function diagnosed(files: Readonly<Record<string, string>>): Promise<Diagnosis> {
   const diagnoser = new Collector();
   let stream = 0;
@@ -35,7 +38,7 @@ export async function diagnosed(files: Readonly<Record<string, string>>): Promis
   return diagnoser.diagnose([]);
 }
 
-/** The same of the files of a folder. */
+/** Diagnoses all files in a folder, except observed.txt. */
 export function diagnosedFolder(folder: string): Promise<Diagnosis> {
   const names = readdirSync(folder).filter((name) => name !== "observed.txt");
   return diagnosed(Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), "utf8")])));

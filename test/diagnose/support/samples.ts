@@ -680,7 +680,7 @@ const details: readonly Detail[] = [
   ...placeSamples,
 ];
 
-/** Kinds of which it may not be known which server they are of. */
+/** The kinds of finding that can occur without a known server. */
 const ofNobody: ReadonlySet<Finding["kind"]> = new Set([
   ...(["myid-missing", "myid-not-number", "invalid-config", "aborted", "cannot-bind", "database"] as const),
   ...(["misread-key", "misread-value", "misplaced-line"] as const),
@@ -690,7 +690,7 @@ const ofNobody: ReadonlySet<Finding["kind"]> = new Set([
   ...(["tls-differs", "answer", "not-serving", "commands-closed"] as const),
 ]);
 
-/** Each of several servers, of one, and of nobody where that can be. */
+/** Each sample with several servers, with one, as a warning, and with no server if its kind allows that. */
 export const samples: readonly Finding[] = details.flatMap((detail) => [
   { ...common, ...detail },
   { ...common, count: 1, sids: [1], ...detail },

@@ -1,15 +1,15 @@
 /**
- * One recording as frameworks and collectors would have written it: each layout is a function from what was logged to the
- * lines of it. None of them is known to the reader by name.
+ * Log layouts of common frameworks and log collectors. Each is a function that formats one log entry. The log reader
+ * has no special code for any of them.
  */
 import type { Logged } from "./layouts.ts";
 
-/** Writes what one server logged once: the first line, and those of an exception below it. */
+/** Formats one log entry as its first line and any stack trace lines. */
 export type Layout = (line: Logged, sid: string) => readonly string[];
 
 const className = ({ place }: Logged) => `org.apache.zookeeper.server.quorum.${place.replace(/@.*/, "")}`;
 const simple = ({ place }: Logged) => place.replace(/@.*/, "").replace(/.*\$/, "");
-/** As logback shortens `org.apache.zookeeper.server.quorum.QuorumPeer`. */
+/** Abbreviates the class name as logback does: `o.a.z.server.quorum.QuorumPeer`. */
 const short = (line: Logged) => className(line).replace(/^org\.apache\.zookeeper\./, "o.a.z.");
 const shortest = (line: Logged) => className(line).replace(/\b([a-z])[a-z]+\./g, "$1.");
 
@@ -23,26 +23,26 @@ const seconds = ({ at }: Logged) => at.slice(0, 19);
 const apache = (line: Logged) =>
   `${line.at} [myid:${line.myid}] - ${line.level.padEnd(5)} [${line.thread}:${line.place}] - ${line.message}`;
 
-/** A layout whose exceptions stand below as they are. */
+/** Builds a layout that formats the first line and leaves stack trace lines unchanged. */
 const first =
   (write: (line: Logged, sid: string) => string): Layout =>
   (line, sid) => [write(line, sid), ...line.below];
-/** What somebody puts before each line of the server's own layout. */
+/** Builds a layout that adds a prefix to every line of Apache's layout. */
 const before =
   (write: (line: Logged, sid: string) => string): Layout =>
   (line, sid) =>
     [apache(line), ...line.below].map((text) => `${write(line, sid)}${text}`);
-/** An object for each line. */
+/** Builds a layout with one JSON object per line. */
 const each =
   (write: (text: string, line: Logged, sid: string) => object): Layout =>
   (line, sid) =>
     [apache(line), ...line.below].map((text) => JSON.stringify(write(text, line, sid)));
-/** An object for all that was logged at once. */
+/** Builds a layout with one JSON object per entry, including its stack trace. */
 const whole =
   (write: (line: Logged, stack: string, sid: string) => object): Layout =>
   (line, sid) => [JSON.stringify(write(line, line.below.join("\n"), sid))];
 
-/** With times to a ms: the trace is the same to the last field. */
+/** Layouts with millisecond timestamps. They must give exactly the same trace as the original. */
 export const exact: Readonly<Record<string, Layout>> = {
   NiFi: first((line) => `${line.at} ${line.level} [${line.thread}] ${short(line)} ${line.message}`),
   "Spring Boot": first(
@@ -230,7 +230,7 @@ export const exact: Readonly<Record<string, Layout>> = {
   CSV: before((line, sid) => `"Nov ${day(line)}, ${line.at.slice(0, 4)} @ ${time(line)}",zk${sid},`),
 };
 
-/** Without ms: the same elections. */
+/** Layouts without milliseconds. They must give the same elections as the original. */
 export const coarse: Readonly<Record<string, Layout>> = {
   Homebrew: first((line) => `${seconds(line)} ${simple(line)} [${line.level}] ${line.message}`),
   Hadoop: first(
@@ -267,7 +267,9 @@ export const coarse: Readonly<Record<string, Layout>> = {
     ),
 };
 
-/** Without any time: the same leaders, one after another. Who joined them later may as well have started with them. */
+/**
+ * Layouts without timestamps. They must give the same sequence of leaders, but late joiners cannot be distinguished.
+ */
 export const timeless: Readonly<Record<string, Layout>> = {
   "no time": first((line) => `${line.level} ${line.message} (${className(line)})`),
   "no time, behind a name": (line, sid) =>
@@ -277,7 +279,7 @@ export const timeless: Readonly<Record<string, Layout>> = {
 
 const stampOf = ({ at }: Logged) => at.replace(" ", "T").replace(",", ".");
 
-/** What stands before the lines of all servers in one log, whose own layout shows no id. */
+/** Prefixes that identify the server in a merged log whose layout has no server id. */
 export const names: Readonly<Record<string, (sid: number, line: Logged) => string>> = {
   stern: (sid) => `zk-${sid - 1} zookeeper `,
   "stern, with an arrow": (sid) => `zk-${sid - 1} › zookeeper `,

@@ -1,6 +1,6 @@
-/** Logs as other layouts and versions would have written them: taken apart and put together without the reader. */
+/** Rewrites recorded logs in other layouts and in the wording of other versions, without using the product's reader. */
 
-/** One line that was logged, with the lines of an exception below it. */
+/** One log entry, with its stack trace lines in `below`. */
 export interface Logged {
   readonly at: string;
   readonly myid: string;
@@ -39,13 +39,13 @@ function parseLog(text: string): Logged[] {
 const padded = (level: string) => level.padEnd(5);
 const className = ({ place }: Logged) => `org.apache.zookeeper.server.quorum.${place.split("@")[0]}`;
 
-/** One of all, in turn: with two counts that both run through, every pair of what they count is met. */
+/** Returns the item at `turn`, wrapping around, so that a counter cycles through all items. */
 export function inTurn<T>(all: Readonly<Record<string, T>> | readonly T[], turn: number): T {
   const values = Object.values<T>(all);
   return values[turn % values.length] as T;
 }
 
-/** How the first line of what was logged looks. */
+/** Formatters for the first line of a log entry, by layout name. */
 export const layouts: Readonly<Record<string, (line: Logged) => string>> = {
   "Apache's": (line) =>
     `${line.at} [myid:${line.myid}] - ${padded(line.level)} [${line.thread}:${line.place}] - ${line.message}`,
@@ -77,7 +77,7 @@ export const layouts: Readonly<Record<string, (line: Logged) => string>> = {
 
 const dot = (at: string) => at.replace(",", ".");
 
-/** What is put before each line, also before those of an exception, when logs go through something else. */
+/** The prefixes that log collectors add to every line, including stack trace lines. */
 export const prefixes: Readonly<Record<string, (line: Logged, sid: string) => string>> = {
   nothing: () => "",
   "docker-compose": (_, sid) => `zoo${sid}_1  | `,
@@ -90,10 +90,10 @@ export const prefixes: Readonly<Record<string, (line: Logged, sid: string) => st
   "journald in full": (line, sid) => `${line.at.slice(0, 19).replace(" ", "T")}+00:00 zk-${sid} java[123]: `,
 };
 
-/** A little later than the line itself. */
+/** Returns a collector's timestamp, slightly later than the line's own. */
 const forwarded = ({ at }: Logged) => `${at.slice(0, 19).replace(" ", "T")}.999123456Z`;
 
-/** What versions call the same things. */
+/** Converters to the message wording of each ZooKeeper version. */
 export const versions: Readonly<Record<string, (line: Logged) => Logged>> = {
   "3.8": (line) => line,
   "3.6": (line) => said(line, (text) => text.replace(/^(Notification time out: \d+) ms/, "$1")),
@@ -143,7 +143,7 @@ function said(line: Logged, change: (message: string) => string): Logged {
   return { ...line, message: change(line.message) };
 }
 
-/** The whole log again. */
+/** Formats log entries as the text of a log file. */
 export function written(
   lines: readonly Logged[],
   layout: (line: Logged) => string,
@@ -152,7 +152,7 @@ export function written(
   return lines.flatMap((line) => [layout(line), ...line.below].map((text) => `${prefix(line)}${text}\n`)).join("");
 }
 
-/** The lines of several servers by their times; the lines of an exception stay together, as loggers write them. */
+/** Merges the logs of several servers by time. A stack trace stays with its entry. */
 export function interleaved(
   all: readonly { sid: string; lines: readonly Logged[] }[],
   layout: (line: Logged) => string,

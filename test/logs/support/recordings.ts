@@ -6,13 +6,13 @@ import { type ReadOptions, readLog } from "../../../src/logs/read/read-log.ts";
 
 export const logsFolder = join(import.meta.dirname, "../../../fixtures/logs");
 
-/** A recorded ensemble: the logs of its servers by their file names. */
+/** A recorded ensemble: its name and the logs of its servers. */
 export interface Recording {
   readonly name: string;
   readonly logs: readonly { readonly file: string; readonly text: string }[];
 }
 
-/** Those recorded in the layout that is taken apart here. */
+/** The recordings whose layout `layouts.ts` can parse. */
 export const recordings: readonly Recording[] = [
   "all-at-once-debug",
   "article-8-8-8-7-7",
@@ -34,11 +34,11 @@ interface Read {
 
 interface Options extends Partial<ReadOptions> {
   file?: string;
-  /** Length of the pieces in which the bytes come. */
+  /** The size of the chunks in which the log is read, in bytes. */
   piece?: number;
 }
 
-/** Reads a log that is at hand as a whole. */
+/** Reads a log from memory, and returns its records and warnings. */
 export async function read(log: string | Uint8Array, options: Options = {}): Promise<Read> {
   const { file = "some.log", piece = 1 << 16, ...others } = options;
   const read: Read = { records: [], warnings: [] };
@@ -51,7 +51,10 @@ export async function read(log: string | Uint8Array, options: Options = {}): Pro
   return read;
 }
 
-/** In one buffer that is used again, as files are read. */
+/**
+ * Yields chunks in a reused buffer, as the file reader does. The buffer is overwritten between chunks to expose stale
+ * references.
+ */
 async function* pieces(bytes: Buffer, length: number): AsyncGenerator<Uint8Array> {
   const buffer = Buffer.alloc(length);
   for (let at = 0; at < bytes.length; at += length) {
@@ -60,7 +63,7 @@ async function* pieces(bytes: Buffer, length: number): AsyncGenerator<Uint8Array
   }
 }
 
-/** What a line says, as server 1 writes it in Apache's layout. */
+/** Returns the entries parsed from one message, logged by server 1 in Apache's layout. */
 export async function said(message: string, thread = "main"): Promise<LogRecord["entry"][]> {
   const { records } = await read(`2026-11-22 09:42:08,070 [myid:1] - INFO  [${thread}:Some@1] - ${message}\n`);
   return records.map((record) => record.entry);

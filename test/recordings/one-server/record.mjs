@@ -1,6 +1,6 @@
 /**
- * Writes fixtures/oracle/one-server.ndjson: what ZooKeeper's own FastLeaderElection does as one server that hears
- * notifications made up here, above all reports of servers that have decided. ../README.md says how it is run.
+ * Writes fixtures/oracle/one-server.ndjson. It feeds generated notifications, mostly from servers that have decided, to
+ * ZooKeeper's real FastLeaderElection and records its reactions. See ../README.md for how to run it.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -12,12 +12,12 @@ const here = fileURLToPath(new URL(".", import.meta.url));
 const file = fileURLToPath(new URL("../../../fixtures/oracle/one-server.ndjson", import.meta.url));
 const classPath = ["zookeeper", "slf4j-log4j12", "log4j-1.2"].map((name) => `/usr/share/java/${name}.jar`);
 const cases = 260;
-/** How many of the cases may end without a leader. */
+/** The maximum share of cases that end without a leader. */
 const undecidedShare = 0.3;
 
 let seed = 20261201;
 
-/** A number from 0 to below `end` (Numerical Recipes' generator). */
+/** Returns a pseudo-random integer from 0 to `end` - 1 (the generator from Numerical Recipes). */
 function below(end) {
   seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0;
   return Math.floor((seed / 2 ** 32) * end);
@@ -26,7 +26,7 @@ function below(end) {
 const one = (list) => list[below(list.length)];
 const chance = (percent) => below(100) < percent;
 
-/** Three to six servers: with equal votes, or with weights and groups; sometimes an observer. */
+/** Returns three to six random voters, sometimes with weights and groups, and sometimes an observer. */
 function ensemble() {
   const hierarchical = chance(40);
   const size = hierarchical ? 4 + below(3) : one([3, 3, 5]);
@@ -37,7 +37,7 @@ function ensemble() {
   return chance(30) ? [...voters, { sid: size + 1, role: "observer" }] : voters;
 }
 
-/** Reports about one leader that do not agree in everything, and some other notifications among them. */
+/** Returns a random case: slightly inconsistent reports about one leader, mixed with other notifications. */
 function newCase() {
   const servers = ensemble();
   const voters = servers.filter(({ role }) => role === undefined).map(({ sid }) => sid);
@@ -64,7 +64,7 @@ function newCase() {
   return { servers, server, hears };
 }
 
-/** The case as OneServer.java reads it. */
+/** Formats a case as an input line for OneServer.java. */
 function lineOf({ servers, server: { sid, zxid, epoch, electionEpoch }, hears }) {
   const members = servers.map((each) => `server.${each.sid}=127.0.0.1:1:2:${each.role ?? "participant"};3`);
   const grouped = servers.filter(({ group }) => group !== undefined);
@@ -80,7 +80,7 @@ function lineOf({ servers, server: { sid, zxid, epoch, electionEpoch }, hears })
   return [[...members, ...groups, ...weights].join(), sid, zxid, epoch, electionEpoch, ...said].join(" ");
 }
 
-/** Equal notifications to several servers, one after another, as one. */
+/** Merges consecutive identical notifications to different servers into one entry. */
 function gathered(sent) {
   const all = [];
   for (const { to, ...notification } of sent) {

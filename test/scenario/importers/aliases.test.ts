@@ -8,7 +8,7 @@ import { problemsOf, read } from "../helpers.ts";
 
 const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 4 }]\n";
 
-/** Servers as people write them, each time the same. */
+/** Each case is a different way to write the same three servers. */
 test.each([
   ["by their names", "servers: [{ sid: S1, zxid: 8 }, { sid: S2, zxid: 8 }, { sid: s4 }]"],
   ["under their sids", "servers:\n  1: { zxid: 8 }\n  2: { zxid: 8 }\n  4:\n"],
@@ -18,12 +18,12 @@ test.each([
   ["in a list of names", "servers:\n  - zk1: { zxid: 8 }\n  - zk2: { zxid: 8 }\n  - zk4: {}\n"],
   ["in a list of sids", "servers:\n  - 1: 8\n  - 2: 8\n  - 4: 0\n"],
   [
-    "with names beside their ids",
+    "with both names and ids",
     "servers:\n- { server: zk9, id: 1, zxid: '8 ' }\n- { id: 2, zxid: 8, host: b }\n- { id: 4 }\n",
   ],
   ["with their zxids", "servers: { 1: 8, S2: 0x8, zk4: 0 }\n"],
   ["with names of columns", '[{"myid":"1","lastZxid":"8"},{"ID":"2","zxid":"0x8","state":"LOOKING"},{"node":"zk4"}]'],
-  ["alone in the file", "- { sid: 1, zxid: 8 }\n- { sid: 2, zxid: 8 }\n- { sid: 4 }\n"],
+  ["as a top-level list", "- { sid: 1, zxid: 8 }\n- { sid: 2, zxid: 8 }\n- { sid: 4 }\n"],
   ["by letters", "servers: [{ sid: A, zxid: 8 }, { node: Server B, zxid: 8 }, { 节点: 丁 }]"],
   ["in Chinese", "服务器:\n- { 编号: 1号, 事务ID: 8 }\n- { 编号: 第2台, 事务ID: 8 }\n- { 服务器: 四号服务器 }\n"],
   [
@@ -31,13 +31,13 @@ test.each([
     '{"myid":1,"is_leader":false,"voting":true,"last_zxid":"0x8","zab_epoch":0,"zabstate":"election","endpoint":"/127.0.0.1:2181","error":null}' +
       '{\n"myid" : 2, "last_zxid" : "0x8", "quorum_address" : "zk2:2888" }{"myid": 4, "last_zxid": "0x0"}%\n',
   ],
-  ["a line each", '{"sid":1,"zxid":8}\n{"sid":2,"zxid":8},\n\n{"sid":4}\n'],
-  ["alone in JSON", '[{"sid":1,"zxid":8},{"sid":2,"zxid":8},{"sid":4}]'],
-])("servers %s", async (_, text) => {
+  ["as JSON Lines", '{"sid":1,"zxid":8}\n{"sid":2,"zxid":8},\n\n{"sid":4}\n'],
+  ["as a top-level JSON array", '[{"sid":1,"zxid":8},{"sid":2,"zxid":8},{"sid":4}]'],
+])("servers can be written %s", async (_, text) => {
   expect(await read(text)).toEqual(await read(plain));
 });
 
-test("servers by their sids alone, as --servers takes them", async () => {
+test("servers can be a list of sids or names, as in --servers", async () => {
   expect(await read("servers: [1, 2, 4]")).toEqual(await read("servers: [{ sid: 1 }, { sid: 2 }, { sid: 4 }]"));
   expect(await read("servers: [zk1, zk2, zk4]")).toEqual(await read("servers: [1, 2, 4]"));
   expect(await read('servers: "5"')).toEqual(await read("servers: 5"));
@@ -46,16 +46,16 @@ test("servers by their sids alone, as --servers takes them", async () => {
       "f:1:10: servers: expected a list of servers, or a number of servers, found an object",
     ]);
   }
-  // One may be meant as how many.
+  // A single number is ambiguous: it may be meant as a count.
   expect(await problemsOf("servers: [5]", "f")).toEqual([
     "f:1:11: servers[0]: expected a server such as { sid: 1, zxid: 8 }, found 5",
   ]);
 });
 
-test("servers that say who leads, and who is down", async () => {
+test("a server's fields can mark it as the leader or as down", async () => {
   const text = "servers:\n- { sid: 1, leader: false }\n- { sid: 2, leader: true }\n- { sid: 3, state: down }\n";
   expect(await read(text)).toEqual(await read("servers: 3\nleader: 2\nsteps: [{ fail: [3] }]"));
-  // What the description says itself holds.
+  // A server's field must not contradict the top-level leader.
   expect(await problemsOf(`${text}leader: 1\n`, "f")).toEqual([
     'f:3:13: servers[1]: unknown field "leader"; known: sid, zxid, epoch, acceptedEpoch, log, snapshot, electionEpoch, role, weight, group',
   ]);
@@ -70,18 +70,18 @@ test.each([
   ["leader: 3\nsteps: [start: 4]", "leader: 3\nsteps: [{ start: [4] }]"],
   ["steps: [fail: 3]", "steps: [{ start: [1, 2, 3] }, { fail: [3] }]"],
   ["steps: [start: 1, start: 2]", "steps: [{ start: [1] }, { start: [2] }]"],
-])("a server that is down at first, and then %j", async (then, meant) => {
+])("a server that is initially down can be combined with %j", async (then, meant) => {
   const steps = then.replace("[start: 1, start: 2]", "[{ start: 1 }, { start: 2 }]");
   expect(await read(`${four}${steps}`)).toEqual(await read(`servers: 4\n${meant}`));
 });
 
-test("steps have their places, whoever is down before them", async () => {
+test("step errors keep their position when setup steps are added before them", async () => {
   const text = `${four}leader: 3\nsteps:\n- fail: 3\n- fail: 9\n`;
   expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(/^f:9:\d+: steps\[1\]/)]);
   expect(await problemsOf(`${four}leader: 3\nsteps:\n- fail: 4\n`, "f")).toHaveLength(1);
 });
 
-test("an observer, however it is said", async () => {
+test("an observer can be marked with several field names", async () => {
   const meant = await read("servers: [{ sid: 1 }, { sid: 2 }, { sid: 3, role: observer }]");
   for (const said of ["observer: true", "type: observer", "peerType: observer", "voting: false", "观察者: 是"]) {
     expect(await read(`servers: [{ sid: 1 }, { sid: 2 }, { sid: 3, ${said} }]`)).toEqual(meant);
@@ -91,7 +91,7 @@ test("an observer, however it is said", async () => {
   ]);
 });
 
-test("letters have the numbers that they have in the alphabet, and a note says so", async () => {
+test("letters as server names map to sids in alphabetical order, with a note", async () => {
   const files = { "a.csv": "node,zxid\nA,8\nB,8\nC,8\n", "b.yaml": "servers: [A, B, C]\nleader: B\n" };
   for (const words of [["a.csv"], ["b.yaml"], ["--servers", "A,B,C", "--leader", "B", "--fail", "A"]]) {
     expect((await run(["simulate", ...words], { files })).err).toBe(
@@ -100,16 +100,16 @@ test("letters have the numbers that they have in the alphabet, and a note says s
   }
 });
 
-/** One description with Chinese names for its fields. */
+/** Each case is the same scenario with Chinese field names. */
 test.each([
   "服务器: 5\n领导者: 3\n步骤:\n- 宕机: [3, 5]\n- 重启: 3\n",
   "服务器:\n- 编号: 1\n- 编号: 2\n- 编号: 3\n- 编号: 4\n- 编号: 5\nleader: S3\n步骤: [宕机 3 5, { restart: [3] }]\n",
   '{"伺服器": 5, "領導者": 3, "步驟": [{"故障": [3, 5]}, {"重啟": [3]}]}',
-])("%j", async (text) => {
+])("Chinese field names are accepted: %j", async (text) => {
   expect(await read(text)).toEqual(await read("servers: 5\nleader: 3\nsteps: [{ fail: [3, 5] }, { restart: [3] }]"));
 });
 
-test("a step may stand beside the servers, and a problem has the names that were written", async () => {
+test("a single step can be a top-level field, and errors use the user's field names", async () => {
   expect(await read("服务器: 5\nleader: 3\n故障: [3]\n")).toEqual(
     await read("servers: 5\nleader: 3\nsteps: [{ fail: [3] }]"),
   );
@@ -120,7 +120,7 @@ test("a step may stand beside the servers, and a problem has the names that were
   expect(await problemsOf("servers: 3\nfail: [9]\n", "f")).toEqual(["f:2:8: fail[0]: no server 9; servers are 1 to 3"]);
 });
 
-/** Steps as flags have them, each time the same. */
+/** Each case is a step in flag syntax, and its canonical form. */
 test.each([
   ["fail: 3", "fail: [3]"],
   ["fail: 3,5", "fail: [3, 5]"],
@@ -132,19 +132,19 @@ test.each([
   ["heal:", "heal: true"],
   ["heal", "heal: true"],
   ["write 2", "write: 2"],
-])("a step %s", async (written, meant) => {
+])("a step can be written as %s", async (written, meant) => {
   const around = (step: string) => read(`servers: 5\nleader: 4\nsteps:\n- ${step}\n`);
   expect(await around(written)).toEqual(await around(meant));
 });
 
-test("a counter beside a zxid, and whom a server follows, are no fields of it", async () => {
+test("a counter next to a zxid, and a leader's sid on a server, are unknown fields", async () => {
   expect(await problemsOf("servers: [{ sid: 1, zxid: 8, counter: 9, epoch: 1 }, { sid: 2, leader: 1 }]", "f")).toEqual([
     expect.stringContaining('unknown field "counter"'),
     expect.stringContaining('unknown field "leader"'),
   ]);
 });
 
-test("names of hosts beside the ids are not read, and a note says so", async () => {
+test("host names and comments on servers are ignored, with a note", async () => {
   const files = { "a.yaml": "servers: [{ host: a, sid: 1 }, { host: b, sid: 2, comment: new }]" };
   expect((await run(["simulate", "a.yaml"], { files })).err).toBe('zk-elect: note: "host" and "comment" are ignored\n');
   expect(await problemsOf("servers: [{ sid: 1, id: 2 }]", "f")).toEqual([
@@ -152,7 +152,7 @@ test("names of hosts beside the ids are not read, and a note says so", async () 
   ]);
 });
 
-test("units of time, and a percentage", async () => {
+test("durations can have units, and loss can be a percentage", async () => {
   const text = "servers: 3\nnetwork: { latency: [1ms, 0.5s], loss: 0.7% }\ntiming: { tickTime: 2s }\n";
   const steps = "leader: 3\nsteps: [{ pause: [3], for: 30s }, { wait: 1 min }, { resume: [3] }]\n";
   expect(await read(text + steps)).toEqual(
@@ -166,7 +166,7 @@ test("units of time, and a percentage", async () => {
   ]);
 });
 
-test("a version stands for the first that does as it", async () => {
+test("a release maps to the first release with the same behaviour", async () => {
   const versions = ["3.6.3", "3.8.4", "3.9.1", "3.8.6", "3.9.2", "3.9.5", "3.10.0"];
   const read3 = async (version: string) => (await read(`servers: 3\nrelease: ${version}`)).release ?? "3.8.0";
   expect(await Promise.all(versions.map(read3))).toEqual([
@@ -177,7 +177,7 @@ test("a version stands for the first that does as it", async () => {
   ]);
 });
 
-test("who starts all servers in one step may have meant one after another: a note says what it is", async () => {
+test("a step that starts all servers gets a note that they start together", async () => {
   const files = { "a.yaml": "servers: 3\nsteps:\n- start: [1, 2, 3]\n", "b.yaml": "servers: 3\nstart: [S1, S2, S3]\n" };
   const note =
     "zk-elect: note: a single start step starts the servers together; to start them in turn, use one step per server or --start 1,2,3\n";
@@ -188,7 +188,7 @@ test("who starts all servers in one step may have meant one after another: a not
   }
 });
 
-test("one step may stand without a list; starts in a row have no form for a step", async () => {
+test("a single step needs no list, and start: '1,2' is rejected as ambiguous", async () => {
   const alone = "servers: 5\nleader: 3\nsteps:\n  fail: [3]\n";
   expect(await read(alone)).toEqual(await read("servers: 5\nleader: 3\nsteps: [{ fail: [3] }]"));
   expect(await problemsOf("servers: 3\nsteps: [{ start: '1,2' }]", "f")).toEqual([
@@ -196,7 +196,7 @@ test("one step may stand without a list; starts in a row have no form for a step
   ]);
 });
 
-test("problems stand where they were written", async () => {
+test("errors in shorthand forms point to the position that the user wrote", async () => {
   expect(await problemsOf('{"sid":1}\n{"sid":2,"zxid":9007199254740993}\n{"sid":"x"}\n', "f")).toEqual([
     'f:2:17: [1].zxid: 9007199254740993 loses precision as a number; write it as a string, "0x20000000000001"',
     'f:3:8: [2].sid: expected a server id, an integer from 0 to 9007199254740991, found "x"',
@@ -225,7 +225,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   role: ["state"],
 };
 
-/** The description as somebody might have written it; `choose` draws one of so many. */
+/** Rewrites a scenario with random shorthand. `choose(n)` returns a random number below n. */
 function byHand(description: object, choose: (count: number) => number): object {
   const one = <T>(...forms: readonly T[]) => forms[choose(forms.length)];
   const written = (value: unknown, field: string, isServer = false): unknown => {
@@ -245,7 +245,7 @@ function byHand(description: object, choose: (count: number) => number): object 
   return written(description, "") as object;
 }
 
-test("whatever the cluster, it means the same as somebody might write it", async () => {
+test("any cluster reads the same when it is written in shorthand", async () => {
   await fc.assert(
     fc.asyncProperty(cluster, fc.infiniteStream(fc.nat(59)), async (any: Cluster, draws) => {
       const description = serializeCluster(any);

@@ -46,7 +46,7 @@ const whole = fc.oneof(
 );
 const damage = fc.record({ at: fc.nat(), cut: fc.nat(20), put: fc.oneof(fc.constantFrom(...snippets), fc.string()) });
 
-test("whatever the text, there is a cluster, or there are problems of one line each, in every language", async () => {
+test("any text gives either a cluster or one-line errors, in every language", async () => {
   await fc.assert(
     fc.asyncProperty(whole, fc.array(damage, { maxLength: 3 }), async (text, damages) => {
       const damaged = damages.reduce((rest, { at, cut, put }) => {

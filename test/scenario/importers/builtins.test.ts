@@ -5,7 +5,7 @@ import { read } from "../helpers.ts";
 import { zookeeperScenarios } from "../zookeeper-scenarios.ts";
 
 describe("built-in scenarios", () => {
-  test("are these", () => {
+  test("the list of ZooKeeper scenarios is complete", () => {
     expect(zookeeperScenarios.map(({ name }) => name)).toEqual([
       "better-vote-in-time",
       "deposed-leader",
@@ -44,23 +44,27 @@ describe("built-in scenarios", () => {
     ]);
   });
 
-  test.each(builtinScenarios())("$name can be read, and printed to be copied", async ({ name, title, text }) => {
+  test.each(builtinScenarios())("$name is valid, and its printed YAML gives the same cluster", async ({
+    name,
+    title,
+    text,
+  }) => {
     const cluster = builtin(name);
     expect(cluster).toEqual(await read(text, `${name}.yaml`));
     expect(cluster?.title).toEqual(title);
     expect(Object.keys(title)).toEqual(["en", "zh-CN", "zh-TW"]);
     expect(cluster?.source).toBeDefined();
-    // Under other protocols chance may decide who leads.
+    // Under other protocols, the leader may be random.
     if (cluster?.protocol === undefined) expect(cluster?.expect).toBeDefined();
     for (const line of text.split("\n")) expect(line.length).toBeLessThanOrEqual(120);
   });
 
-  test("another name is none", () => {
+  test("an unknown name returns undefined", () => {
     expect(builtin("five-server-restar")).toBeUndefined();
     expect(builtinDescription("toString")).toBeUndefined();
   });
 
-  test("five-server-restart", () => {
+  test("five-server-restart has the servers and steps of the articles' example", () => {
     const cluster = builtin("five-server-restart");
     expect(cluster?.servers.map(({ sid, zxid, epoch }) => [sid, zxid, epoch])).toEqual([
       [1, 8n, 1],

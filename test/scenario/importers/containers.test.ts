@@ -15,29 +15,29 @@ const set = (container: object, replicas = 3) => ({
   metadata: { name: "zk" },
   spec: { replicas, template: { spec: { containers: [container] } } },
 });
-/** As most manifests give a pod its id. */
+/** The command with which most manifests derive a pod's id. */
 const command = ["sh", "-c", "ZOO_MY_ID=$(expr $(hostname -s | cut -d- -f2) + 1) /docker-entrypoint.sh zkServer.sh"];
-/** Objects as `kubectl get -o json` writes them. */
+/** Formats objects as `kubectl get -o json` does. */
 const json = (...objects: object[]) => JSON.stringify({ apiVersion: "v1", kind: "List", items: objects }, null, 2);
 
-describe("the ensemble of", () => {
-  test("a docker-compose file", async () => {
+describe("reading an ensemble from a deployment file", () => {
+  test("reads a Compose file", async () => {
     const service = (id: number) =>
       `  zoo${id}:\n    image: zookeeper:3.8\n    environment:\n      ZOO_MY_ID: ${id}\n      ZOO_SERVERS: ${lines}\n`;
     expect(await roles(`version: "3"\nservices:\n${service(1)}${service(2)}`)).toEqual(three);
   });
 
-  test("a Kubernetes set that names its servers", async () => {
+  test("reads a StatefulSet that lists its servers", async () => {
     const env = [{ name: "ZOO_SERVERS", value: "a:2888:3888::1 b:2888:3888::2 c:2888:3888::3" }];
     expect(await roles(json({ kind: "Service" }, set({ image: "bitnami/zookeeper", command, env })))).toEqual(equals);
   });
 
-  test("one that does not, and a file of several documents", async () => {
+  test("reads a StatefulSet without a server list from a multi-document file", async () => {
     const text = `apiVersion: v1\nkind: Service\n---\n${JSON.stringify(set({ image: "zookeeper:3.9" }))}\n`;
     expect(await roles(text)).toEqual(equals);
   });
 
-  test("settings for containers, as variables or as a zoo.cfg", async () => {
+  test("reads a ConfigMap with variables or with a zoo.cfg", async () => {
     expect(await roles(json({ kind: "ConfigMap", data: { ZOO_SERVERS: lines } }))).toEqual(three);
     const config = lines
       .split(" ")
@@ -50,7 +50,7 @@ describe("the ensemble of", () => {
 });
 
 const hosts = "server.1=zk-0.zk:2888:3888;2181 server.2=zk-1.zk:2888:3888;2181 server.3=zk-2.zk:2888:3888;2181";
-/** A docker-compose file of containers with these variables each. */
+/** Builds a Compose file with one container for each set of variables. */
 const compose = (...containers: Readonly<Record<string, string | number>>[]) =>
   `services:\n${containers
     .map(({ image = "zookeeper", ...environment }, at) => {
@@ -69,12 +69,12 @@ const env = [{ name: "ZOO_SERVERS", value: hosts }];
 
 test.each([
   [
-    "an id that two have",
+    "a duplicate id",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }, { ZOO_MY_ID: 2 }),
     "f:4: zoo2 and zoo3 have the same id, 2; give each its own ZOO_MY_ID",
   ],
   [
-    "none, or one for another image, which is 1 for all",
+    "an id variable of another image, so all ids default to 1",
     compose({ image: "bitnami/zookeeper", ZOO_MY_ID: 1 }, { image: "bitnami/zookeeper", ZOO_MY_ID: 2 }),
     "f:3: zoo1 and zoo2 have the same id, 1 (the default if ZOO_SERVER_ID is not set); give each its own ZOO_SERVER_ID",
   ],
@@ -103,7 +103,7 @@ test.each([
     json(set({ image: "zookeeper", command, env }, 5)),
     "f:12: replicas is 5, but the server list names 3 of these pods; make the two numbers match",
   ],
-])("containers are no ensemble with %s", async (_, text, problem) => {
+])("containers are rejected with %s", async (_, text, problem) => {
   expect(await problemsOf(text, "f")).toEqual([problem]);
 });
 
@@ -126,13 +126,13 @@ test.each([
     "S1 and S2 start: S2 becomes the leader.",
     "note: S3 is in the list",
   ],
-])("a server without a container %s", async (_, text, first, note) => {
+])("a note is printed if a server without a container %s", async (_, text, first, note) => {
   const { out, err } = await run(["simulate", "z.yml"], { files: { "z.yml": text } });
   expect(out.split("\n")[0]).toBe(first);
   expect(err).toContain(note);
 });
 
-test("ids that a file beside it gives, and a second ensemble, are nothing to complain of", async () => {
+test("ids from an env_file, and a second ensemble, are accepted", async () => {
   const one = compose({}, {}, {}).replaceAll('"image"', '"env_file":"zoo.env","image"');
   expect(await read(one)).toEqual(await read("servers: 3\ntiming: { tickTime: 2000, initLimit: 5, syncLimit: 2 }"));
   const ids = [{ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }, { ZOO_MY_ID: 3 }];
@@ -140,7 +140,7 @@ test("ids that a file beside it gives, and a second ensemble, are nothing to com
   expect(await problemsOf(compose(...ids, ...others), "f")).toEqual([]);
 });
 
-/** The same set under a policy, with what its readiness probe runs. */
+/** Builds a StatefulSet with the given pod management policy and readiness probe command. */
 const ready = (podManagementPolicy: string | undefined, ...command: string[]) => {
   const { spec, ...others } = set({ image: "zookeeper", readinessProbe: { exec: { command } } });
   return json({ ...others, spec: { ...spec, podManagementPolicy } });
@@ -148,21 +148,21 @@ const ready = (podManagementPolicy: string | undefined, ...command: string[]) =>
 
 test.each([
   [
-    "in order, where a port or ruok is asked",
+    "in order if the probe checks a port or ruok",
     ready("OrderedReady", "sh", "-c", "zookeeper-ready 2181"),
     "2",
     "one after",
   ],
-  ["in order, where nothing is said", ready(undefined, "sh", "-c", "echo ruok | nc localhost 2181"), "2", "one after"],
+  ["in order by default", ready(undefined, "sh", "-c", "echo ruok | nc localhost 2181"), "2", "one after"],
   ["together", ready("Parallel", "zkServer.sh", "status"), "3", ""],
   [
-    "alone, where only a leader makes it ready",
+    "only the first server if the probe needs a leader",
     ready("OrderedReady", "zkServer.sh", "status"),
     "null",
     "only S1 starts",
   ],
   [
-    "alone, by the answer to srvr",
+    "only the first server if the probe checks the mode in srvr",
     ready(undefined, "sh", "-c", "echo srvr | nc localhost 2181 | grep Mode"),
     "null",
     "only S1",
@@ -173,7 +173,7 @@ test.each([
   expect(note === "" ? err === "" : err.includes(note)).toBe(true);
 });
 
-test("flags say otherwise how pods start, and of how many", async () => {
+test("flags override the pod start order and the number of pods", async () => {
   const files = { "z.json": ready("OrderedReady", "true") };
   const first = async (...flags: string[]) =>
     (await run(["simulate", "z.json", ...flags], { files })).out.split("\n")[0];
@@ -182,7 +182,7 @@ test("flags say otherwise how pods start, and of how many", async () => {
   expect(await first("--leader", "3", "--fail", "3")).toBe("Leader S3 fails: S2 becomes the leader.");
 });
 
-test("what an operator makes of its own kinds of objects", async () => {
+test("the custom resources of the Strimzi and Pravega operators are read", async () => {
   const kafka = {
     apiVersion: "kafka.strimzi.io/v1beta2",
     kind: "Kafka",
@@ -193,7 +193,7 @@ test("what an operator makes of its own kinds of objects", async () => {
   expect(await read(json(cluster))).toEqual(await read("servers: 5\nleader: 1"));
 });
 
-test("what has no ensemble in it says so in one line", async () => {
+test("a deployment file without an ensemble gets a one-line error", async () => {
   expect(await problemsOf("services:\n  a:\n    image: zookeeper\n", "f")).toEqual([
     "f: no server.N line; a standalone server holds no election",
   ]);
@@ -205,7 +205,7 @@ test("what has no ensemble in it says so in one line", async () => {
   ]);
 });
 
-test("whatever the servers, those of containers are those of a zoo.cfg", async () => {
+test("any server list in containers gives the same servers as in a zoo.cfg", async () => {
   const server = fc.record({ sid: fc.integer({ min: 1, max: 255 }), role: fc.constantFrom("", ":observer") });
   const servers = fc.uniqueArray(server, { minLength: 2, maxLength: 6, selector: ({ sid }) => sid });
   const layouts = fc.constantFrom(
@@ -223,14 +223,14 @@ test("whatever the servers, those of containers are those of a zoo.cfg", async (
   );
 });
 
-test("a StatefulSet of Kafka, which names ZooKeeper, is none of it", async () => {
+test("a Kafka StatefulSet that mentions ZooKeeper is not read as the ensemble", async () => {
   const set = (name: string, replicas: number) =>
     `apiVersion: apps/v1\nkind: StatefulSet\nmetadata: { name: ${name} }\nspec:\n  replicas: ${replicas}\n  podManagementPolicy: Parallel\n  template: { spec: { containers: [{ image: my/${name}, env: [{ name: CONNECT, value: "zookeeper:2181" }] }] } }\n`;
   const { servers } = await read(`${set("kafka", 2)}---\n${set("zookeeper", 5)}`, "k.yaml");
   expect(servers).toHaveLength(5);
 });
 
-test("a description that speaks of KRaft is one", async () => {
+test("a scenario that mentions KRaft is still read as a scenario", async () => {
   const { servers } = await read(
     "# no controller.quorum.voters: here\ntitle: KAFKA_PROCESS_ROLES\nservers: 3\n",
     "k.yaml",

@@ -6,7 +6,7 @@ import { problemsOf, read } from "../helpers.ts";
 
 const plain = "servers: 5\nleader: 3\nsteps: [{ fail: [3, 5] }]\ntitle: a // b\n";
 
-/** One description, as people have it in editors and programs. */
+/** Each case is the same scenario, copied from a different editor or programming language. */
 test.each([
   [
     "JSON5",
@@ -19,16 +19,16 @@ test.each([
   ["a module", 'export default { servers: 5, leader: 3, steps: [{ fail: [3, 5] }], title: "a // b" }'],
   ["Python", "cluster = {'servers': 5, 'leader': 3, 'steps': [{'fail': [3, 5]}], 'title': 'a // b'}"],
   ["a word processor", "title: a // b\nservers: 5\nleader: 3\nsteps:\n• fail: [3, 5]\n"],
-])("from %s", async (_, text) => {
+])("a scenario is read from %s", async (_, text) => {
   expect(await read(text, "-")).toEqual(await read(plain));
 });
 
-test("None of Python is null", async () => {
+test("Python's None is read as null", async () => {
   expect((await read("{'servers': 3, 'leader': None}", "-")).leader).toBeNull();
 });
 
-describe("one line says what is wrong with", () => {
-  test("TOML and properties", async () => {
+describe("one-line errors for other formats", () => {
+  test("TOML and properties syntax is rejected with a hint to use YAML", async () => {
     const problem = 'f.properties:1:9: "=" after servers; expected YAML syntax, "servers: "';
     expect(await problemsOf("servers = 3\nleader = 2\n", "f.properties")).toEqual([problem]);
     expect(await problemsOf("leader = 3\n[[servers]]\nsid = 1\n", "f")).toEqual([
@@ -36,7 +36,7 @@ describe("one line says what is wrong with", () => {
     ]);
   });
 
-  test("a zoo.cfg with what a server would pass over, or take for a value", async () => {
+  test("a trailing comment and a scenario field in a zoo.cfg are rejected", async () => {
     const config = "tickTime=2000\nserver.1=a:1:2\nserver.2=b:1:2 # the second\nleader=2\n#server.3=c:1:2\n";
     expect(await problemsOf(config, "zoo.cfg")).toEqual([
       "zoo.cfg:3:1: server.2: a comment after a value becomes part of the value; move it to its own line",
@@ -45,7 +45,7 @@ describe("one line says what is wrong with", () => {
   });
 });
 
-/** An object as somebody writes it in a program: names without quotes, commas behind the last, and comments. */
+/** Formats a value as source code: unquoted keys, trailing commas and comments. */
 function inSource(value: unknown, note: string): string {
   if (Array.isArray(value)) return `[${value.map((item) => `${inSource(item, note)},`).join(" ")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
@@ -55,7 +55,7 @@ function inSource(value: unknown, note: string): string {
   return `{ ${fields.join("")} }`;
 }
 
-test("whatever the cluster, a program's object says what JSON does", async () => {
+test("any cluster reads the same from an object literal as from JSON", async () => {
   const begin = fc.constantFrom("", "const cluster = ", "export default ", "module.exports = ", "// ours\n");
   const note = fc.constantFrom("", "// as before", "/* { */");
   await fc.assert(

@@ -25,14 +25,14 @@ test.each([
   ["sid,zxid,role\n1,8,follower\n2,9,follower\n3,9,leader\n\nThe leader crashes.", failed],
   ["服务器1 (1, 8)，服务器2 (2, 9)，服务器3 (3, 9)，其中服务器3是Leader，突然宕机，请问谁是新的Leader？", failed],
   [`${list} leader. S3 crashes. Who leads?`, failed],
-  // Of a server that was named last.
+  // "It" refers to the server that was named last.
   [`${list} leader. S2 crashes. After it crashes, who is the leader?`, `${led}steps: [{ fail: [2] }]`],
   [`${list} leader. S3 and S1 both fail`, `${led}steps: [{ fail: [3, 1] }]`],
   [`${list} leader. S1 fails. Then S3 fails.`, `${led}steps: [{ fail: [1] }, { fail: [3] }]`],
   [`${list}. S2 is down, who wins?`, `${plain}steps: [{ start: [1, 3] }]`],
-  // Who is told of nowhere else is one of the list.
+  // A server that has only a state is still part of the list.
   ["S1 zxid=8\nS2 zxid=9\nS3 zxid=9 leader\nS4 zxid=9\nS5 down\nS3 crashes", undefined],
-])("%j", async (text, meant) => {
+])("a server list with sentences is read: %j", async (text, meant) => {
   const whole =
     "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 9 }, { sid: 3, zxid: 9 }, { sid: 4, zxid: 9 }, { sid: 5, zxid: 9 }]\nleader: 3\nsteps: [{ fail: [5] }, { fail: [3] }]";
   expect(await read(text, "-")).toEqual(await read(meant ?? whole));
@@ -50,7 +50,7 @@ test.each([
   "Two of the servers crash.",
   "S3 is the leader. S3 crashes. S3 is up. S2 crashes.",
   Array.from({ length: 60 }, (_, at) => `server ${at + 1}`).join(" and "),
-])("%j changes more than is understood, and is not passed over", async (question) => {
+])("a sentence that is not fully understood is rejected: %j", async (question) => {
   expect(await problemsOf(`${list}. ${question}`, "f")).toHaveLength(1);
 });
 
@@ -116,7 +116,7 @@ test.each([
     "5台服务器，ZXID分别为1、2、3、4、5，Leader是5号，5号宕机，3秒后恢复",
     "--servers 5 --zxid 1,2,3,4,5 --leader 5 --fail 5 --restart 5",
   ],
-])("a question in words is run, and told how it was read: %s", async (stdin, flags) => {
+])("a question in prose is simulated, with a note that shows the flags: %s", async (stdin, flags) => {
   const { code, err, out } = await run(["simulate", "-"], { stdin });
   expect(err).toContain(`zk-elect: note: read as: zk-elect simulate ${flags}\n`);
   expect(code).toBe(0);
@@ -134,14 +134,14 @@ test.each([
   ["sid,zxid\n1,8\n2,9\n3,9\n服务器3是leader。leader宕机后谁当选？", 2],
   [`${table}Server 3 starts last.`, 2],
   [`${table}Server 3 is cut off from the others`, 2],
-  // Who is down is not always in the list, and counts all the same.
+  // Servers that are down count for the quorum even if the list omits them.
   ["The ensemble has 5 servers; 3, 4 and 5 are down\nS1 (1, 8), S2 (2, 9)", null],
   [`${table}集群共有5台服务器`, 3],
   ["5台服务器：(3, 9), (4, 8), (5, 8)", 3],
   ["Server 2 has failed: (1, 8), (2, 8), (3, 7)", 1],
   [`${table}\nleader: 1`, 1],
   [`${table}\nServer 4 was the leader and has crashed.`, 3],
-])("what is said beside a list is not passed over: %j", async (stdin, leader) => {
+])("sentences next to a list affect the result: %j", async (stdin, leader) => {
   const { out } = await run(["simulate", "-", "--json"], { stdin });
   expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").leader).toBe(leader);
 });
@@ -150,7 +150,7 @@ test.each([
   "Server 3 explodes.",
   "The rack of server 3 loses its power.",
   "The network is down between them.",
-])("%j beside a table is refused by its name, not passed over", async (sentence) => {
+])("%j next to a table is rejected and quoted", async (sentence) => {
   expect(await problemsOf(`${table}\n${sentence}`, "f")).toEqual([
     expect.stringMatching(new RegExp(`^f:7:1: "${sentence}" is not understood; reword it`)),
   ]);
@@ -170,14 +170,14 @@ const rules = [
   "奇数台服务器最合适，例如3台、5台。",
 ];
 
-test.each(rules)("what holds for every election says nothing of this one: %s", async (rule) => {
+test.each(rules)("a general statement about elections does not change the scenario: %s", async (rule) => {
   const known = await read(plain);
   expect(await read(`${rule}\n\n${table}`)).toEqual(known);
   expect(await read(`${table}\n${rule}`)).toEqual(known);
   expect(await read(`${list}. ${rule}`)).toEqual(known);
 });
 
-test("a rule says what happens to a leader where it is asked who follows", async () => {
+test("a general statement supplies the leader's crash only if the text asks a question", async () => {
   const text = `${list} leader. ${rules[0]}`;
   expect(await read(text)).toEqual(await read(led));
   expect(await read(`${text} Who is it?`)).toEqual(await read(failed));
@@ -187,11 +187,11 @@ test.each([
   "After the election the leader fails.",
   "所有服务器启动后，leader 宕机。",
   "More than half of the servers crash.",
-])("%j is no rule", async (event) => {
+])("%j is not treated as a general statement", async (event) => {
   expect(await problemsOf(`${table}\n${event}`, "f")).toHaveLength(1);
 });
 
-test("a text that says more than is read is refused where that begins", async () => {
+test("a text with more than 200 statements is rejected", async () => {
   const story = Array.from({ length: 101 }, () => "S3 fails.\nS3 restarts.").join("\n");
   const problem = "has more than 200 statements about the servers";
   expect(await problemsOf(`${table}S3 is the leader.\n${story}`, "f")).toEqual([expect.stringContaining(problem)]);
@@ -210,7 +210,7 @@ test.each([
     "group.1=1:2\ngroup.2=3\nweight.3=5\n",
     "servers: [{ sid: 1, group: 1 }, { sid: 2, group: 1 }, { sid: 3, group: 2, weight: 5 }]\ntiming: { tickTime: 3000 }",
   ],
-])("servers are read as people write them: %j", async (text, meant) => {
+])("informal server lists are read: %j", async (text, meant) => {
   expect(await read(text, "-")).toEqual(await read(meant));
 });
 
@@ -223,13 +223,13 @@ test.each([
     "Three servers. (1) Server 2 starts, and votes for itself. (2) Server 1 starts: both vote for 2, which has a majority. (3) Server 3 starts, and follows server 2. Then server 2 crashes.",
     "--servers 3 --start 2,1,3 --fail 2",
   ],
-])("a start that is told step by step is run so: %s", async (stdin, flags) => {
+])("a step-by-step narrative starts the servers in that order: %s", async (stdin, flags) => {
   const { err, out } = await run(["simulate", "-"], { stdin });
   expect(err).toContain(`read as: zk-elect simulate ${flags}\n`);
   expect(out).toBe((await run(["simulate", ...flags.split(" ")])).out);
 });
 
-test("votes of three numbers without a heading are told how they were read", async () => {
+test("three-number votes without a heading get a note about the assumed order", async () => {
   const noted = async (stdin: string) => (await run(["simulate", "-"], { stdin })).err;
   expect(await noted("(1, 8, 1), (1, 9, 2), (1, 9, 3)")).toContain("(1, 8, 1) is read as (epoch, zxid, sid);");
   expect(await noted("S1 (1, 8, 2), S2 (2, 9, 2), S3 (3, 9, 2)")).toContain("is read as (sid, zxid, epoch);");
@@ -241,7 +241,7 @@ test("an event that does not name its servers is refused", async () => {
   expect(await problemsOf(`${list} leader. Two followers crash.`, "f")).toEqual([`f:1:41: ${which}`]);
 });
 
-test("a sentence is named that keeps a list from being read", async () => {
+test("the error quotes the sentence that prevents a list from being read", async () => {
   expect(await problemsOf(`${list}. Server 3 is a bit slow today.`, "f")).toEqual([
     expect.stringMatching(/^f:1:34: "Server 3 is a bit slow today." is not understood/),
   ]);
@@ -253,7 +253,7 @@ test.each([
   "选举结果：S3 成为 Leader，S1、S2 成为 Follower。",
   "服务器3票数过半，于是它是 Leader，服务器1、2是 Follower。",
   "The winner is S3.",
-])("who is named behind the leader does not lead: %s", async (outcome) => {
+])("servers named after the word leader do not become the leader: %s", async (outcome) => {
   for (const text of [`${table}\n${outcome}`, `${list}. ${outcome}`]) {
     const { out } = await run(["simulate", "-", "--json"], { stdin: text });
     expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").leader).toBe(3);
@@ -286,7 +286,7 @@ test.each([
   "5号宕机，接着是3号。",
   "5号先宕机，然后是leader。",
   "leader没了。",
-])("a leader that fails in other words is no longer the leader: %s", async (event) => {
+])("other wordings of a leader's crash are understood: %s", async (event) => {
   const text = /\p{Script=Han}/u.test(event) ? led5InChinese : led5;
   expect(await leaderOf(`${text} ${event}`)).toBe(2);
 });
@@ -301,7 +301,7 @@ test.each([
   "leader炸了。",
   "3号着火了。",
   "3号差点宕机。",
-])("what happens to a leader in unknown words is refused: %s", async (event) => {
+])("an event in unknown words is rejected: %s", async (event) => {
   const text = /\p{Script=Han}/u.test(event) ? led5InChinese : led5;
   expect(await leaderOf(`${text} ${event}`)).toBeUndefined();
   expect(await leaderOf(`S1 (1, 6), S2 (2, 6), S3 (3, 6). S3 is the leader. ${event}`)).toBeUndefined();
@@ -318,20 +318,20 @@ test.each([
   "还剩3台服务器，超过半数。",
   "服务器4的数据较旧。",
   "触发新一轮选举。",
-])("what follows by itself is passed over: %s", async (talk) => {
+])("a statement that only repeats a consequence is ignored: %s", async (talk) => {
   expect(await leaderOf(`${led5} Servers 3 and 5 crash. ${talk}`)).toBe(2);
   const list = "S1 (1, 6), S2 (2, 6), S3 (3, 6), S4 (4, 5), S5 (5, 5)";
   expect(await leaderOf(`${list}. S3 is the leader. Servers 3 and 5 crash. ${talk}`)).toBe(2);
 });
 
 test.each([
-  ["who takes part", "5 servers with zxids 9, 8, 8, 7, 7. Only servers 2 to 5 take part in the election."],
+  ["a list of participants", "5 servers with zxids 9, 8, 8, 7, 7. Only servers 2 to 5 take part in the election."],
   ["all but one", "5 servers with zxids 9, 8, 8, 7, 7. All servers except server 1 start."],
   ["all but one, in Chinese", "5台服务器的ZXID分别为9、8、8、7、7，除了服务器1都启动了。"],
-  ["only who does not lead is left", `${led5} Servers 4 and 5 are left.`],
-  ["newer data of which nothing is known", "5 servers, leader 3. Server 3 crashes. Server 1 has newer data."],
-  ["a zxid of one that is not named", `${led5} Its zxid is 9.`],
-])("what does not follow is refused: %s", async (_, text) => {
+  ["only followers are left", `${led5} Servers 4 and 5 are left.`],
+  ["newer data without zxids", "5 servers, leader 3. Server 3 crashes. Server 1 has newer data."],
+  ["a zxid without a server", `${led5} Its zxid is 9.`],
+])("a statement that flags cannot express is rejected: %s", async (_, text) => {
   expect(await leaderOf(text)).toBeUndefined();
 });
 
@@ -386,7 +386,7 @@ test.each([
     3,
     "（1）服务器1启动\n服务器1投自己一票，不够半数（3票），状态保持LOOKING。\n（2）服务器2启动\n投票结果：服务器1为0票，服务器2为2票。\n（3）服务器3启动\n服务器1、2改投服务器3，服务器3当选Leader。\n（4）服务器4启动\n结果：服务器3为3票，服务器4为1票。\n（5）服务器5启动\n与服务器4一样投票给3。",
   ],
-])("an exercise as it is pasted elects server %i: %s", async (leader, text) => {
+])("a pasted exercise elects server %i: %s", async (leader, text) => {
   expect(await leaderOf(text)).toBe(leader);
 });
 
@@ -394,15 +394,15 @@ test.each([
   ["words without an end", "server "],
   ["signs", "a;"],
   ["empty lines", "x\n\n\n"],
-  ["Chinese without a sign", "服务器"],
+  ["Chinese without punctuation", "服务器"],
   ["questions", "Who leads? "],
-])("a long text is not read for long: %s", { timeout: 20_000 }, async (_, unit) => {
+])("a very long text is rejected: %s", { timeout: 20_000 }, async (_, unit) => {
   const repeated = (length: number) => unit.repeat(length / unit.length);
   expect(await problemsOf(repeated(30_000), "f")).toHaveLength(1);
   expect(await problemsOf(repeated(400_000), "f")).toEqual([expect.stringContaining("more than 100000 characters")]);
 });
 
-test("a line beside a table that is too long to be read is refused", async () => {
+test("an overlong line next to a table is rejected", async () => {
   expect(await problemsOf(`${table}\n${"word ".repeat(300)}`, "f")).toEqual([
     expect.stringContaining("is not understood"),
   ]);

@@ -89,10 +89,10 @@ describe("the same cluster from every format", () => {
     ["YAML from standard input", yaml, "-"],
     ["YAML with CRLF and a byte order mark", `\ufeff${yaml.replaceAll("\n", "\r\n")}`, "-"],
     ["JSON", json, "cluster.json"],
-    ["JSON that is not named so", `\ufeff\n${json}`, "-"],
+    ["JSON without a .json extension", `\ufeff\n${json}`, "-"],
     ["JSON over many lines", JSON.stringify(JSON.parse(json), null, 2), "cluster.yaml"],
     ["YAML in braces", "{ servers: [{ sid: 1 }] }".replace("{ servers: [{ sid: 1 }] }", yamlInBraces()), "-"],
-  ])("%s", async (_, text, file) => {
+  ])("%s gives the expected cluster", async (_, text, file) => {
     expect(await read(text, file)).toEqual(cluster);
   });
 });
@@ -103,7 +103,7 @@ function yamlInBraces(): string {
 }
 
 describe("defaults", () => {
-  test("a number of servers: sids from 1, all start at once", async () => {
+  test("a server count gives sids from 1, and all servers start together", async () => {
     const { servers, leader, steps } = await read("servers: 3");
     expect(servers).toEqual(
       [1, 2, 3].map((sid) => ({ sid, zxid: 0n, epoch: 0, acceptedEpoch: 0, electionEpoch: 0, role: "participant" })),
@@ -112,26 +112,26 @@ describe("defaults", () => {
     expect(steps).toEqual([{ action: { kind: "start", sids: [1, 2, 3] } }]);
   });
 
-  test("steps that start nobody come after the start of all", async () => {
+  test("all servers start first if no step starts any", async () => {
     expect((await read("servers: 2\nsteps: [{ fail: [2] }]")).steps).toEqual([
       { action: { kind: "start", sids: [1, 2] } },
       { action: { kind: "fail", sids: [2] } },
     ]);
   });
 
-  test("a server that no start step names stays down; with a leader in office it is up", async () => {
+  test("a server without a start step stays down, unless there is an initial leader", async () => {
     expect((await read("servers: 3\nsteps: [{ start: [2] }]")).steps).toHaveLength(1);
     expect((await read("servers: 3\nleader: 1\nsteps: [{ start: [2] }, { fail: [3] }]")).steps).toHaveLength(2);
     expect((await read("servers: 3\nleader: 1")).steps).toEqual([]);
   });
 
-  test("the epoch is the server's, else the cluster's, else the zxid's", async () => {
+  test("the epoch comes from the server, then the scenario, then the zxid", async () => {
     const list = '[{ sid: 1, zxid: "3:9" }, { sid: 2, zxid: "3:9", epoch: 5 }]';
     expect((await read(`servers: ${list}`)).servers.map(({ epoch }) => epoch)).toEqual([3, 5]);
     expect((await read(`servers: ${list}\nepoch: 4`)).servers.map(({ epoch }) => epoch)).toEqual([4, 5]);
   });
 
-  test("weights are 1 where there are groups, absent where there are none", async () => {
+  test("weights default to 1 with groups, and are absent without groups", async () => {
     const groups = "servers: [{ sid: 1, group: 1 }, { sid: 2, group: 2, weight: 0 }, { sid: 3, role: observer }]";
     expect((await read(groups)).servers.map(({ weight, group }) => [weight, group])).toEqual([
       [1, 1],
@@ -140,22 +140,22 @@ describe("defaults", () => {
     ]);
   });
 
-  test("a paused server may fail, and come back", async () => {
+  test("a paused server can crash and restart", async () => {
     const text = "servers: 3\nsteps: [{ pause: [3] }, { fail: [3] }, { restart: [3] }]\nexpect: { leader: 3 }";
     expect((await read(text)).expect).toEqual({ leader: 3 });
   });
 
-  test("64 bits are exact in YAML", async () => {
+  test("64-bit zxids are exact in YAML", async () => {
     const text = "servers: [{ sid: 1, zxid: 18446744073709551615 }, { sid: 2, zxid: 9007199254740993 }]";
     expect((await read(text)).servers.map(({ zxid }) => zxid)).toEqual([2n ** 64n - 1n, 9007199254740993n]);
   });
 
-  test("text is one line that cannot steer a terminal", async () => {
+  test("title and source become one line without control characters", async () => {
     const { title, source } = await read('servers: 1\ntitle: "\\e[31mred\\n  text "\nsource: |\n  two\n  lines\n');
     expect([title, source]).toEqual(["red text", "two lines"]);
   });
 
-  test("aliases and merge keys", async () => {
+  test("YAML aliases and merge keys are supported", async () => {
     const text = "servers:\n- &one { sid: 1, zxid: 8 }\n- { <<: *one, sid: 2 }\n";
     expect((await read(text)).servers.map(({ sid, zxid }) => [sid, zxid])).toEqual([
       [1, 8n],
@@ -165,7 +165,7 @@ describe("defaults", () => {
 });
 
 describe("history", () => {
-  test("a log says the zxid, and the zxid the epoch", async () => {
+  test("a log determines the zxid, and the zxid determines the epoch", async () => {
     const text = 'servers: [{ sid: 1, log: ["1:8", "0x200000001", 8589934594] }, { sid: 2, log: [1, 2], epoch: 4 }]';
     const [first, second] = (await read(text)).servers;
     expect(first).toMatchObject({ zxid: (2n << 32n) + 2n, epoch: 2, acceptedEpoch: 2 });
@@ -173,11 +173,11 @@ describe("history", () => {
     expect(second).toMatchObject({ zxid: 2n, log: [1n, 2n], epoch: 4, acceptedEpoch: 4 });
   });
 
-  test("a zxid beside the log says the same", async () => {
+  test("a zxid that matches the end of the log is accepted", async () => {
     expect((await read('servers: [{ sid: 1, log: ["1:1"], zxid: "0x100000001" }]')).servers[0]?.log).toHaveLength(1);
   });
 
-  test("an epoch may be accepted before it is served in", async () => {
+  test("acceptedEpoch may be higher than epoch, and defaults to it", async () => {
     const text = "servers: [{ sid: 1, acceptedEpoch: 3 }, { sid: 2, epoch: 2 }, { sid: 3 }]\nepoch: 1";
     expect((await read(text)).servers.map(({ acceptedEpoch }) => acceptedEpoch)).toEqual([3, 2, 1]);
   });
@@ -187,14 +187,14 @@ describe("history", () => {
     ['{ sid: 1, zxid: "1:8", snapshot: 0 }', 0n],
     ['{ sid: 1, log: ["1:7", "1:8"], snapshot: "1:6" }', 0x100000006n],
     ['{ sid: 1, log: ["1:7", "1:8"], snapshot: "1:7" }', 0x100000007n],
-    // What was the last of the epoch before, nothing here says.
+    // The last zxid of the previous epoch is unknown, so no gap is reported.
     ['{ sid: 1, log: ["2:1"], snapshot: "1:900" }', 0x100000384n],
     ['{ sid: 1, log: ["1:1"], snapshot: "1:0" }', 0x100000000n],
-  ])("a snapshot: %s", async (server, snapshot) => {
+  ])("a consistent snapshot is accepted: %s", async (server, snapshot) => {
     expect((await read(`servers: [${server}]`)).servers[0]?.snapshot).toBe(snapshot);
   });
 
-  test("nothing is said of history unless it is given", async () => {
+  test("history fields are absent unless they are given", async () => {
     const { servers, committed, commitLogCount } = await read("servers: 1");
     expect([Object.keys(servers[0] ?? {}), committed, commitLogCount]).toEqual([
       ["sid", "zxid", "epoch", "acceptedEpoch", "electionEpoch", "role"],
@@ -207,12 +207,12 @@ describe("history", () => {
     ["a server's zxid", '[{ sid: 1, zxid: "1:8" }, { sid: 2, zxid: "1:7" }]', "1:7"],
     ["its log", '[{ sid: 1, zxid: "1:7" }, { sid: 2, log: ["1:7", "1:8"] }]', "1:7"],
     ["what comes before its log", '[{ sid: 1, log: ["1:8"] }, { sid: 2, log: ["1:7", "1:8"] }]', "1:3"],
-  ])("what is committed is in %s", async (_, servers, zxid) => {
+  ])("the committed zxid can be found through %s", async (_, servers, zxid) => {
     const { committed } = await read(`servers: ${servers}\ncommitted: "${zxid}"\ncommitLogCount: 0`);
     expect(committed).toBe((1n << 32n) + BigInt(zxid.slice(2)));
   });
 
-  test("a write that reaches all, only some, or only the leader", async () => {
+  test("a write can reach all servers, some servers, or only the leader", async () => {
     const writes = ["{ n: 3 }", "{ n: 2, reach: [3] }", "{ n: 1, reach: [] }, for: 5"];
     const text = `servers: 3\nsteps: [${writes.map((write) => `{ write: ${write} }`).join(", ")}]`;
     expect((await read(text)).steps.slice(1)).toEqual([
@@ -223,10 +223,10 @@ describe("history", () => {
   });
 });
 
-describe("what is no description", () => {
+describe("input that is not a scenario", () => {
   test.each([
     ["an empty file", "", "is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
-    ["blanks", " \r\n\t\n", "is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
+    ["only whitespace", " \r\n\t\n", "is empty; expected a scenario (JSON, YAML or zoo.cfg)"],
     [
       "a trace",
       '{"type":"trace","version":1,"source":"simulation"}\n{"type":"step"}\n',
@@ -247,7 +247,7 @@ describe("what is no description", () => {
       `servers: 3 # ${"x".repeat(5_000_000)}`,
       "has more than 5000000 characters, too many for a scenario",
     ],
-  ])("%s", async (_, text, message) => {
+  ])("%s is rejected", async (_, text, message) => {
     expect(await problemsOf(text, "input")).toEqual([`input: ${message}`]);
   });
 });

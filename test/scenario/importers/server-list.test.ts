@@ -6,7 +6,7 @@ const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 4, zxi
 const withEpochs =
   "servers: [{ sid: 1, zxid: 8, epoch: 1 }, { sid: 2, zxid: 8, epoch: 1 }, { sid: 4, zxid: 7, epoch: 1 }]\n";
 
-/** Servers that have a line each. */
+/** Each case has one server per line. */
 test.each([
   ["SID=1 ZXID=8\nSID=2 ZXID=8\nSID=4 ZXID=7\n", plain],
   ["myid: 1, zxid: 0x8\nmyid: 2, zxid: 0x8\nmyid: 4, zxid: 0x7\n", plain],
@@ -24,51 +24,51 @@ test.each([
   ["Node 1 (zxid 8)\nNode 2 (zxid 8)\nNode 4 (zxid 7)\n", plain],
   ["zk7: myid=1, zxid=8\nzk8: myid=2, zxid=8\nzk9: myid=4, zxid=7\n", plain],
   ["Server 1: zxid = 8 (leader)\nServer 2: zxid = 8\nServer 4: zxid = 7\n", `${plain}leader: 1\n`],
-  // The names of the columns in brackets, or a cell a line.
+  // Column names in brackets, or one cell per line.
   ["(SID, ZXID)\n(1, 8)\n(2, 8)\n(4, 7)\n", plain],
   ["| (EPOCH, ZXID, SID) |\n|---|\n| (1, 8, 1) |\n| (1, 8, 2) |\n| (1, 7, 4) |\n", withEpochs],
   ["服务器\nZXID\nEPOCH\nS1\n8\n1\nS2\n8\n1\nS4\n7\n1\n", withEpochs],
   ["Name\n\nmyid\n\nzxid\n\na\n\n1\n\n8\n\nb\n\n2\n\n8\n\nc\n\n4\n\n7\n", plain],
-])("%j", async (text, meant) => {
+])("a list with one server per line is read: %j", async (text, meant) => {
   expect(await read(text, "-")).toEqual(await read(meant));
 });
 
-test("of numbers in brackets it must be clear which is which", async () => {
+test("numbers in brackets are rejected if their order is ambiguous", async () => {
   expect(await problemsOf("S1: (7, 8, 1)\nS2: (7, 8, 1)\n", "f")).toEqual([
     'f:1:1: expected a header row, such as (epoch, zxid, sid), found "S1: (7, 8, 1)"',
   ]);
   expect(await problemsOf("S1: (2, 8)\nS2: (2, 8)\n", "f")).toHaveLength(1);
 });
 
-test("a problem has its line, and what is no server is not passed over", async () => {
+test("errors have a line number, and unparsed text is rejected", async () => {
   expect(await problemsOf("sid=1 zxid=8\nsid=1 zxid=9\n", "f")).toEqual(["f:2:1: sid 1 is taken by line 1"]);
   expect(await problemsOf("sid=1 zxid=8\nsid=2 zxid=9 maybe\n", "f")).toHaveLength(1);
   expect(await problemsOf("sid=1 zxid=8\nand then?\nsid=2 zxid=9\n", "f")).toHaveLength(1);
 });
 
-/** Servers as articles and chats have them, each time the same. */
+/** Each case is the same list, as it appears in articles and chats. */
 test.each([
   "S1 (1, 8), S2 (2, 8) and S4 (4, 0x7)",
   "第一次投票：\nServer1：（1，8）\nServer2：（2，8）\nServer4：（4，7）\n",
   "myid=1 zxid=0x8\nmyid=2 zxid=0x8\nmyid=4 zxid=0x7\n",
   "服务器1：zxid 8\n服务器2：zxid 8\n服务器4：zxid 7\n",
   "- zk1: 0x8\n- zk2: 0x8\n- zk4: 0x7\n",
-])("%j", async (text) => {
+])("an informal server list is read: %j", async (text) => {
   expect(await read(text, "-")).toEqual(
     await read("servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 4, zxid: 7 }]"),
   );
 });
 
 test.each([
-  // Votes for another, addresses, and what would be lost.
+  // Votes for another server, addresses, and a single entry are not server lists.
   "Server1: (2, 8)\nServer2: (2, 8)\n",
   "zk1:2181,zk2:2181",
   "S1 (1, 8)",
-])("%j says no more than it seems to, and is refused", async (text) => {
+])("%j is rejected as a server list", async (text) => {
   expect(await problemsOf(text, "f")).not.toEqual([]);
 });
 
-test("a description is none, however few words it has", async () => {
+test("a short YAML scenario is not mistaken for a server list", async () => {
   const last = async (text: string) => (await read(text, "-")).servers.at(-1);
   expect(await last("- { sid: 1, zxid: 8 }\n- { sid: 2, zxid: 8, role: observer }\n")).toMatchObject({
     role: "observer",
@@ -76,11 +76,11 @@ test("a description is none, however few words it has", async () => {
   expect(await last("servers:\n- sid: 1\n  zxid: 8\n- sid: 2\n  zxid: 8\n  epoch: 3\n")).toMatchObject({ epoch: 3 });
 });
 
-test("a sid twice stands where it was written", async () => {
+test("a duplicate sid is reported at its position", async () => {
   expect(await problemsOf("S1 (1, 8)\nS1 (1, 9)\n", "f")).toEqual(["f:2:1: sid 1 is taken by line 1"]);
 });
 
-test("whatever the servers and the signs between them, none is lost and none has another zxid", async () => {
+test("any servers with any separator keep their sids and zxids", async () => {
   const server = fc.record({ sid: fc.nat(99), zxid: fc.bigInt(0n, 2n ** 64n - 1n) });
   const servers = fc.uniqueArray(server, { minLength: 2, maxLength: 6, selector: ({ sid }) => sid });
   const form = fc.constantFrom(
@@ -98,7 +98,7 @@ test("whatever the servers and the signs between them, none is lost and none has
   );
 });
 
-/** The leader has failed, and S5 with it: in a line each, and all in one. */
+/** The expected scenario for the cases below: leader S3 and S5 crash. */
 const down =
   "servers: [{sid: 1, zxid: 8}, {sid: 2, zxid: 8}, {sid: 3, zxid: 8}, {sid: 5, zxid: 7}]\nleader: 3\nsteps: [{fail: [3, 5]}]\n";
 test.each([
@@ -113,7 +113,7 @@ test.each([
   "A(zxid=8) B(zxid=8) C(zxid=8, leader, down) E(zxid=7, down)",
   "S1: zxid=8\nS2: zxid=8\nS3: zxid=8 (leader, down)\nS5: zxid=7 (down)\n",
   "server.1 mode: follower zxid: 8\nserver.2 mode: follower zxid: 8\nserver.3 mode: leader zxid: 8, down\nserver.5 zxid: 7 down\n",
-])("%j says who leads and who is down", async (text) => {
+])("the leader and the crashed servers are read from %j", async (text) => {
   expect(await read(text, "-")).toEqual(await read(down));
 });
 
@@ -122,7 +122,7 @@ test.each([
   ["S1 (1, 8), S2 (2, 8) state=foo", "1:28", "foo"],
   ["S1 (1, 8) not up; S2 (2, 8); S3 (3, 8)", "1:11", "not up"],
   ["S1: zxid=8\nS2: zxid=8 (old leader)\n", "2:13", "old leader"],
-])("what %j says and nobody understands is named", async (text, place, found) => {
+])("the error quotes the unknown words in %j", async (text, place, found) => {
   const expected = "participant, observer, leader, follower, up or down";
   expect(await problemsOf(text, "f")).toEqual([`f:${place}: expected ${expected}, found "${found}"`]);
 });

@@ -14,7 +14,7 @@ const rows = [
 const withCells = (join: (cells: readonly string[]) => string, end = "\n") =>
   rows.map((row) => join(row) + end).join("");
 
-/** One table, as programs save it and people copy it. */
+/** Each case is the same table, as saved by a different program or pasted by a user. */
 test.each([
   ["CSV", withCells((cells) => cells.join(","))],
   [
@@ -31,16 +31,13 @@ test.each([
     "## Servers\n\n| sid | **zxid** | role |\n|:---|---:|---|\n| 1 | `8` | |\n| 2 | 8 | |\n| 3 | 7 | observer |\n\nWho leads?\n",
   ],
   ["drawn", "┌───┬──┐\n│sid│zxid│role│\n├───┼──┤\n│ 1 │ 8 │\n│ 2 │ 8 │\n│ 3 │ 7 │observer│\n└───┴──┘\n"],
-  ["with blanks", "sid  zxid  role\n1    8\n2    8\n3    7     observer\n"],
+  ["separated by spaces", "sid  zxid  role\n1    8\n2    8\n3    7     observer\n"],
   ["with Chinese names", "服务器 ID(myid),事务 ID(zxid),角色\nS1,8,跟随者\nS2,8,跟随者\nS3,7,观察者\n"],
+  ["with host names and ids", "server,myid,state,zxid\nzk9,1,LOOKING,8\nzk8,2,LOOKING,8\nzk7,3,OBSERVING,7\n"],
+  ["with full-width characters", "sid，zxid，role\n１，８，\n２，８，\n３，７，observer\n"],
+  ["in wiki markup", "||sid||zxid||role||\n|1|8| |\n|2|8| |\n|3|7|observer|\n"],
   [
-    "with names of hosts beside the ids",
-    "server,myid,state,zxid\nzk9,1,LOOKING,8\nzk8,2,LOOKING,8\nzk7,3,OBSERVING,7\n",
-  ],
-  ["with the signs of a Chinese keyboard", "sid，zxid，role\n１，８，\n２，８，\n３，７，observer\n"],
-  ["of a wiki", "||sid||zxid||role||\n|1|8| |\n|2|8| |\n|3|7|observer|\n"],
-  [
-    "of a web page",
+    "in HTML",
     "<html><h1>My cluster</h1>\n<table><tr><th>sid\n</th><th><b>zxid</b></th><th>role</th></tr>\n<tr><td>1<td>8</td><td>&nbsp;</td></tr><tr><td>2</td><td>8</td></tr>\n<tr><td>3</td><td>7</td><td>observer</td></tr></table></html>\n",
   ],
   [
@@ -48,17 +45,20 @@ test.each([
     "| | S1 | S2 | S3 |\n|---|---|---|---|\n| zxid | 8 | 8 | 7 |\n| role | | | observer |\n",
   ],
   ["with a sum below it", "server\tsid\tzxid\trole\na\t1\t8\nb\t2\t8\nc\t3\t7\tobserver\nTotal\t6\t23\n"],
-  ["with a row for several", "| sid | zxid | role |\n|---|---|---|\n| S1、S2 | 8 |\n| S3 | 7 | observer |\n"],
-  ["of observers", "sid,zxid,Observer\n1,8,no\n2,8,no\n3,7,yes\n"],
-  ["of voters", "| 服务器 | zxid | 是否有投票权 |\n|--|--|--|\n| 1号 | 8 | 是 |\n| 2号 | 8 | 是 |\n| 3号 | 7 | 否 |\n"],
+  ["with several servers in one row", "| sid | zxid | role |\n|---|---|---|\n| S1、S2 | 8 |\n| S3 | 7 | observer |\n"],
+  ["with an observer column", "sid,zxid,Observer\n1,8,no\n2,8,no\n3,7,yes\n"],
+  [
+    "with a voter column",
+    "| 服务器 | zxid | 是否有投票权 |\n|--|--|--|\n| 1号 | 8 | 是 |\n| 2号 | 8 | 是 |\n| 3号 | 7 | 否 |\n",
+  ],
   ["with comments", "# sid zxid role\n1 8\n#1 9\n2 8\n3 7 observer\n"],
   ["with ideographic spaces", "服务器ID　事务ID　角色\n1　8\n2　8\n3　7　观察者\n"],
   ["with addresses", "server,zxid,role\nzk1.example.com,8,\nzk2:2181,8,\nzk-3.zk.default.svc:2181,7,observer\n"],
-])("a table %s", async (_, text) => {
+])("a table is read: %s", async (_, text) => {
   expect(await read(text, "-")).toEqual(await read(plain));
 });
 
-test("numbers as spreadsheets show them", async () => {
+test("numbers in spreadsheet formats are parsed, unless digits are lost", async () => {
   const text = 'sid;zxid\n1.0;"4,294,967,304"\n2.0;4.294967304E+09\n３;4 294 967 304\nzk-4;4.294.967.304\n';
   expect((await read(text)).servers.map(({ sid, zxid }) => [sid, zxid])).toEqual(
     [1, 2, 3, 4].map((sid) => [sid, 4294967304n]),
@@ -73,26 +73,26 @@ test("numbers as spreadsheets show them", async () => {
   ]);
 });
 
-test("the logical clock is a column, whatever it is called", async () => {
+test("the electionEpoch column is recognized under its aliases", async () => {
   const meant = await read("servers: [{ sid: 1, zxid: 8, electionEpoch: 5 }, { sid: 2, zxid: 7, electionEpoch: 6 }]");
   for (const name of ["Logical clock", "选举轮次", "n.round", "electionEpoch"]) {
     expect(await read(`sid,zxid,${name}\n1,8,5\n2,7,6\n`)).toEqual(meant);
   }
 });
 
-test("columns of something else are named, and do no harm", async () => {
+test("unrelated columns are ignored, with a note", async () => {
   const files = { "a.csv": "sid,host,zxid,Remarks\n1,a,8,old\n2,b,7,\n3,c,7,\n", "b.csv": "sid,zxid\n1,8\n2,7\n3,7\n" };
   const { out, err } = await run(["simulate", "a.csv"], { files });
   expect(out).toBe((await run(["simulate", "b.csv"], { files })).out);
   expect(err).toBe('zk-elect: note: "host" and "Remarks" are ignored\n');
 });
 
-test("who leads in the table is the leader", async () => {
+test("a server with the state leader becomes the initial leader", async () => {
   const text = "server;zxid;state\nzk1;8;follower\nzk2;8;leader\n";
   expect(await read(text)).toEqual(await read("servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }]\nleader: 2"));
 });
 
-test("zxids of which a table has the halves, or says only above that they are hexadecimal", async () => {
+test("zxids can be split into epoch and counter, or declared hexadecimal in the header", async () => {
   const plain = await read("servers: [{ sid: 1, zxid: 1:8 }, { sid: 2, zxid: 1:16 }]");
   expect(await read("sid,counter,epoch\n1,8,1\n2,16,1\n")).toEqual({
     ...plain,
@@ -102,7 +102,7 @@ test("zxids of which a table has the halves, or says only above that they are he
   expect(await read("sid;十六进制 zxid;zxid（十六进制）\n1;1;1.00000008E+08\n2;2;0x100000010\n")).toEqual(plain);
 });
 
-test("cells of which the value is not known, or that are empty where others have one, are no zeros", async () => {
+test("unknown and empty cells are not read as zero", async () => {
   const open = 'servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: "-" }, { sid: 3, zxid: "-" }]';
   expect(await read("sid,zxid\n1,8\n2,\n3,未知\n")).toEqual(await read(open));
   expect(await read("sid,epoch,counter\n1,1,8\n2,1,\n3,1,\n")).toEqual(
@@ -111,11 +111,11 @@ test("cells of which the value is not known, or that are empty where others have
   expect(await problemsOf("sid,zxid,epoch\n1,8,1\n2,8,\n", "f")).toEqual([
     "f:3:1: epoch: expected an integer from 0 to 4294967295, found nothing",
   ]);
-  // Cells that came one below another.
+  // The cells of one row were pasted on separate lines.
   expect((await problemsOf("sid\tzxid\n1\t\n8\t\n", "f"))[0]).toMatch(/^f:2:1: zxid: "-" means the highest/);
 });
 
-test("who is down in the table has failed under a leader, and has not started without one", async () => {
+test("a server that is down crashes if there is a leader, and otherwise never starts", async () => {
   const servers = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 3, zxid: 8 }]";
   const failed = await read(`${servers}\nleader: 3\nsteps: [{ fail: [1, 3] }]`);
   expect(await read("myid,zxid,状态\n1,8,宕机\n2,8,FOLLOWING\n3,8,LEADING（宕机）\n")).toEqual(failed);
@@ -123,20 +123,20 @@ test("who is down in the table has failed under a leader, and has not started wi
   const absent = await read(`${servers}\nsteps: [{ start: [1, 2] }]`);
   expect(await read("sid,zxid,state\n1,8,up\n2,8,up\n3,8,crashed\n")).toEqual(absent);
   expect(await read("sid,zxid,online\n1,8,✓\n2,8,✓\n3,8,\n")).toEqual(absent);
-  // Columns that may mean something else.
+  // Ambiguous status columns are ignored.
   const plain = await read(servers);
   expect(await read("sid,zxid,online\n1,8,yes\n2,8,no\n3,8,\n")).toEqual(plain);
   expect(await read("sid,zxid,online\n1,8,x\n2,8,x\n3,8,\n")).toEqual(plain);
   expect(await read("sid,zxid,leader\n1,8,1\n2,8,1\n3,8,1\n")).toEqual(plain);
 });
 
-test("a name without a number is one problem, whatever else follows from the table", async () => {
+test("a server name without a number gives exactly one error", async () => {
   expect(await problemsOf("node,zxid,alive\nalpha,8,yes\n2,8,yes\n3,8,no\n", "f")).toEqual([
     'f:2:1: expected a server id, an integer from 0 to 9007199254740991, found "alpha"',
   ]);
 });
 
-test("problems stand in their cells", async () => {
+test("errors point to the cell that causes them", async () => {
   expect(await problemsOf("sid,rolle,zxid\n1,,8\n1,,x\n2,,8,9\n", "f")).toEqual([
     'f:1:5: unknown field "rolle"; did you mean role?',
     'f:3:4: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
@@ -187,8 +187,8 @@ const layouts = [
   (rows: Rows) => joined("\t")(turned(rows).sort((a, b) => Number(b[0] === "sid") - Number(a[0] === "sid"))),
 ];
 
-test("whatever the servers, in whatever order of columns and layout, a table says what YAML does", async () => {
-  // A single server beside a name is no table where a column is a server.
+test("any table, in any column order and layout, gives the same cluster as YAML", async () => {
+  // A table with one server per column needs at least two servers.
   const servers = fc.uniqueArray(server, { minLength: 2, maxLength: 5, selector: ({ sid }) => sid });
   const columns = fc.shuffledSubarray(["sid", "zxid", "epoch", "role"] as const, { minLength: 4 });
   await fc.assert(
@@ -204,29 +204,29 @@ test("whatever the servers, in whatever order of columns and layout, a table say
   );
 });
 
-test("who looks for a leader beside one that leads comes to it", async () => {
+test("a LOOKING server in a table joins the leader", async () => {
   const table = "sid,zxid,state\n1,8,LOOKING\n2,8,LEADING\n3,8,FOLLOWING\n";
   const shown = async (...more: string[]) => (await run(["simulate", "-", ...more], { stdin: table })).out;
   expect(await shown()).toMatch(/S1 joins S2 +FOLLOWING +LEADING/);
   expect(await shown("--fail", "2")).toMatch(/S1 joins S2.*S2 fails/s);
   expect(await shown("--leader", "1")).toMatch(/at first +LEADING +FOLLOWING +FOLLOWING/);
-  // A leader that nobody follows yet is taken to have its followers.
+  // If the leader would have no majority, the LOOKING servers are treated as its followers.
   expect(await read(table.replace("FOLLOWING", "LOOKING"), "-")).toMatchObject({ leader: 2, steps: [] });
 });
 
-test("only followers have all from their leader", async () => {
+test("a follower ahead of the leader gets a note, but an observer does not", async () => {
   const noted = async (...more: string[]) =>
     (await run(["simulate", "--servers", "5", "--zxid", "8,8,8,8,9", "--leader", "4", ...more])).err;
   expect(await noted()).toContain("S5 has newer writes than leader S4");
   expect(await noted("--observers", "5")).toBe("");
 });
 
-describe("a column for each server, between blanks", () => {
+describe("a space-separated table with one server per column", () => {
   test.each([
     ["a name before the sids", "SID   1 2 3\nZXID  9 9 8\nEPOCH 1 1 1\n"],
-    ["nothing before them", "      S1 S2 S3\nzxid  9  9  8\n"],
+    ["an empty corner cell", "      S1 S2 S3\nzxid  9  9  8\n"],
     ["Chinese names", "服务器  S1  S2  S3\n最新事务ID  9  9  8\n"],
-  ])("%s", async (_, text) => {
+  ])("is read with %s", async (_, text) => {
     const { data } = await readDescription(text, "a.txt");
     expect(data).toMatchObject({
       servers: [
@@ -237,12 +237,12 @@ describe("a column for each server, between blanks", () => {
     });
   });
 
-  test("a sentence is none", async () => {
+  test("a sentence is not read as such a table", async () => {
     await expect(readDescription("server 1 2 3 are down\nthe leader is 5\n", "a.txt")).rejects.toThrow();
   });
 });
 
-test("a state may have several words, and another one is told what there is", async () => {
+test("a state can have several words, and an unknown state lists the valid ones", async () => {
   const table = (state: string) =>
     `| Server | zxid | Status |\n|---|---|---|\n| 1 | 8 | up |\n| 2 | 8 | ${state} |\n| 3 | 7 | up |\n`;
   for (const state of ["was leader, crashed", "leader down", "crashed (was the leader)", "原Leader（已宕机）"]) {
@@ -258,7 +258,7 @@ test("a state may have several words, and another one is told what there is", as
   }
 });
 
-test("names that say another number than the column of ids are told", async () => {
+test("names that do not match the id column get a note", async () => {
   const files = { "a.md": "| 服务器 | myid | zxid |\n|--|--|--|\n| A | 3 | 5 |\n| B | 1 | 5 |\n| zk2 | 2 | 7 |\n" };
   const { err } = await run(["simulate", "a.md"], { files });
   expect(err).toBe("zk-elect: note: A and B are S3 and S1 here; on a tie, the highest number wins\n");

@@ -8,12 +8,9 @@ const inWords = (line: string) =>
 const kraft = (servers: string) =>
   `configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: zk-elect simulate --servers ${servers} --protocol raft`;
 
-/** Texts that are no cluster description, and the one line that is said of each. */
+/** Inputs that are not scenarios, each with its expected one-line error. */
 const others: { [what: string]: readonly [text: string, problem: string] } = {
-  "a sentence with signs of a Chinese keyboard": [
-    "天气很好，大家都在：谁当选？",
-    inWords("天气很好，大家都在：谁当选？"),
-  ],
+  "a sentence with full-width punctuation": ["天气很好，大家都在：谁当选？", inWords("天气很好，大家都在：谁当选？")],
   "a letter": ["Dear all:\n  the leader is gone\nagain: and again: why?\n", inWords("Dear all:")],
   "settings of another program": ["a: 1\nb: 2\n", `${expected} an object with "a", "b"`],
   "many settings": ["a: 1\nb: 2\nc: 3\nd: 4\n", `${expected} an object with "a", "b", "c", …`],
@@ -30,31 +27,31 @@ const others: { [what: string]: readonly [text: string, problem: string] } = {
     "process.roles=broker,controller\ncontroller.quorum.voters=4@a:9093,5@b:9093,6@c:9093\n",
     kraft("4,5,6"),
   ],
-  "the same in docker-compose.yml": [
+  "KRaft in docker-compose.yml": [
     "services:\n  kafka:\n    image: apache/kafka:3.8.0\n    environment:\n      KAFKA_PROCESS_ROLES: broker,controller\n",
     kraft("3"),
   ],
-  "the same for Strimzi": [
+  "KRaft in a Strimzi manifest": [
     "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata:\n  annotations:\n    strimzi.io/kraft: enabled\n",
     kraft("3"),
   ],
-  "the same for a chart": ["kraft:\n  enabled: true\n", kraft("3")],
+  "KRaft in Helm values": ["kraft:\n  enabled: true\n", kraft("3")],
   "an answer to mntr": [
     "zk_version\t3.8.4\nzk_server_state\tleader\n",
     "is a server's status output, not a scenario; read it with zk-elect diagnose",
   ],
 };
 
-test.each(Object.entries(others))("%s is told in one line", async (_, [text, problem]) => {
+test.each(Object.entries(others))("%s gets a one-line error", async (_, [text, problem]) => {
   expect(await problemsOf(text, "f")).toEqual([problem.startsWith("1:") ? `f:${problem}` : `f: ${problem}`]);
 });
 
-test("a program is no text", async () => {
+test("a binary file is rejected", async () => {
   expect(await problemsOf("\x7fELF\x02\0\0\0\ufffd", "f")).toEqual(["f: is not a text file"]);
 });
 
-describe("one line for one mistake", () => {
-  test("a misspelt field is not missing as well", async () => {
+describe("one error per mistake", () => {
+  test("a misspelt field is not also reported as missing", async () => {
     expect(await problemsOf("Servers: 3\nleader: 1\n", "f")).toEqual([
       'f:1:1: unknown field "Servers"; did you mean servers?',
     ]);
@@ -64,7 +61,7 @@ describe("one line for one mistake", () => {
     ]);
   });
 
-  test("lines that go deeper and deeper are too deep, not an error of the parser", async () => {
+  test("deeply indented YAML gets a depth error instead of a parser failure", async () => {
     const text = Array.from({ length: 2000 }, (_, depth) => `${" ".repeat(depth)}a:`).join("\n");
     expect(await problemsOf(text, "f")).toEqual(["f:65:65: more than 64 levels deep"]);
   });

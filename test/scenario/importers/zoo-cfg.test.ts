@@ -17,7 +17,7 @@ server.3=[2001:db8::3]:2888:3888|zoo3-b:2889:3889;[::]:2181
 `;
 
 describe("zoo.cfg", () => {
-  test("servers, roles and timing", async () => {
+  test("servers, roles and timing are read", async () => {
     const cluster = await read(config, "zoo.cfg");
     expect(cluster.servers.map(({ sid, role }) => [sid, role])).toEqual([
       [1, "participant"],
@@ -29,15 +29,15 @@ describe("zoo.cfg", () => {
     expect(cluster.steps).toEqual([{ action: { kind: "start", sids: [1, 2, 3, 10] } }]);
   });
 
-  test("known by its lines, with CRLF and a byte order mark too", async () => {
+  test("the format is detected from its content, even with CRLF and a byte order mark", async () => {
     expect(await read(`\ufeff${config.replaceAll("\n", "\r\n")}`, "-")).toEqual(await read(config, "zoo.cfg"));
   });
 
-  test("a description in YAML may be called .cfg", async () => {
+  test("a YAML scenario may have the extension .cfg", async () => {
     expect((await read("servers: 3", "zoo.cfg")).servers).toHaveLength(3);
   });
 
-  test("groups and weights", async () => {
+  test("groups and weights are read", async () => {
     const text = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\ngroup.1=1:2\ngroup.2=3\nweight.2=0\nweight.3=4\n";
     expect((await read(text, "zoo.cfg")).servers.map(({ group, weight }) => [group, weight])).toEqual([
       [1, 1],
@@ -46,14 +46,14 @@ describe("zoo.cfg", () => {
     ]);
   });
 
-  test("a full-width sign is named: a server would take it for a letter", async () => {
+  test("full-width punctuation is reported, because ZooKeeper would misread it", async () => {
     expect(await problemsOf("server.1＝a：2888：3888\nserver.2=b：2888:3888\n", "zoo.cfg")).toEqual([
       'zoo.cfg:1:1: server.1＝a：2888：3888: a full-width "＝"; expected "="',
       'zoo.cfg:2:1: server.2: a full-width "："; expected ":"',
     ]);
   });
 
-  test("every problem, by line and property", async () => {
+  test("every problem is reported with its line and key", async () => {
     const text = `tickTime=abc
 server.1=a:2888:3888
 server.1=b:2888:3888
@@ -108,7 +108,7 @@ syncLimit=0
       "tickTime=2000\ndynamicConfigFile=/conf/zoo.cfg.dynamic\n",
       'zoo.cfg:2:1: dynamicConfigFile: the servers are listed in another file, "/conf/zoo.cfg.dynamic"; pass that file instead',
     ],
-  ])("%s", async (text, problem) => {
+  ])("%j is rejected", async (text, problem) => {
     expect(await problemsOf(text, "zoo.cfg")).toEqual([problem]);
   });
 });
@@ -144,7 +144,7 @@ test("properties are read as Java reads them", () => {
   ]);
 });
 
-test("lines that a server passes over, being misspelt, are named", async () => {
+test("misspelt keys that ZooKeeper would ignore are reported", async () => {
   const problems = (lines: string) => problemsOf(`${lines}server.2=b:2888:3888\n`, "f.cfg");
   expect(await problems("sever.1=a:2888:3888\n")).toEqual([
     'f.cfg:1:1: unknown field "sever.1"; did you mean server.1?',
@@ -156,7 +156,7 @@ test("lines that a server passes over, being misspelt, are named", async () => {
   ]);
 });
 
-test("whatever the servers, in whatever order and layout, they are those of the lines", async () => {
+test("any server lines, in any order and layout, give those servers", async () => {
   const server = fc.record({
     sid: fc.nat(300),
     host: fc.constantFrom("zoo", "10.0.0.1", "[2001:db8::1]", "zk-0.zk.default.svc"),

@@ -5,9 +5,9 @@ import { readDescription } from "../../../src/scenario/importers/read-descriptio
 import { parseChanges } from "../../../src/scenario/what-if/parse-changes.ts";
 import { failure, problemsOf, read } from "../helpers.ts";
 
-/** What is wrong with each YAML text, every problem, without the file's name. */
+/** Invalid YAML scenarios, each with all its expected errors (without the file name). */
 const cases: { [what: string]: { text: string; problems: string[] } } = {
-  "an accepted epoch that is not the highest": {
+  "an accepted epoch below the current epoch": {
     text: 'servers:\n- { sid: 1, epoch: 2, acceptedEpoch: 1 }\n- { sid: 2, zxid: "3:1", acceptedEpoch: 2 }',
     problems: [
       "2:38: servers[0].acceptedEpoch: the accepted epoch, 1, is less than the current epoch, 2; a server accepts an epoch before it serves in it",
@@ -34,7 +34,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "7:25: servers[5].log[2]: 1:0 is not a transaction; the first transaction of an epoch has counter 1",
     ],
   },
-  "logs that are none": {
+  "malformed logs": {
     text: ["servers:", "- { sid: 1, log: 8 }", '- { sid: 3, log: [-1, 18446744073709551616, "8", [8]] }'].join("\n"),
     problems: [
       '2:18: servers[0].log: expected a list of zxids such as ["1:7", "1:8"], found 8',
@@ -48,11 +48,11 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     text: 'servers: [{ sid: 1, zxid: 8, log: ["1:7", "1:8"] }]',
     problems: ["1:27: servers[0].zxid: 8 is not the last zxid in the server's log; expected 1:8, or omit zxid"],
   },
-  "a zxid beside an empty log that is not the snapshot's": {
+  "a zxid that differs from the snapshot when the log is empty": {
     text: 'servers: [{ sid: 1, zxid: "1:6", log: [], snapshot: "1:5" }]',
     problems: ["1:27: servers[0].zxid: 1:6 is not the last zxid in the server's log; expected 1:5, or omit zxid"],
   },
-  "snapshots of what the server does not have": {
+  "snapshots beyond the last zxid": {
     text: 'servers:\n- { sid: 1, zxid: "1:8", snapshot: "1:9" }\n- { sid: 2, log: ["1:8"], snapshot: "2:0" }',
     problems: [
       "2:36: servers[0].snapshot: the snapshot holds 1:9, but the server's last zxid is 1:8",
@@ -65,7 +65,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "1:52: servers[0].snapshot: expected a snapshot up to 1:6 or later, since the log begins with 1:7; found 1:5",
     ],
   },
-  "a committed proposal that nobody has": {
+  "a committed proposal that no server has": {
     text: 'servers: [{ sid: 1, zxid: "1:8" }, { sid: 2, log: ["1:8", "2:1"] }]\ncommitted: "2:2"',
     problems: ["2:12: committed: 2:2 is committed, but no server has it"],
   },
@@ -84,7 +84,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     ].join("\n"),
     problems: ["6:12: committed: 1:8 is committed, but only on 1 of 3 participants; a quorum is 2"],
   },
-  "a committed proposal that the leader in office does not have": {
+  "a committed proposal that the initial leader lacks": {
     text: 'servers: [{ sid: 1, zxid: "1:8" }, { sid: 2, zxid: "1:8" }, { sid: 3, zxid: "1:7" }]\nleader: 3\ncommitted: "1:8"',
     problems: ["3:12: committed: 1:8 is committed, but leader 3 does not have it"],
   },
@@ -99,11 +99,11 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
 };
 
-test.each(Object.entries(cases))("%s", async (_, { text, problems }) => {
+test.each(Object.entries(cases))("reports %s", async (_, { text, problems }) => {
   expect(await problemsOf(text, "c.yaml")).toEqual(problems.map((problem) => `c.yaml:${problem}`));
 });
 
-test("an empty log: the snapshot holds all that the server has", async () => {
+test("an empty log means that the snapshot has all of the server's data", async () => {
   const text = 'servers: [{ sid: 1, log: [] }, { sid: 2, zxid: "1:5", log: [] }, { sid: 3, snapshot: "1:6", log: [] }]';
   const { servers } = await read(text);
   expect(servers.map(({ zxid, snapshot, log }) => [zxid, snapshot, log])).toEqual([
@@ -113,7 +113,7 @@ test("an empty log: the snapshot holds all that the server has", async () => {
   ]);
 });
 
-test("a log may be long, but not without end", async () => {
+test("a log may have at most 10,000 entries", async () => {
   const log = (length: number) => `servers: [{ sid: 1, log: [${Array.from({ length }, (_, index) => index + 1)}] }]`;
   expect((await read(log(10_000))).servers[0]?.zxid).toBe(10_000n);
   expect(await problemsOf(log(10_001), "c.yaml")).toEqual([
@@ -121,7 +121,7 @@ test("a log may be long, but not without end", async () => {
   ]);
 });
 
-test("in JSON a large zxid is text, wherever it stands", async () => {
+test("a large zxid in JSON must be a string, in every field", async () => {
   const [large, hex] = ["9007199254740993", '"0x20000000000001"'];
   const text = `{"servers":[{"sid":1,"log":[${large}],\n"snapshot":${large}}],\n"committed":${large}}`;
   expect(await problemsOf(text, "c.json")).toEqual([
@@ -141,7 +141,7 @@ describe("flags over a file with history", () => {
   const withFlags = async (flags: ScenarioFlags) =>
     normalize(applyFlags(await readDescription(history, "c.yaml"), flags));
 
-  test("another zxid takes the place of log and snapshot, and of what was committed", async () => {
+  test("--zxid removes log, snapshot and committed", async () => {
     const { servers, committed } = await withFlags({ zxid: "1:5,1:4" });
     expect(committed).toBeUndefined();
     expect(servers).toEqual([
@@ -150,7 +150,10 @@ describe("flags over a file with history", () => {
     ]);
   });
 
-  test.each<ScenarioFlags>([{ epoch: "3" }, { zxid: "3:1" }])("%j leaves no accepted epoch behind", async (flags) => {
+  test.each<ScenarioFlags>([
+    { epoch: "3" },
+    { zxid: "3:1" },
+  ])("%j raises acceptedEpoch to the new epoch", async (flags) => {
     const { servers } = await withFlags(flags);
     expect(servers.map(({ epoch, acceptedEpoch }) => [epoch, acceptedEpoch])).toEqual([
       [3, 3],
@@ -158,7 +161,7 @@ describe("flags over a file with history", () => {
     ]);
   });
 
-  test("other flags leave it as it is", async () => {
+  test("other flags keep the history", async () => {
     expect(
       await withFlags({
         seed: "2",
@@ -173,7 +176,7 @@ describe("flags over a file with history", () => {
     });
   });
 
-  test("a server that is selected out may have been the only one that had it", async () => {
+  test("dropping the only server with the committed zxid is an error", async () => {
     const text = 'servers:\n- { sid: 1, zxid: "1:8" }\n- { sid: 2 }\ncommitted: "1:8"';
     const description = await readDescription(text, "c.yaml");
     expect(await failure(() => normalize(applyFlags(description, { servers: "2,3" })))).toEqual([
@@ -186,7 +189,7 @@ describe("changes to servers with history", async () => {
   const cluster = await read(history);
   const changed = (text: string) => applyChanges(cluster, parseChanges(text)).servers;
 
-  test("another zxid takes the place of log and snapshot", () => {
+  test("a new zxid removes log and snapshot", () => {
     expect(changed("1.zxid=1:9")).toEqual([
       { sid: 1, zxid: 0x100000009n, epoch: 1, acceptedEpoch: 2, electionEpoch: 0, role: "participant" },
       cluster.servers[1],
@@ -198,14 +201,14 @@ describe("changes to servers with history", async () => {
     ["1.epoch=0", [2, 1]],
     ["1.epoch=2", [2, 1]],
     ["1.epoch=3", [3, 1]],
-    // It was that of the epoch, and is again.
+    // S2's acceptedEpoch was equal to its epoch, so it follows the new epoch.
     ["2.epoch=0", [2, 0]],
     ["2.epoch=3", [2, 3]],
   ])("%s: the accepted epochs are %j", (text, accepted) => {
     expect(changed(text).map(({ acceptedEpoch }) => acceptedEpoch)).toEqual(accepted);
   });
 
-  test("what was committed, somebody must still have", async () => {
+  test("a change that removes the committed zxid from all servers is rejected", async () => {
     expect(await failure(() => changed("1.zxid=1:7 2.zxid=1:7"))).toEqual([
       "--what-if: 1:8 is committed, but no server has it",
     ]);

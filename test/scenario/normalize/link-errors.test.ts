@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { problemsOf, read } from "../helpers.ts";
 
-/** What is wrong with the links of each YAML text, every problem, without the file's name. */
+/** YAML scenarios with invalid links, each with all its expected errors (without the file name). */
 const cases: { [what: string]: { text: string; problems: string[] } } = {
-  "links that are none": {
+  "invalid links": {
     text: [
       "servers: 3",
       "network:",
@@ -48,11 +48,11 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
 };
 
-test.each(Object.entries(cases))("%s", async (_, { text, problems }) => {
+test.each(Object.entries(cases))("reports %s", async (_, { text, problems }) => {
   expect(await problemsOf(text)).toEqual(problems);
 });
 
-test("both directions of a link are two", async () => {
+test("a two-way link becomes two one-way links", async () => {
   const { network, steps } = await read(
     "servers: 3\nnetwork: { slow: [{ between: [1, 2], latency: 9 }] }\nsteps: [{ start: [1] }, { cut: [{ between: [2, 3] }] }]",
   );

@@ -5,7 +5,7 @@ import { serializeCluster, serializeStep } from "../../../src/scenario/normalize
 import { cluster } from "../arbitrary.ts";
 import { read } from "../helpers.ts";
 
-test("a cluster described and read again is the same, as JSON and as YAML", async () => {
+test("a serialized cluster reads back unchanged, as JSON and as YAML", async () => {
   await fc.assert(
     fc.asyncProperty(cluster, async (original) => {
       const description = serializeCluster(original);
@@ -15,7 +15,7 @@ test("a cluster described and read again is the same, as JSON and as YAML", asyn
   );
 });
 
-test("defaults of network and timing are left out, those of servers are written", async () => {
+test("network and timing defaults are omitted, and server defaults are written", async () => {
   expect(serializeCluster(await read("servers: 1\nnetwork: { seed: 7 }\ntiming: { tickTime: 100 }"))).toEqual({
     servers: [{ sid: 1, zxid: "0x0", epoch: 0, electionEpoch: 0, role: "participant" }],
     leader: null,
@@ -31,7 +31,7 @@ test("zxids are lower-case hexadecimal", async () => {
   expect(servers[0]?.zxid).toBe("0xabcdef");
 });
 
-test("of epochs and history only what was said", async () => {
+test("acceptedEpoch and history fields are written only if they differ from the defaults", async () => {
   const text = `
 servers:
   - { sid: 1, zxid: "1:8", acceptedEpoch: 1 }
@@ -52,7 +52,7 @@ commitLogCount: 3`;
   expect(serializeCluster(await read(text)).servers[0]).not.toHaveProperty("acceptedEpoch");
 });
 
-test("a step, with for when it has it", () => {
+test("a step is serialized with its action, and with for if it has a time limit", () => {
   expect(serializeStep({ action: { kind: "fail", sids: [3, 5] } })).toEqual({ fail: [3, 5] });
   expect(serializeStep({ action: { kind: "write", count: 2 } })).toEqual({ write: 2 });
   expect(serializeStep({ action: { kind: "write", count: 2, reach: [] } })).toEqual({ write: { n: 2, reach: [] } });

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { problemsOf } from "../helpers.ts";
 
-/** What is wrong with the steps of each YAML text, every problem, without the file's name. */
+/** YAML scenarios with invalid steps, each with all its expected errors (without the file name). */
 const cases: { [what: string]: { text: string; problems: string[] } } = {
-  "steps that are none": {
+  "unknown and malformed steps": {
     text: [
       "servers: 3",
       "steps:",
@@ -55,7 +55,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "12:15: steps[9].partition[0]: expected a list of server ids such as [3], found an empty list",
     ],
   },
-  "writes that cannot be": {
+  "malformed writes": {
     text: [
       "servers: 3",
       "steps:",
@@ -76,7 +76,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '8:30: steps[5].write: unknown field "reech"; did you mean reach?',
     ],
   },
-  "writes that reach nobody there is": {
+  "writes that reach unknown or repeated servers": {
     text: "servers: 3\nsteps:\n- write: { n: 1, reach: [4, 2, 2] }",
     problems: [
       "3:26: steps[0].write.reach[0]: no server 4; servers are 1 to 3",
@@ -152,6 +152,6 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
 };
 
-test.each(Object.entries(cases))("%s", async (_, { text, problems }) => {
+test.each(Object.entries(cases))("reports %s", async (_, { text, problems }) => {
   expect(await problemsOf(text, "c.yaml")).toEqual(problems.map((problem) => `c.yaml:${problem}`));
 });

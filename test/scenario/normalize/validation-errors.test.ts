@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { problemsOf } from "../helpers.ts";
 import { knownFields } from "../known-fields.ts";
 
-/** What is wrong with each YAML text, every problem, without the file's name. */
+/** Invalid YAML scenarios, each with all its expected errors (without the file name). */
 const cases: { [what: string]: { text: string; problems: string[] } } = {
   "no content": {
     text: "\n# only a comment\n",
@@ -30,11 +30,11 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     text: "servers: five",
     problems: ['1:10: servers: expected a list of servers, or a number of servers, found "five"'],
   },
-  "no number of servers": {
+  "zero servers": {
     text: "servers: 0",
     problems: ["1:10: servers: expected a number of servers from 1 to 2000, found 0"],
   },
-  "half a server": {
+  "a fractional server count": {
     text: "servers: 1.5",
     problems: ["1:10: servers: expected a number of servers from 1 to 2000, found 1.5"],
   },
@@ -52,7 +52,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '4:24: servers[1]: unknown field "rolle"; did you mean role?',
     ],
   },
-  "fields beside those that have them": {
+  "nested fields at the top level": {
     text: "servers: 5\nzxid: [8, 8, 8, 7, 7]\nfail: [3]\nheal: true\nlatency: 5\ntickTime: 500\n",
     problems: [
       '2:1: unknown field "zxid"; it belongs in servers',
@@ -128,14 +128,14 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "4:19: expect.leader: server 4 is an observer and cannot lead",
     ],
   },
-  "a leader that cannot be": {
+  "a leader that cannot lead": {
     text: "servers: [{ sid: 1, group: 1, weight: 0 }, { sid: 2, group: 1 }]\nleader: 1\nexpect: { leader: 3 }",
     problems: [
       "2:9: leader: server 1 has weight 0 and cannot lead",
       "3:19: expect.leader: no server 3; servers are 1, 2",
     ],
   },
-  "a leader in office that starts": {
+  "an initial leader that a step starts": {
     text: "servers: 3\nleader: 2\nsteps:\n- start: [2]",
     problems: [
       "2:9: leader: server 2 is the initial leader, so it is already up, but steps[0] starts it; remove steps[0] or the leader",
@@ -156,14 +156,14 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '3:69: timing.maxNotificationInterval: expected milliseconds, an integer from 1 to 2147483647, found "x"',
     ],
   },
-  "ranges upside down": {
+  "reversed ranges": {
     text: "servers: 3\nnetwork: { latency: [20, 1] }\ntiming: { maxNotificationInterval: 100 }",
     problems: [
       "2:21: network.latency: expected [min, max] with min at most max, found [20, 1]",
       "3:36: timing.maxNotificationInterval: minNotificationInterval (200) is larger than maxNotificationInterval (100)",
     ],
   },
-  "half a range": {
+  "a range with one number": {
     text: "servers: 3\nnetwork: { latency: [1] }",
     problems: ["2:21: network.latency: expected milliseconds, or [min, max], found a list"],
   },
@@ -206,7 +206,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
     text: "servers:\n\t- sid: 1\n",
     problems: ["2:1: indented with a tab; expected spaces"],
   },
-  "an alias of nothing": {
+  "an alias without an anchor": {
     text: "servers: *all",
     problems: ["1:10: a value that begins with * must be quoted"],
   },
@@ -220,22 +220,22 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       .join("\n"),
     problems: ["1:1: not valid YAML: too many nested aliases"],
   },
-  "brackets without end": { text: `servers: ${"[".repeat(5000)}`, problems: ["1:74: more than 64 levels deep"] },
-  "dashes without end": { text: "- ".repeat(5000), problems: ["1:1: more than 64 levels deep"] },
+  "deeply nested brackets": { text: `servers: ${"[".repeat(5000)}`, problems: ["1:74: more than 64 levels deep"] },
+  "deeply nested lists": { text: "- ".repeat(5000), problems: ["1:1: more than 64 levels deep"] },
 };
 
 describe("problems in YAML", () => {
-  test.each(Object.entries(cases))("%s", async (_, { text, problems }) => {
+  test.each(Object.entries(cases))("reports %s", async (_, { text, problems }) => {
     expect(await problemsOf(text, "c.yaml")).toEqual(problems.map((problem) => `c.yaml:${problem}`));
   });
 
-  test("a long value is cut", async () => {
+  test("a long value is truncated in the error", async () => {
     expect(await problemsOf(`servers: ${"x".repeat(1000)}`, "c.yaml")).toEqual([
       `c.yaml:1:10: servers: expected a list of servers, or a number of servers, found "${"x".repeat(60)}…"`,
     ]);
   });
 
-  test("a field with unknown fields is still checked, one of the wrong shape is not checked further", async () => {
+  test("an unknown field does not stop later checks, but a malformed one does", async () => {
     const text = "servers:\n- { sid: 1, zxidd: 8 }\n- { sid: 1 }\nsteps: [{ fail: [9] }, { fail: 1.5 }]";
     expect(await problemsOf(text, "c.yaml")).toEqual([
       'c.yaml:2:13: servers[0]: unknown field "zxidd"; did you mean zxid?',

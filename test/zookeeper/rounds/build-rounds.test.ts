@@ -1,4 +1,4 @@
-/** A trace as sections and rounds. */
+/** Tests the grouping of a trace into sections and rounds. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { traceHeader } from "../../../src/simulation/header.ts";
@@ -10,7 +10,7 @@ import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../../trace/helpers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 
-function storyOf(lines: readonly TraceLine[], condenses = false): RoundLog {
+function buildRoundLog(lines: readonly TraceLine[], condenses = false): RoundLog {
   const [header, ...rest] = lines;
   const result = rest.pop();
   if (header?.type !== "trace" || result?.type !== "result") throw new Error("not a whole trace");
@@ -19,11 +19,12 @@ function storyOf(lines: readonly TraceLine[], condenses = false): RoundLog {
   return builder.finish(result);
 }
 
-const told = async (description: object, condenses = false) => storyOf(await linesOf(description), condenses);
+const roundLogOf = async (description: object, condenses = false) =>
+  buildRoundLog(await linesOf(description), condenses);
 
 const brief = (vote: Vote | null): string => (vote ? `(${vote.leader},${vote.zxid})` : "-");
 
-/** `1: (1,8) → (2,8) by sid; hears 2,4; 1,2` */
+/** Formats a row as `1: (1,8) → (2,8) by sid; hears 2,4; 1,2`. */
 function row({ sid, held, holds, cast, heard, tally }: Row): string {
   const change = cast ? `${brief(held)} → ${brief(holds)} by ${cast.by}` : brief(holds);
   const from = heard.map(({ event }) => event.from).join();
@@ -33,9 +34,9 @@ function row({ sid, held, holds, cast, heard, tally }: Row): string {
 const rounds = (section: Section | undefined) => section?.rounds.map(({ rows }) => rows.map(row));
 
 describe("rounds", () => {
-  test("are those of the articles: 8, 8, 8, 7, 7, servers 3 and 5 fail", async () => {
+  test("match the articles' example: zxids 8, 8, 8, 7, 7, and servers 3 and 5 fail", async () => {
     const servers = [8, 8, 8, 7, 7].map((zxid, index) => ({ sid: index + 1, zxid }));
-    const { sections } = await told({ servers, leader: 3, steps: [{ fail: [3, 5] }] });
+    const { sections } = await roundLogOf({ servers, leader: 3, steps: [{ fail: [3, 5] }] });
     expect(sections).toHaveLength(1);
     expect(rounds(sections[0])).toEqual([
       [
@@ -45,7 +46,7 @@ describe("rounds", () => {
       ],
       [
         "1: (1,8) → (2,8) by sid; hears 2,4; 1,2",
-        "2: (2,8); hears 1,4; 2", // By zxid it changes to (1,8) first, then by sid to (2,8): the last is what the round comes to.
+        "2: (2,8); hears 1,4; 2", // S4 switches to (1,8) by zxid, then to (2,8) by sid. The row shows the last vote.
         "4: (4,7) → (2,8) by sid; hears 1,2; 2,4",
       ],
       ["1: (2,8); hears 4; 1,2,4", "2: (2,8); hears 1,4; 1,2,4", "4: (2,8); hears 1; 1,2,4"],
@@ -53,13 +54,13 @@ describe("rounds", () => {
     expect(sections[0]?.rounds.map(({ casts }) => casts)).toEqual([true, true, false]);
   });
 
-  test("tell a newer election against the vote that it was held against, the receiver's initial one", async () => {
+  test("a vote from a newer election is compared with the receiver's initial vote", async () => {
     const servers = [
       { sid: 1, electionEpoch: 4 },
       { sid: 2, zxid: 5 },
       { sid: 3, zxid: 3 },
     ];
-    const { sections } = await told({ servers });
+    const { sections } = await roundLogOf({ servers });
     const second = sections[0]?.rounds.flatMap(({ rows }) => rows).filter(({ sid }) => sid === 2);
     const newer = second
       ?.flatMap(({ heard }) => heard)
@@ -71,8 +72,8 @@ describe("rounds", () => {
 });
 
 describe("sections", () => {
-  test("one a step, with who looks, who decides, and everybody's state at the end", async () => {
-    const { sections } = await told({
+  test("each step has a section with its LOOKING servers, decisions and final states", async () => {
+    const { sections } = await roundLogOf({
       servers: 3,
       steps: [{ start: [1] }, { start: [2] }, { start: [3] }, { fail: [2] }],
     });
@@ -100,9 +101,9 @@ describe("sections", () => {
     expect(sections.map(({ crashed }) => crashed.map(({ sid }) => sid))).toEqual([[], [], [], [2]]);
   });
 
-  test("one more when servers look again within a step", async () => {
+  test("a second election within a step opens another section", async () => {
     const steps = [{ start: [1, 2, 3], for: 201 }, { fail: [3] }];
-    const { sections } = await told({ servers: 3, steps });
+    const { sections } = await roundLogOf({ servers: 3, steps });
     expect(sections.map(({ step, start, looking }) => [step?.index, start, looking.length])).toEqual([
       [0, 0, 3],
       [1, 201, 0],
@@ -114,17 +115,17 @@ describe("sections", () => {
     ]);
   });
 
-  test("a server in office at first follows, leads or observes until it is said otherwise", async () => {
+  test("with an initial leader, servers begin as FOLLOWING, LEADING or OBSERVING", async () => {
     const servers = [{ sid: 1 }, { sid: 2 }, { sid: 3, role: "observer" }, { sid: 4 }];
-    const { sections } = await told({ servers, leader: 2, steps: [{ wait: 1 }, { start: [4] }] });
+    const { sections } = await roundLogOf({ servers, leader: 2, steps: [{ wait: 1 }, { start: [4] }] });
     expect(sections.map(({ states }) => [...states.values()].join())).toEqual([
       "FOLLOWING,LEADING,OBSERVING,DOWN",
       "FOLLOWING,LEADING,OBSERVING,FOLLOWING",
     ]);
   });
 
-  test("waits are those that ended in vain, and votes sent again are no news", async () => {
-    const { sections } = await told({ servers: 5, steps: [{ start: [1, 2] }, { wait: 1000 }] });
+  test("expired timeouts are recorded as waits, and resent votes add no rounds", async () => {
+    const { sections } = await roundLogOf({ servers: 5, steps: [{ start: [1, 2] }, { wait: 1000 }] });
     const waits = sections.map(({ waits }) => Object.fromEntries(waits.map(({ sid, least }) => [sid, least])));
     expect(waits).toEqual([
       { 1: 200, 2: 200 },
@@ -140,21 +141,21 @@ describe("sections", () => {
   });
 });
 
-test("a large ensemble's notifications are summed up when it is condensed, and kept when not", async () => {
+test("a large ensemble's notifications are only counted if the log is condensed", async () => {
   const heard = ({ sections }: RoundLog) =>
     sections[0]?.rounds.flatMap(({ rows }) => rows.map(({ heard }) => heard.length));
-  expect(Math.max(...(heard(await told({ servers: 12 })) ?? []))).toBe(11);
-  const condensed = await told({ servers: 12 }, true);
+  expect(Math.max(...(heard(await roundLogOf({ servers: 12 })) ?? []))).toBe(11);
+  const condensed = await roundLogOf({ servers: 12 }, true);
   expect(Math.max(...(heard(condensed) ?? []))).toBe(1);
   expect(condensed.sections[0]?.rounds[1]?.rows.map(({ heardCount }) => heardCount)).toEqual(new Array(12).fill(11));
 });
 
-test("of any simulation, a story tells every step, vote, decision and state", property, () => {
+test("the round log of any simulation has every step, vote, decision and state", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const lines: TraceLine[] = [traceHeader(cluster)];
       lines.push(simulate(cluster, (event) => lines.push(event)));
-      const { sections, result } = storyOf(lines);
+      const { sections, result } = buildRoundLog(lines);
       const of = (type: TraceLine["type"]) => lines.filter((line) => line.type === type);
       expect(sections.flatMap(({ step }) => step ?? [])).toEqual(of("step"));
       expect(sections.flatMap(({ decisions }) => decisions)).toEqual(of("decide"));

@@ -1,4 +1,4 @@
-/** Who has what, and what becomes of it. */
+/** Tests which servers have which transactions, and whether those are committed or lost. */
 import { describe, expect, test } from "vitest";
 import type { Header, TraceEvent } from "../../../src/trace/format/events.ts";
 import { type Batch, batchOutcomeOf } from "../../../src/zookeeper/rounds/batch.ts";
@@ -17,13 +17,13 @@ import {
   zxidText,
 } from "../../trace/zab-events.ts";
 
-function told(head: Header, ...events: TraceEvent[]): HistoryTracker {
+function track(head: Header, ...events: TraceEvent[]): HistoryTracker {
   const history = new HistoryTracker(head);
   for (const event of events) history.add(event);
   return history;
 }
 
-/** `1:9-1:10 on 1,3: open`, and who dropped it. */
+/** Formats a batch as `1:9-1:10 on 1,3: open`, followed by the servers that dropped it. */
 function brief(batch: Batch): string {
   const [first, last] = batch.range;
   const zxids = first === last ? zxidText(first) : `${zxidText(first)}-${zxidText(last)}`;
@@ -35,7 +35,7 @@ const batches = (history: HistoryTracker) => history.batches().map(brief);
 
 const five = () => header(["1:8", "1:8", "1:8", "1:8", "1:8"], { leader: 3 });
 
-/** Leader 3 writes 1:9 and 1:10, and crashes when it alone has them; 5 leads in epoch 2. */
+/** Leader 3 writes 1:9 and 1:10, and crashes before any other server has them. S5 leads in epoch 2. */
 const lost = [
   propose(0, 3, 2, "1:10", []),
   state(1, 3, "LEADING", "DOWN", "crash"),
@@ -44,9 +44,9 @@ const lost = [
   phase(204, 5, "broadcast", 5, 2, { zxid: "1:8" }),
 ];
 
-describe("what is proposed", () => {
-  test("is committed when a quorum has logged it, and is on those that have", () => {
-    const history = told(
+describe("a proposal", () => {
+  test("is committed when a quorum has logged it, and lists the servers that have it", () => {
+    const history = track(
       five(),
       propose(0, 3, 2, "1:10"),
       logged(1, 1, 3, 2, "1:10"),
@@ -58,18 +58,18 @@ describe("what is proposed", () => {
     expect(history.batches()[0]?.committed).toMatchObject({ type: "commit", servers: [1, 2, 3] });
   });
 
-  test("is open while nobody has begun to serve without it", () => {
-    expect(batches(told(five(), ...lost.slice(0, -1)))).toEqual(["1:9-1:10 on 3: open"]);
+  test("is open until a leader begins to serve without it", () => {
+    expect(batches(track(five(), ...lost.slice(0, -1)))).toEqual(["1:9-1:10 on 3: open"]);
   });
 
-  test("is lost when a later leader serves without it, also while a server that is down has it", () => {
-    const history = told(five(), ...lost);
+  test("is lost when a later leader serves without it, even if a crashed server has it", () => {
+    const history = track(five(), ...lost);
     expect(batches(history)).toEqual(["1:9-1:10 on 3: lost"]);
     expect(history.batches()[0]?.lost).toMatchObject({ sid: 5, phase: "broadcast" });
   });
 
   test("is committed by a later leader that has it", () => {
-    const history = told(
+    const history = track(
       five(),
       propose(0, 3, 2, "1:10", [1]),
       logged(1, 1, 3, 2, "1:10"),
@@ -82,18 +82,18 @@ describe("what is proposed", () => {
     expect(history.batches()[0]?.committed).toMatchObject({ type: "phase", sid: 1 });
   });
 
-  test("by a deposed leader is lost from the beginning", () => {
-    const history = told(five(), phase(0, 5, "broadcast", 5, 2, { zxid: "1:8" }), propose(1, 3, 1, "1:9"));
+  test("from a deposed leader is lost immediately", () => {
+    const history = track(five(), phase(0, 5, "broadcast", 5, 2, { zxid: "1:8" }), propose(1, 3, 1, "1:9"));
     expect(batches(history)).toEqual(["1:9 on 3: lost"]);
   });
 
-  test("is one batch, however much it is, until its parts are treated differently", () => {
-    const history = told(five(), propose(0, 3, 10_000, "1:10008"), logged(1, 1, 3, 4000, "1:4008"));
+  test("of any size is one batch until an event affects only part of it", () => {
+    const history = track(five(), propose(0, 3, 10_000, "1:10008"), logged(1, 1, 3, 4000, "1:4008"));
     expect(batches(history)).toEqual(["1:9-1:4008 on 1,3: open", "1:4009-1:10008 on 3: open"]);
   });
 
-  test("is known from its commit alone in a trace that does not tell of proposals", () => {
-    expect(batches(told(five(), commit(0, 3, 2, "1:10", [1, 3, 5])))).toEqual(["1:9-1:10 on 1,3,5: committed"]);
+  test("is inferred from its commit if the trace has no proposal events", () => {
+    expect(batches(track(five(), commit(0, 3, 2, "1:10", [1, 3, 5])))).toEqual(["1:9-1:10 on 1,3,5: committed"]);
   });
 });
 
@@ -102,26 +102,26 @@ describe("synchronization", () => {
     ...{ zxid: "1:8", mode: "TRUNC", why: "ahead", from: "1:10", discarded: ["1:9-1:10"] },
   });
 
-  test("by TRUNC drops at once what the leader never had", () => {
-    expect(batches(told(five(), ...lost, truncated))).toEqual(["1:9-1:10 on nobody: lost, dropped by 3"]);
+  test("TRUNC immediately drops the transactions that the leader never had", () => {
+    expect(batches(track(five(), ...lost, truncated))).toEqual(["1:9-1:10 on nobody: lost, dropped by 3"]);
   });
 
-  test("by TRUNC of a part cuts the batch", () => {
+  test("a partial TRUNC splits the batch", () => {
     const part = phase(300, 3, "synchronization", 5, 2, { zxid: "1:9", mode: "TRUNC", discarded: ["1:10"] });
-    expect(batches(told(five(), ...lost, part))).toEqual(["1:9 on 3: lost", "1:10 on nobody: lost, dropped by 3"]);
+    expect(batches(track(five(), ...lost, part))).toEqual(["1:9 on 3: lost", "1:10 on nobody: lost, dropped by 3"]);
   });
 
-  test("by DIFF is on disk when currentEpoch is, and not if the server looks again before", () => {
+  test("DIFF reaches the disk with currentEpoch, unless a new election starts first", () => {
     const diff = phase(3, 2, "synchronization", 3, 1, { zxid: "1:10", mode: "DIFF", received: ["1:9-1:10"] });
     const before = [propose(0, 3, 2, "1:10"), diff];
-    expect(batches(told(five(), ...before))).toEqual(["1:9-1:10 on 3: open"]);
-    expect(batches(told(five(), ...before, serves(4, 2, 3, 1, 1)))).toEqual(["1:9-1:10 on 2,3: open"]);
+    expect(batches(track(five(), ...before))).toEqual(["1:9-1:10 on 3: open"]);
+    expect(batches(track(five(), ...before, serves(4, 2, 3, 1, 1)))).toEqual(["1:9-1:10 on 2,3: open"]);
     const again = [...before, state(4, 2, "FOLLOWING", "LOOKING", "leader-lost"), serves(5, 2, 3, 1, 1)];
-    expect(batches(told(five(), ...again))).toEqual(["1:9-1:10 on 3: open"]);
+    expect(batches(track(five(), ...again))).toEqual(["1:9-1:10 on 3: open"]);
   });
 
-  test("by SNAP leaves a learner with what its leader has, and nothing else", () => {
-    const history = told(
+  test("SNAP leaves a learner with exactly the leader's transactions", () => {
+    const history = track(
       five(),
       ...lost,
       propose(210, 5, 2, "2:2"),
@@ -136,25 +136,27 @@ describe("synchronization", () => {
 });
 
 describe("before the first event", () => {
-  test("what a quorum has under a leader in office is committed; what only some have is open", () => {
-    expect(batches(told(header(["1:8", "1:8", "1:8", "1:7", "1:7"], { leader: 3 })))).toEqual([]);
-    expect(batches(told(header(["1:10", "1:8", "1:8", "1:7", "1:7"], { leader: 3 })))).toEqual(["1:9-1:10 on 1: open"]);
+  test("with an initial leader, transactions on a quorum are committed and others are open", () => {
+    expect(batches(track(header(["1:8", "1:8", "1:8", "1:7", "1:7"], { leader: 3 })))).toEqual([]);
+    expect(batches(track(header(["1:10", "1:8", "1:8", "1:7", "1:7"], { leader: 3 })))).toEqual([
+      "1:9-1:10 on 1: open",
+    ]);
   });
 
-  test("the description may say what is committed, and what is on which disk", () => {
+  test("the scenario can specify the committed zxid and each server's log", () => {
     const deposed = { zxid: "1:10", log: ["1:7", "1:8", "1:9", "1:10"] };
     const head = header(["1:8", { zxid: "1:8", log: ["1:8"] }, deposed], { committed: "1:8" });
-    expect(batches(told(head))).toEqual(["1:9-1:10 on 3: open"]);
+    expect(batches(track(head))).toEqual(["1:9-1:10 on 3: open"]);
   });
 
-  test("of a later epoch only what is certain is told: its first zxid to the last", () => {
-    expect(batches(told(header(["2:2", "1:8", "1:6"])))).toEqual(["1:7-1:8 on 1,2: open", "2:1-2:2 on 1: open"]);
-    expect(batches(told(header(["2:0", "1:8", "1:8"])))).toEqual([]);
+  test("a batch from a later epoch starts at that epoch's first transaction", () => {
+    expect(batches(track(header(["2:2", "1:8", "1:6"])))).toEqual(["1:7-1:8 on 1,2: open", "2:1-2:2 on 1: open"]);
+    expect(batches(track(header(["2:0", "1:8", "1:8"])))).toEqual([]);
   });
 });
 
-test("servers stand where the events say: epochs as written, zxids as voted for", () => {
-  const history = told(
+test("epochs follow the epoch events, and the last zxid follows the initial vote", () => {
+  const history = track(
     header(["1:8", { zxid: "1:8", acceptedEpoch: 3 }]),
     accepts(0, 1, 2, 4, 1, { 1: 1, 2: 3 }),
     serves(1, 1, 2, 4, 1),
@@ -166,16 +168,16 @@ test("servers stand where the events say: epochs as written, zxids as voted for"
   });
 });
 
-test("only what changed since it was last asked for is told", () => {
-  const history = told(five(), propose(0, 3, 1, "1:9"), propose(1, 3, 1, "1:10"));
+test("takeChanged returns only the batches that changed since the last call", () => {
+  const history = track(five(), propose(0, 3, 1, "1:9"), propose(1, 3, 1, "1:10"));
   expect(history.takeChanged().map(brief)).toEqual(["1:9 on 3: open", "1:10 on 3: open"]);
   expect(history.takeChanged()).toEqual([]);
   history.add(logged(2, 1, 3, 1, "1:9"));
   expect(history.takeChanged().map(brief)).toEqual(["1:9 on 1,3: open"]);
 });
 
-test("ten thousand writes are as many batches, told one at a time", () => {
-  const history = told(five());
+test("10,000 separate writes give 10,000 batches", () => {
+  const history = track(five());
   for (let at = 1; at <= 10_000; at++) {
     const zxid = `1:${8 + at}`;
     for (const event of [propose(at, 3, 1, zxid), logged(at, 1, 3, 1, zxid), logged(at, 2, 3, 1, zxid)]) {
@@ -188,9 +190,9 @@ test("ten thousand writes are as many batches, told one at a time", () => {
   expect(history.batches()).toHaveLength(10_000);
 });
 
-test("ranges that are none, and counts that reach below their epoch, do no harm", () => {
+test("malformed ranges and counts that exceed their epoch are tolerated", () => {
   const odd = phase(0, 1, "synchronization", 3, 2, { mode: "TRUNC", zxid: "1:8" });
   const detail = { ...odd.detail, discarded: [[], [z("1:9")], [z("1:10"), z("1:9")]] as never };
-  const history = told(five(), { ...odd, detail }, propose(1, 3, 0, "1:9"), propose(2, 3, 50, "1:10"));
+  const history = track(five(), { ...odd, detail }, propose(1, 3, 0, "1:9"), propose(2, 3, 50, "1:10"));
   expect(batches(history)).toEqual(["1:1-1:10 on 3: open"]);
 });

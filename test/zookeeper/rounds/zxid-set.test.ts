@@ -8,7 +8,7 @@ const small = fc.bigInt({ min: 1n, max: 20n });
 const range = fc.tuple(small, small).map(([a, b]): ZxidRange => (a < b ? [a, b] : [b, a]));
 const change = fc.tuple(fc.constantFrom("add", "remove", "upTo"), range);
 
-test("a set of zxids has what a list of them would have, in as few ranges", property, () => {
+test("a ZxidSet behaves like a plain set, and uses the fewest ranges possible", property, () => {
   fc.assert(
     fc.property(fc.array(change, { maxLength: 12 }), range, (changes, asked) => {
       let set = new ZxidSet();
@@ -33,7 +33,7 @@ test("a set of zxids has what a list of them would have, in as few ranges", prop
   );
 });
 
-test("transactions that end with a zxid begin in its epoch", () => {
+test("rangeOf never starts before the epoch of the last zxid", () => {
   expect(rangeOf((1n << 32n) | 10n, 3)).toEqual([(1n << 32n) | 8n, (1n << 32n) | 10n]);
   expect(rangeOf((1n << 32n) | 2n, 3)).toEqual([(1n << 32n) | 1n, (1n << 32n) | 2n]);
 });

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { formatWhatIfCommand } from "../../../src/text/shell-quote.ts";
 
-test("plain names stand as they are", () => {
+test("a plain scenario name is not quoted in the suggested command", () => {
   expect(formatWhatIfCommand(["five-server-restart"], "4.zxid=8 5.up")).toBe(
     'zk-elect explain five-server-restart --what-if "4.zxid=8 5.up"',
   );
@@ -16,7 +16,7 @@ test.each([
   "\u001b[31m'\\.yaml",
   "a\nb\u202e.yaml",
   "",
-])("a shell reads the name %j as it is", (name) => {
+])("the quoted name %j reaches the program unchanged through a shell", (name) => {
   const command = formatWhatIfCommand([name], "start=1,2+3");
   expect(command).not.toMatch(/[\p{Cc}\p{Cf}]/u);
   const print = command.replace("zk-elect", "printf '%s\\0'");

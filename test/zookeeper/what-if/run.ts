@@ -6,7 +6,7 @@ import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import type { ExplainedRun } from "../../../src/zookeeper/what-if/facts.ts";
 import type { RerunnableScenario } from "../../../src/zookeeper/what-if/trials.ts";
 
-/** A scenario that comes with the program. */
+/** Returns the built-in scenario with this name. */
 export function scenario(name: string): Cluster {
   const found = builtin(name);
   if (!found) throw new Error(`no scenario ${name}`);
@@ -24,7 +24,7 @@ export function run(cluster: Cluster): ExplainedRun {
   return { explanation: explainer.finish(result, line + 1), result };
 }
 
-/** A cluster that has been run, to be run again. */
+/** Runs a cluster once, and returns it in the form that the what-if search needs. */
 export function again(cluster: Cluster): RerunnableScenario {
   return { cluster, before: run(cluster), change: applyChanges, run };
 }

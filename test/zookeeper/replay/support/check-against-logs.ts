@@ -1,4 +1,4 @@
-/** What a trace says of logs, held against what grep finds in them and against an election worked out on paper. */
+/** Checks a trace made from logs against an independent log parser and a reference election. */
 import type {
   DecideEvent,
   Header,
@@ -20,7 +20,7 @@ export interface Told {
 
 type Complain = (what: string, found: object, event?: TraceEvent | Entry) => void;
 
-/** All that is wrong with what is told, a line each. `whole`: the logs are as the servers wrote them. */
+/** Returns one line for each discrepancy between the trace and its logs. `whole` is true if the logs are unmodified. */
 export function wrongIn({ files, lines }: Told, whole: boolean): string[] {
   const [header] = lines;
   if (header?.type !== "trace") throw new Error("no header");
@@ -48,7 +48,7 @@ interface Naive {
   readonly at: ReadonlyMap<string, Entry>;
 }
 
-/** Everything is on a line, at the time of that line, in a log of that server, and in its order. */
+/** Checks that each event cites a line of its server's log, has that line's timestamp, and keeps the log's order. */
 function checkPlaces({ events, entries }: Naive, files: Told["files"], complain: Complain): void {
   const texts = new Map(Object.entries(files).map(([file, all]) => [file, all.split("\n")]));
   const owners = new Map(entries.map(({ place, sid }) => [place.replace(/:\d+$/, ""), sid]));
@@ -59,11 +59,11 @@ function checkPlaces({ events, entries }: Naive, files: Told["files"], complain:
     const line = texts.get(file)?.[Number(number) - 1];
     if (line === undefined || event.at === undefined || !line.includes(event.at))
       complain("no such line", { line }, event);
-    // That a server is gone is what the others see.
+    // A crash is logged by the other servers.
     const seen = event.type === "state" && event.to === "DOWN" && event.reason === "crash";
     if (seen) continue;
     if (owners.get(file) !== event.sid) complain("a line of another server", { owner: owners.get(file) }, event);
-    // What arrived before the election began was waiting for it.
+    // Notifications that arrived before the election were queued, so their order is checked separately.
     const heard =
       event.type === "receive" || event.type === "tally" || (event.type === "vote" && event.by !== "initial");
     const strand = `${file} ${heard}`;
@@ -73,7 +73,7 @@ function checkPlaces({ events, entries }: Naive, files: Told["files"], complain:
   }
 }
 
-/** Each notification of the logs is one receive, as it stands there. */
+/** Checks that each logged notification has exactly one matching receive event. */
 function checkHeard({ events, entries }: Naive, complain: Complain): void {
   const heard = new Map<string, ReceiveEvent>();
   for (const event of events) {
@@ -101,7 +101,9 @@ function saidBy({ from, state, electionEpoch, vote }: ReceiveEvent): object {
   return { from, state, electionEpoch, vote: vote.leader === null ? { leader: null } : vote };
 }
 
-/** Time does not run back, a vote is cast before it is heard, and rounds are how deep causes go. */
+/**
+ * Checks that time never goes back, that votes are cast before they are received, and that rounds follow causal depth.
+ */
 function checkOrder({ header, events }: Naive, whole: boolean, complain: Complain): void {
   const voters = participants(header.cluster).map(({ sid }) => sid);
   const decided = new Set<string>();
@@ -125,7 +127,7 @@ function checkOrder({ header, events }: Naive, whole: boolean, complain: Complai
     }
     if (event.type === "receive" && event.state === "LOOKING") {
       const rounds = cast.get(ballot(event.from, event));
-      // Who may not vote is answered with what was decided on last.
+      // A non-voter is answered with the sender's last decision, which need not be a vote in this trace.
       const answered = !voters.includes(event.sid) && decided.has(`${event.from} ${event.vote.leader}`);
       if (!rounds && (answered || !whole)) continue;
       if (!rounds) complain("received before it was cast", {}, event);
@@ -145,7 +147,7 @@ function ballot(sid: number, { electionEpoch, vote }: { electionEpoch: number; v
   });
 }
 
-/** What a server says to itself is what it votes. */
+/** Checks that a server's votes match the notifications that it sent to itself. */
 function checkVotes({ header, events, entries }: Naive, whole: boolean, complain: Complain): void {
   for (const { sid } of participants(header.cluster)) {
     const own = entries.filter((entry) => entry.sid === sid);
@@ -173,12 +175,12 @@ function checkVotes({ header, events, entries }: Naive, whole: boolean, complain
   }
 }
 
-/** Without the same again. */
+/** Removes consecutive duplicates. */
 function runsOf(list: readonly string[]): string[] {
   return list.filter((one, at) => one !== list[at - 1]);
 }
 
-/** A server decides where its log says that it is no longer LOOKING, and is what it then says it is. */
+/** Checks that decisions and state changes match the log lines in which a server leaves LOOKING. */
 function checkDecisions({ events, entries, at }: Naive, whole: boolean, complain: Complain): void {
   const places = new Set<string>();
   const lookings = new Map<number, boolean>();
@@ -210,7 +212,7 @@ function checkState(event: StateEvent, entry: Entry | undefined, complain: Compl
   if (!entry || event.to !== shown) complain("a state that the log does not show", { shown }, event);
 }
 
-/** Every outcome, tally and decision is what one works out on paper from what the server heard. */
+/** Checks every outcome, tally and decision against the reference election. */
 function checkElections({ header, events, at }: Naive, whole: boolean, complain: Complain): void {
   const elections = new Map<number, Election>();
   for (const event of events) {
@@ -262,7 +264,7 @@ function checkDecision(event: DecideEvent, election: Election, whole: boolean, c
   }
 }
 
-/** The last states are those of the events, and numbers are counts. */
+/** Checks that the result's final states and notification count match the events. */
 function checkResult({ lines, events, header }: Naive, complain: Complain): void {
   const result = lines.at(-1);
   if (result?.type !== "result") {

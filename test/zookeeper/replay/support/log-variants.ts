@@ -1,10 +1,10 @@
-/** What happens to logs before somebody reads them. */
+/** Generates damaged variants of recorded logs: missing lines or files, truncation, clock skew and concatenation. */
 import fc from "fast-check";
 import { type Logs, logsOf, recordings } from "./recordings.ts";
 
 const stamp = /(\d{4})-(\d\d)-(\d\d) (\d\d):(\d\d):(\d\d),(\d{3})/;
 
-/** With all times of a log so many ms later. */
+/** Shifts all timestamps in a log by `ms`. */
 export function later(text: string, ms: number): string {
   return text
     .split("\n")
@@ -21,7 +21,7 @@ function each(logs: Logs, change: (text: string, file: string) => string): Logs 
   return Object.fromEntries(Object.entries(logs).map(([file, text]) => [file, change(text, file)]));
 }
 
-/** Some of the lines that say something of the election, by chance. */
+/** Removes some of the election lines. `keeps` is the repeating pattern of lines to keep. */
 function thinned(logs: Logs, keeps: readonly boolean[]): Logs {
   let at = 0;
   return each(logs, (text) =>
@@ -41,7 +41,7 @@ function cut(logs: Logs, from: number, to: number): Logs {
   });
 }
 
-/** The second recording a day after the first, in the same files. */
+/** Appends the second recording to the files of the first, one day later. */
 function concatenated(first: Logs, second: Logs): Logs {
   const files = new Set([...Object.keys(first), ...Object.keys(second)]);
   const day = 86_400_000;
@@ -51,15 +51,15 @@ function concatenated(first: Logs, second: Logs): Logs {
 export interface Variant {
   readonly what: string;
   readonly logs: Logs;
-  /** Whether every server's log is there as the server wrote it, and its clock was right. */
+  /** True if every server's log is complete and its clock is correct. */
   readonly whole: boolean;
 }
 
-/** Those that the second reading can read: with dates, and in the words of 3.6 and later. */
+/** Returns true if the reference parser can read the recording: it has dates and the message format of 3.6 or later. */
 const isPlain = (name: string): boolean =>
   Object.values(logsOf(name)).every((text) => /^.?20\d\d-/.test(text) && !text.includes(" (n.leader), "));
 
-/** Those in which all servers are of one mind who the members are, from the beginning to the end, and who is who. */
+/** The recordings in which all servers agree on the membership and the ids throughout. */
 export const sane = recordings.filter(
   (name) =>
     ![
@@ -69,7 +69,7 @@ export const sane = recordings.filter(
 );
 
 const name = fc.constantFrom(...sane);
-/** Of three servers with one clock and no observer, in files that were never rolled: they fit together. */
+/** Recordings that can be concatenated: three servers, no clock skew, no observer and no rolled files. */
 const fitting = fc.constantFrom(
   ...sane.filter((each) => {
     const files = Object.keys(logsOf(each));

@@ -1,4 +1,4 @@
-/** Recordings of real servers, what is done to them, and the trace that the program makes of them. */
+/** Loads recordings of real servers and runs `zk-elect trace` on them. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TraceLine } from "../../../../src/trace/format/events.ts";
@@ -7,7 +7,7 @@ import { read } from "../../../trace/helpers.ts";
 
 const folder = join(import.meta.dirname, "../../../../fixtures/logs");
 
-/** Text by file name; a rolled log before what was written after it. */
+/** The text of each log by file name. Rolled logs come before newer ones. */
 export type Logs = Readonly<Record<string, string>>;
 
 export const recordings: readonly string[] = readdirSync(folder);
@@ -19,7 +19,7 @@ export function logsOf(name: string): Logs {
   return Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, name, file), "utf8")]));
 }
 
-/** All that the program tells of them. */
+/** Runs `zk-elect trace --all` on the logs and returns the trace. */
 export async function traced(files: Logs, ...options: string[]): Promise<TraceLine[]> {
   const { out, err, code } = await run(["trace", ...Object.keys(files), "--all", ...options], { files });
   if (code !== 0) throw new Error(`exit code ${code}: ${err}`);

@@ -1,4 +1,4 @@
-/** lookForLeader on paper: what one server makes of what it hears. Written from FastLeaderElection.java alone. */
+/** A reference model of lookForLeader for one server, written only from FastLeaderElection.java. */
 import type { TraceCluster, Vote } from "../../../../src/trace/format/events.ts";
 import { held, isQuorum, participants, sameVote } from "../../explain/checker/quorums.ts";
 
@@ -9,7 +9,7 @@ export interface Heard {
   readonly vote: Vote;
 }
 
-/** What comes of a notification: outcome, by and rule as in a trace. */
+/** The effect of a notification, with the same fields as a receive event in a trace. */
 export interface Verdict {
   readonly outcome: string;
   readonly by: string;
@@ -22,11 +22,11 @@ export class Election {
   readonly #initial: Vote;
   clock: number;
   held: Vote;
-  /** recvset and outofelection. */
+  /** FastLeaderElection's recvset. `#reports` is its outofelection. */
   readonly #counted = new Map<number, Heard>();
   readonly #reports = new Map<number, Heard>();
   finalizing = false;
-  /** It has found an established leader: what its queue still holds is thrown away (leaveInstance). */
+  /** True once the server has found an established leader. Its remaining queue is then discarded (leaveInstance). */
   #joined = false;
 
   constructor(cluster: TraceCluster, sid: number, clock: number, initial: Vote) {
@@ -74,7 +74,8 @@ export class Election {
     const { electionEpoch, vote, from } = heard;
     if (electionEpoch === this.clock) {
       this.#counted.set(from, heard);
-      // Vote.equals: those in recvset have no version, so that of what came out of election only the id counts.
+      // Vote.equals: votes in recvset have no version, so for a server that has decided, only the leader's id is
+      // compared.
       const agree = [...this.#counted.values()].filter((other) =>
         other.state === "LOOKING"
           ? other.electionEpoch === electionEpoch && sameVote(other.vote, vote)
@@ -94,7 +95,7 @@ export class Election {
     return { outcome: "kept", by: quorum ? "leader" : "quorum" };
   }
 
-  /** A quorum says so, and the leader itself (checkLeader). */
+  /** Returns true if a quorum agrees on the leader, and that server itself reports LEADING (checkLeader). */
   #established(agree: readonly Heard[], among: ReadonlyMap<number, Heard>, { vote, electionEpoch }: Heard): boolean {
     const sids = agree.map(({ from }) => from);
     if (!isQuorum(this.#cluster, sids)) return false;
@@ -102,7 +103,7 @@ export class Election {
     return among.get(vote.leader ?? -1)?.state === "LEADING";
   }
 
-  /** Whose last votes equal the one that it holds, in sid order. */
+  /** The sids of the servers whose latest vote equals this server's, in ascending order. */
   get supporters(): number[] {
     return [...this.#counted.values()]
       .filter((other) => other.electionEpoch === this.clock && sameVote(other.vote, this.held))

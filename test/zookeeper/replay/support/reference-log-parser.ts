@@ -1,10 +1,10 @@
-/** Logs as one reads them with grep: which lines say what, without any thought of what it means. */
+/** A minimal log parser, independent of the product's. It classifies lines by regular expression and infers nothing. */
 
 export interface Note {
   readonly from: number;
   readonly my: string;
   readonly state: string;
-  /** Null where the sender may not vote. */
+  /** The proposed leader, or null if the sender is not a voter. */
   readonly leader: number | null;
   readonly zxid: bigint;
   readonly electionEpoch: number;
@@ -15,7 +15,7 @@ export interface Entry {
   readonly place: string;
   readonly sid: number;
   readonly text: string;
-  /** started: a process; looking: LOOKING; election: New election; decided: FOLLOWING, LEADING or OBSERVING. */
+  /** The kind of line. "started" is a process start, and "decided" is FOLLOWING, LEADING or OBSERVING. */
   readonly kind: "started" | "looking" | "election" | "decided" | "heard" | "timeout";
   readonly note?: Note;
   readonly zxid?: bigint;
@@ -25,17 +25,20 @@ export interface Entry {
 const ids = /\[myid[:=](\d+)\]|myid=(\d+)|My id = +(\d+)/;
 const stamp = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d[,.]\d+/;
 const state = "(LOOKING|FOLLOWING|LEADING|OBSERVING)";
-/** The text of 3.6 and later, of 3.5, and of 3.4; groups named by what they hold. */
+/** The notification formats: first that of 3.6 and later, then that of 3.4 and 3.5. */
 const notes = [
   /Notification: my state:(?<my>\w+); n.sid:(?<from>\d+), n.state:(?<state>\w+), n.leader:(?<leader>-?\d+), n.round:0x(?<round>\w+), n.peerEpoch:0x(?<epoch>\w+), n.zxid:0x(?<zxid>\w+)/,
   /(?<!Sending )Notification: (?:\d+ \(message format version\), )?(?<leader>-?\d+) \(n.leader\), 0x(?<zxid>\w+) \(n.zxid\), 0x(?<round>\w+) \(n.round\), (?<state>\w+) \(n.state\), (?<from>\d+) \(n.sid\), 0x(?<epoch>\w+) \(n.peerE[Pp]och\),? (?<my>\w+) \(my state\)/,
 ];
-/** The first of these after LOOKING is the decision; what follows the state may be left over from the last time. */
+/**
+ * Matches a state line. The first one after LOOKING is the decision. A suffix after the state may be stale, so it is
+ * ignored.
+ */
 const decided = new RegExp(
   `(?:Peer state changed: (following|leading|observing)(?: - \\w+)*| ${state})(?: ?\\(org[\\w.]+\\).*)?$`,
 );
 
-/** What the lines of these files say, in the order of the files. */
+/** Parses the relevant lines of all files, in file order. */
 export function entriesOf(files: Readonly<Record<string, string>>): Entry[] {
   return Object.entries(files).flatMap(([file, text]) => {
     const sid = sidOf(file, text);

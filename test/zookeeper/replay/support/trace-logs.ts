@@ -1,4 +1,4 @@
-/** Logs to a trace by the built pieces, without files and processes. */
+/** Converts logs to a trace by calling the modules directly, without files or child processes. */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,10 +13,10 @@ import { AllElections } from "../../../../src/zookeeper/replay/selected-election
 import type { Divergence } from "../../../../src/zookeeper/replay/server/divergence.ts";
 import { logsFolder } from "../../../logs/support/recordings.ts";
 
-/** Logs by their names. */
+/** The text of each log by file name. */
 export type Logs = Readonly<Record<string, string>>;
 
-/** All that is made of some logs. */
+/** Everything that is produced from a set of logs. */
 export interface Traced {
   header: Header;
   events: TraceEvent[];
@@ -33,7 +33,7 @@ interface Options {
   zone?: string;
 }
 
-/** The trace of all elections in logs. */
+/** Returns the trace of all elections in the logs. */
 export async function traced(logs: Logs, { config, zone = "UTC" }: Options = {}): Promise<Traced> {
   const warnings: LogWarning[] = [];
   const warn = (warning: LogWarning) => warnings.push(warning);
@@ -81,12 +81,12 @@ export function logsOf(name: string): Logs {
   return Object.fromEntries(files.map((file) => [file, textOf(name, file)]));
 }
 
-/** Whether servers were asked what they are while it was recorded. */
+/** Returns true if the recording has an observed.txt, with the states that the servers reported. */
 export function isObserved(name: string): boolean {
   return existsSync(join(logsFolder, name, "observed.txt"));
 }
 
-/** The configuration of one of its servers: who belongs to the ensemble. Undefined where that is in another file. */
+/** Returns the zoo.cfg of one server of a recording, or undefined if it has no `server.N` lines. */
 export function configOf(name: string): string | undefined {
   const text = textOf(name, readdirSync(join(logsFolder, name)).filter((file) => file.endsWith(".cfg"))[0] ?? "");
   return /^server\./m.test(text) ? text : undefined;
@@ -96,7 +96,7 @@ export function textOf(name: string, file: string): string {
   return readFileSync(join(logsFolder, name, file), "utf8");
 }
 
-/** The line of a log that an event is from, without colours and the like; its place is `file:line`. */
+/** Returns the log line at `place`, which has the form `file:line`. */
 export function lineAt(logs: Logs, place = ""): string {
   const [, file = "", line] = /^(.*):(\d+)$/.exec(place) ?? [];
   const text = logs[file]?.split("\n")[Number(line) - 1];
