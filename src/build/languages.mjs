@@ -8,7 +8,7 @@ export const otherLanguages = readdirSync("src/locales").filter(
   (name) => name !== "en" && existsSync(`src/locales/${name}/index.ts`),
 );
 
-/** Catalogues that are loaded file by file. Each of their `<language>/index.ts` only lists the files beside it. */
+/** Catalogues that are loaded file by file. Each of their `<language>/index.ts` only lists the files in its folder. */
 const foldersByTopic = ["src/locales", "src/zookeeper/locales"];
 
 /** The folders that have a `<language>/index.ts` for each language. */

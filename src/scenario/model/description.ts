@@ -30,7 +30,7 @@ export interface Description {
   readonly faults: readonly LocatedError[];
   /** Fields of `data` that the importer filled in and the user did not write. */
   readonly implied?: readonly string[];
-  /** What the importer assumed or skipped, at most one notice of each kind. */
+  /** Notices about what the importer assumed or skipped, at most one of each kind. */
   readonly notices?: readonly ImportNotice[];
   /** The pod start order from which the leader and steps in `data` were derived. */
   readonly pods?: PodOrder;

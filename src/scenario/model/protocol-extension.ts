@@ -18,7 +18,7 @@ export interface ProtocolExtension<Options> {
   options(written: unknown, cluster: Cluster): Options;
   /** The protocol's own step commands, by name. A step invokes one as `command: { name: argument }`. */
   readonly commands?: Readonly<Record<string, StepCommand>>;
-  /** The fields and step kinds that have no effect under this protocol. The user is told if a scenario uses them. */
+  /** The fields and step kinds that have no effect under this protocol. A note lists any that a scenario uses. */
   readonly ignores: readonly IgnorableField[];
 }
 

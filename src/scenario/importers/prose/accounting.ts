@@ -4,7 +4,7 @@
  */
 import type { Token, TokenKind } from "./tokenize.ts";
 
-/** What the parser did with the words of a sentence. All numbers are indexes into `words`. */
+/** A record of how the parser used the words of a sentence. All numbers are indexes into `words`. */
 export interface Ledger {
   readonly words: readonly Token[];
   /** Words that became part of a fact, or that the parser knows to have no effect. */

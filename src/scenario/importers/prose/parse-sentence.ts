@@ -28,7 +28,7 @@ const significantKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
 
 const actionFacts: ReadonlySet<Fact["says"]> = new Set(["event", "start", "absent", "split", "heal"]);
 
-/** Words that can stand between a subject and a further verb without introducing another subject. */
+/** Words that can appear between a subject and a further verb without introducing another subject. */
 const connecting: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
   ...(["it", "whether", "not", "word", "label"] as const),
