@@ -177,7 +177,7 @@ test("flags override the pod start order and the number of pods", async () => {
   const files = { "z.json": ready("OrderedReady", "true") };
   const first = async (...flags: string[]) =>
     (await run(["simulate", "z.json", ...flags], { files })).out.split("\n")[0];
-  expect(await first("--servers", "5")).toContain("S3 becomes the leader");
+  expect(await first("--servers", "5")).toContain("S3 becomes and stays the leader");
   expect(await first("--start", "1+2+3")).toContain("S3 becomes the leader");
   expect(await first("--leader", "3", "--fail", "3")).toBe("Leader S3 fails: S2 becomes the leader.");
 });
