@@ -136,6 +136,9 @@ function checkRow(trace: RawTrace, row: BoardRow, above: BoardRow | undefined): 
   const byLabel = new Map(servers);
   const [, elected] = /^S(\d+) is elected/.exec(row.label) ?? [];
   if (elected && byLabel.get(Number(elected))?.state !== "LEADING") faults.push("that server is not LEADING");
+  const since = trace.events.slice((above?.cells[0]?.line ?? 1) - 1, line - 1);
+  const isNew = since.some((one) => one.type === "state" && one.to === "LEADING" && one.sid === Number(elected));
+  if (elected && !isNew) faults.push("that server did not become LEADING since the row above");
   const [, who = "", leader] = /^(.*) (?:joins?|chooses?) S(\d+)$/.exec(row.label) ?? [];
   for (const sid of sidsIn(who)) if (byLabel.get(sid)?.leader !== Number(leader)) faults.push(`S${sid} chose another`);
   return [...faults, ...checkCount(trace, row)];
