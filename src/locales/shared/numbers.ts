@@ -21,11 +21,6 @@ export function expandExponent(text: string): string | undefined {
   return /^["']?[\d.]+e\+?\d{1,2}["']?$/i.test(text) ? String(Number(text.replace(/["']/g, ""))) : undefined;
 }
 
-/** Returns whether the number of votes or groups reaches the quorum. */
-export function isEnough({ have, need }: { readonly have: number; readonly need: number }): boolean {
-  return have >= need;
-}
-
 const quarterMs = 900_000;
 /** The largest difference between time zones (UTC-12 and UTC+14), in quarter hours. */
 const maxQuarters = 104;

@@ -87,11 +87,6 @@ function isOver(election: Election): boolean {
   return election.decisions.length > 0 && undecided(election).size === 0;
 }
 
-/** Returns the servers that are LOOKING again because they have accepted a newer epoch than their leader's. */
-export function findServersAheadOfLeader({ looking }: Election): number[] {
-  return [...looking].flatMap(([sid, { event }]) => (event.reason === "leader-behind" ? [sid] : []));
-}
-
 /** Returns whether all LOOKING servers joined an existing leader, so that no leader was elected. */
 export function isJoinOnly({ decisions, looking, stillLooking }: Election): boolean {
   return (

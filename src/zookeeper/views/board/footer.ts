@@ -14,9 +14,7 @@ import {
   type FooterStatement,
   findElectionStatements,
   findIdleCluster,
-  findNewerElections,
   findOverlaps,
-  findRepetitions,
   findServiceStatements,
 } from "./statements.ts";
 import { describeWrites } from "./write-notes.ts";
@@ -34,7 +32,7 @@ export function renderVoteReasons(chapters: readonly Chapter[], { words, notatio
   });
 }
 
-export function formatVoteComparison(
+function formatVoteComparison(
   rule: VoteChangeReason["rule"],
   [better, worse]: readonly [Vote, Vote],
   notation: BoardNotation,
@@ -88,16 +86,9 @@ export function describeOverlaps(view: ZooKeeperView, chapters: readonly Chapter
   return statements.map((statement) => describeStatement(statement, words));
 }
 
+/** Returns the hint for a scenario that has a leader and no steps, or undefined for any other trace. */
 export function describeIdleCluster(view: ZooKeeperView, words: BoardMessages): string | undefined {
   return findIdleCluster(view).map((statement) => describeStatement(statement, words))[0];
-}
-
-export function describeNewerElections(chapters: readonly Chapter[], words: BoardMessages): string[] {
-  return findNewerElections(chapters).map((statement) => describeStatement(statement, words));
-}
-
-export function describeRepetitions(chapters: readonly Chapter[], words: BoardMessages): string[] {
-  return findRepetitions(chapters).map((statement) => describeStatement(statement, words));
 }
 
 /** @param isOneStep whether the board shows one step of a longer scenario */

@@ -45,14 +45,14 @@ export function describeSubject(
 }
 
 /** Describes the cause of an election, as a clause. */
-export function describeTrigger(trigger: Trigger, words: BoardMessages): string {
+function describeTrigger(trigger: Trigger, words: BoardMessages): string {
   if ("sids" in trigger) return words.startsUp(trigger.sids, trigger.kind === "restart");
   const { kind, leader } = trigger;
   return kind === "deserted" ? words.leaderDeserted(leader) : words.leaderLeaves(leader, kind);
 }
 
 /** Describes a step as a clause, and mentions it if the leader is among the servers that fail. */
-export function describeStep(view: ZooKeeperView, { segment }: Chapter, words: BoardMessages): string | undefined {
+function describeStep(view: ZooKeeperView, { segment }: Chapter, words: BoardMessages): string | undefined {
   if (!segment.step) return undefined;
   const { action } = segment.step;
   const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);

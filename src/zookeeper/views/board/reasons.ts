@@ -8,7 +8,7 @@ import type { Chapter, VoteChange } from "./frames.ts";
 /** What the zxids of some votes stand for: writes, no data at all, or the start of an epoch. */
 export type ZxidKind = "writes" | "nothing" | "epoch";
 
-export function classifyZxids(zxids: readonly bigint[]): ZxidKind {
+function classifyZxids(zxids: readonly bigint[]): ZxidKind {
   if (zxids.every((zxid) => zxid === 0n)) return "nothing";
   return zxids.some(isEpochStart) ? "epoch" : "writes";
 }

@@ -159,7 +159,7 @@ function findLateVotes(
 }
 
 /** Finds servers that moved to another server's newer election. Readers may think that the newer election wins. */
-export function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
+function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((election) => !isJoinOnly(election));
   return elections.flatMap(({ votes, looking, stillLooking }): FooterStatement[] => {
     const all = votes.filter(({ event }) => event.by === "electionEpoch");
@@ -186,7 +186,7 @@ export function findIdleCluster({ trace: { header, events } }: ZooKeeperView): F
 }
 
 /** Finds the steps that never settle. */
-export function findRepetitions(chapters: readonly Chapter[]): FooterStatement[] {
+function findRepetitions(chapters: readonly Chapter[]): FooterStatement[] {
   return chapters.flatMap(({ repetition, segment: { settled } }): FooterStatement[] =>
     repetition && settled ? [{ kind: "repeats", ...repetition, events: [settled.line] }] : [],
   );
