@@ -101,6 +101,7 @@ const asked: Record<string, readonly string[]> = {
     ...["What triggers a leader election?", "哪些情况会导致ZAB进入恢复模式并选取新的Leader?"],
     ...["选举触发条件", "follower 宕机会触发选举吗", "follower 宕机会重新选举吗"],
     ...["Does a follower failure start an election?", "follower 重启后会触发选举吗"],
+    ...["What triggers an election?", "What can trigger an election?", "Does a follower crash trigger an election?"],
   ],
   "why-leader": [
     "集群中为什么要有主节点？",

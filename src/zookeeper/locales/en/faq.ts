@@ -8,7 +8,7 @@ export const en = {
     process, procedure, flow, step, phase, stage, protocol, algorithm, introduce, introduction, overview, list, which, kind,
     type, name, contain, consist, include, structure, format, mode, information, responsible, responsibility, core, idea, stand for`,
   how: "how",
-  when: "when, trigger, cause, condition, situation, circumstances, start, begin, lead to",
+  when: "when, trigger, cause, condition, situation, circumstances, start, begin, lead to, trigger an election",
   who: "who, whom, which server, which node, which one, which machine",
   howLong:
     "how long, how fast, how quickly, how soon, how much time, duration, take long, how many seconds, in seconds, slow, fast, time, latency",
