@@ -152,20 +152,18 @@ describe("discovery", () => {
   test("is shown even if it fails", () => {
     const story = told(head, { ...states, 3: "DOWN" }, ...elected.slice(0, -14));
     expect(story.sections[0]?.phases.map(({ phase }) => phase)).toEqual(new Array(4).fill("discovery"));
-    expect(textOf(story, { selection: phases })).toContain(
-      "Discovery  leader S2: no quorum comes to accept an epoch\n",
-    );
+    expect(textOf(story, { selection: phases })).toContain("Discovery  leader S2: no quorum accepts a new epoch\n");
   });
 });
 
 describe("synchronization", () => {
   test("shows how and why each follower is synchronized, and which have acknowledged and are serving", () => {
     expect(part(textOf(deposed(), { selection: phases }), "Synchronization", "are lost")).toEqual([
-      "Synchronization  leader S2 has all up to 1:8",
+      "Synchronization  leader S2 has all transactions up to 1:8",
       "┌──────────┬─────┬────────────────────────────┬─────────┬─────┬─────┐",
       "│ server   │ had │ mode, why                  │ gets    │ has │ ACK │",
       "├──────────┼─────┼────────────────────────────┼─────────┼─────┼─────┤",
-      "│ S1       │ 1:8 │ DIFF, has all              │         │ 1:8 │ ✔   │",
+      "│ S1       │ 1:8 │ DIFF, up to date           │         │ 1:8 │ ✔   │",
       "│ S2 leads │ 1:8 │                            │         │ 1:8 │ ✔   │",
       "│ S4       │ 1:7 │ DIFF, lacks 1 transaction  │ 1:8     │ 1:8 │ ✔   │",
       "│ S5       │ 1:6 │ DIFF, lacks 2 transactions │ 1:7–1:8 │ 1:8 │     │",
@@ -178,8 +176,8 @@ describe("synchronization", () => {
   });
 
   test("of a returning server is shown separately, with the transactions that it drops", () => {
-    expect(part(textOf(deposed(), { selection: phases }), "serves in epoch 2 already", "It serves")).toEqual([
-      "Discovery  leader S2 serves in epoch 2 already",
+    expect(part(textOf(deposed(), { selection: phases }), "is already serving in epoch 2", "It serves")).toEqual([
+      "Discovery  leader S2 is already serving in epoch 2",
       "┌────────┬───────────┬───────────────┬──────────────┐",
       "│ server │ last zxid │ acceptedEpoch │ currentEpoch │",
       "├────────┼───────────┼───────────────┼──────────────┤",
@@ -204,14 +202,20 @@ describe("synchronization", () => {
   ];
 
   test.each([
-    [{ mode: "DIFF", why: "new-epoch", from: "1:0", received: ["1:1"] }, "DIFF, 1:0 only begins an epoch; lacks 1 tr"],
-    [{ mode: "TRUNC", why: "diverged", discarded: ["1:9"], received: ["2:1"] }, "TRUNC, has 1 where the leader has"],
+    [
+      { mode: "DIFF", why: "new-epoch", from: "1:0", received: ["1:1"] },
+      "DIFF, 1:0 only marks the start of an epoch; lacks 1 tr",
+    ],
+    [
+      { mode: "TRUNC", why: "diverged", discarded: ["1:9"], received: ["2:1"] },
+      "TRUNC, has 1 in conflict with the leader",
+    ],
     [
       { mode: "SNAP", why: "too-far", zxid: "2:0", received: ["1:1"] },
-      "SNAP, ends before all that the leader keeps one",
+      "SNAP, too far behind the leader's recent transactions",
     ],
-    [{ mode: "SNAP", why: "too-far", zxid: "1:0", from: "0:0" }, "SNAP, the leader at 1:0 keeps none"],
-    [{ mode: "SNAP", why: "too-far" }, "SNAP, ends before all that the leader keeps one by one"],
+    [{ mode: "SNAP", why: "too-far", zxid: "1:0", from: "0:0" }, "SNAP, the leader at 1:0 has no recent transactions"],
+    [{ mode: "SNAP", why: "too-far" }, "SNAP, too far behind the leader's recent transactions"],
     [{ mode: "SNAP", why: "unknown" }, "SNAP, history unknown"],
     [{ mode: "SNAP", why: "\u001b[31mred\n" }, "SNAP, red "],
   ])("says why: %j", (detail, why) => {
@@ -246,7 +250,7 @@ describe("broadcast", () => {
   test("shows which servers logged each write, and whether that commits it", () => {
     const text = textOf(told(head, states, ...written, ...elected, ...committed), { selection: phases });
     expect(part(text, "Broadcast", "└")).toEqual([
-      "Broadcast  leader S3, epoch 1; what a quorum acknowledges is committed",
+      "Broadcast  leader S3, epoch 1; a write commits when a quorum acknowledges it",
       "┌──────────┬─────────────┬─────────────────────────┐",
       "│ zxids    │ proposed by │ logged by               │",
       "├──────────┼─────────────┼─────────────────────────┤",

@@ -167,12 +167,12 @@ describe("FAQ answers agree with simulations", () => {
 
   test("the best vote in the first majority wins, whichever server completes that majority", async () => {
     expect(await told(["simulate", "--servers", "3", "--start", "3,1,2"])).toMatch(/^S3 becomes the leader/);
-    expect(await card("leader")).toContain("Once a majority is up, the one of it with the newest write leads");
+    expect(await card("leader")).toContain("Once a majority is up, the server in it with the newest write leads");
   });
 
   test("a server that is still LOOKING gets answers after the election", async () => {
     expect(await told(["simulate", "late-joiner", "--messages"])).toContain("Answers and older votes");
-    expect(await card("notification")).toContain("it only answers those that still look for a leader");
+    expect(await card("notification")).toContain("it only replies to servers that are still LOOKING");
     expect(await told(["rules", "--source"])).not.toContain("nothing more is sent");
   });
 
@@ -189,14 +189,16 @@ epoch: 1
 steps: [{ start: [1, 2] }, { fail: [1] }, { wipe: [1] }, { fail: [2] }, { start: [3] }, { restart: [1] }]
 `;
     expect(await told(["simulate", "my.yaml"], scenario)).toContain("Write 0:8 is lost, though clients were told");
-    expect(await card("can I lose data")).toContain("a server with an empty disk votes for any other");
+    expect(await card("can I lose data")).toContain(
+      "a server with an empty disk votes even for a server that lacks the write",
+    );
   });
 });
 
 describe("--what-if", () => {
   test("says what changed where the leader did not", async () => {
     const more = await told(["explain", "five-server-restart", "--what-if", "5.up"]);
-    expect(more).toContain("S2 leads all the same. What changes: votes 4 of 5: S1,S2,S4,S5, not 3 of 5: S1,S2,S4;");
+    expect(more).toContain("S2 still leads. What changes: votes 4 of 5: S1,S2,S4,S5, not 3 of 5: S1,S2,S4;");
     expect(more).toContain("S5 ends FOLLOWING, not DOWN.");
     const write = await told(["explain", "five-server-restart", "--what-if", "3.zxid=9"]);
     expect(write).toContain("Transaction 9, which only S3 had logged, is never committed");

@@ -83,7 +83,7 @@ test("a simulated trace can be run again, but a trace of real logs cannot", asyn
   const { code, out } = await run(["explain", "--why-not", "4"], { stdin: real });
   expect(code).toBe(0);
   expect(out).toContain("It lost to S2 in round 2: lower zxid (7 < 8)");
-  expect(out).toContain("What real servers did cannot be run again, so none is named.");
+  expect(out).toContain("Unknown: an election from real logs cannot be rerun with changes.");
   expect(await problems(["explain", "-", "--what-if", "5.up"], { stdin: real })).toEqual([
     "--what-if: an election from real logs cannot be simulated again; expected a scenario, or the trace of a simulation",
   ]);
@@ -117,7 +117,7 @@ test.each([
 
 test("Markdown has a table, and the command as code", async () => {
   const changed = await run(["explain", "five-server-restart", "--what-if", "4.zxid=9", "-f", "markdown"]);
-  expect(changed.out).toContain("|  | as it is | with 4.zxid=9 |\n| --- | --- | --- |\n| leader | S2 | **S4** |\n");
+  expect(changed.out).toContain("|  | original | with 4.zxid=9 |\n| --- | --- | --- |\n| leader | S2 | **S4** |\n");
   const why = await run(["explain", "five-server-restart", "--why-not", "4", "-f", "markdown"]);
   expect(why.out).toContain('```sh\nzk-elect explain five-server-restart --what-if "4.zxid=8"\n```\n');
 });

@@ -80,7 +80,7 @@ test("--no-save saves nothing, and a failure to save is reported", async () => {
   const kept = await typed(["3", "--no-save"], ["q"]);
   expect(kept.files).toEqual({});
   const refused = await typed(["3"], ["q"], { createError: new Error("no disk") });
-  expect(refused).toMatchObject({ code: 0, err: "zk-elect: where you stopped could not be saved\n" });
+  expect(refused).toMatchObject({ code: 0, err: "zk-elect: could not save your progress\n" });
 });
 
 test.each([

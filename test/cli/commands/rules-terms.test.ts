@@ -255,7 +255,7 @@ const near: readonly (readonly [ids: string, ...phrases: readonly string[]])[] =
 test.each(near)("%s is shown as the closest match, not as an answer", async (ids, ...phrases) => {
   for (const phrase of phrases) {
     const { out } = await run(["rules", phrase]);
-    expect(out.split("\n")[0], phrase).toBe("Nothing here answers just this. What comes nearest:");
+    expect(out.split("\n")[0], phrase).toBe("There is no exact answer to this question. The nearest match is:");
     const { terms: found, nearest } = (await lookedUp(phrase)) as Found & { nearest?: true };
     expect([found.map(({ id }) => id).join(" "), nearest], phrase).toEqual([ids, true]);
   }
@@ -271,7 +271,7 @@ test("a question without any known term is rejected", async () => {
 /** What follows from the numbers in a question. */
 const counted: readonly (readonly [answer: string, ...phrases: readonly string[]])[] = [
   [
-    "Of 7 servers 4 are needed, and 3 may fail",
+    "With 7 servers, 4 are needed and 3 may fail",
     ...["how many of 7 servers may fail?", "7 台最多挂几台", "What is the quorum of a seven-node ensemble?"],
   ],
   [
@@ -280,13 +280,13 @@ const counted: readonly (readonly [answer: string, ...phrases: readonly string[]
     "Does it work with 3 of 5 nodes down?",
   ],
   [
-    "With 1 of 4 servers down, the others go on",
+    "With 1 of 4 servers down, the others keep working",
     "4 servers, one crashes: is there still a leader?",
     "四台宕机一台还能用吗",
   ],
-  ["Two servers work while both are up: none may fail", "Can ZooKeeper run with 2 servers?", "两台服务器行吗"],
+  ["Two servers work only while both are up", "Can ZooKeeper run with 2 servers?", "两台服务器行吗"],
   [
-    "It takes 7 servers, so that 3 may fail",
+    "You need 7 servers to survive 3 failures",
     "How many servers do I need to tolerate 3 failures?",
     "容忍 3 台宕机需要几台",
   ],

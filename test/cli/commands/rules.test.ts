@@ -117,7 +117,7 @@ describe("formats of rules", () => {
     const { out } = await run(["rules", "--no-color"], { columns: 50, env: { LANG: "C.UTF-8" } });
     const said = out.split("\n").filter((line) => !line.startsWith('"'));
     for (const line of said) expect(line.length, line).toBeLessThanOrEqual(50);
-    expect(out).toMatch(/^ {2}peerEpoch {6}in a vote: the currentEpoch of\n {17}the server/m);
+    expect(out).toMatch(/^ {2}peerEpoch {6}in a vote: the currentEpoch of\n {17}the proposed server/m);
   });
 });
 

@@ -120,7 +120,7 @@ test("where nobody wrote, no write is newer, and who wins after any write is tol
 test("a leader to which nothing happens is shown, with what shows an election", async () => {
   expect(await shown("simulate --servers 5 --leader 3")).toMatch(/at first +FOLLOWING +FOLLOWING +LEADING/);
   expect(await shown("explain --servers 5 --leader 3")).toContain("--fail 3");
-  expect(await shown("quiz --servers 5 --leader 3")).toContain("no election here");
+  expect(await shown("quiz --servers 5 --leader 3")).toContain("no election to ask about");
 });
 
 test("what decides is on the board, however little room there is", async () => {
@@ -143,7 +143,7 @@ test("no leader is said to have served in epoch 0", async () => {
   expect(text).toContain("0:8 is write 8; the number before the colon rises with each new leader.");
   expect(text).not.toContain("epoch 0");
   expect(await shown(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
-  expect(await shown(`${led} --phases`)).toContain("epoch 1: the first, since none is given");
+  expect(await shown(`${led} --phases`)).toContain("epoch 1: the first, as no epoch is given");
   // Servers that have never had a leader have accepted none.
   expect(await shown("simulate --servers 3 --phases")).toContain("highest acceptedEpoch of a quorum (S1,S3) is 0");
 });
@@ -168,7 +168,7 @@ test("why a server that comes back does not lead is told where it comes back", a
   const other = await text("simulate --servers 5 --leader 3 --fail 5 --fail 3 --restart 5");
   expect(other).toContain("Why not S5, whose sid is higher? It came back after S4 was elected");
   const whyNot = await text("explain --servers 3 --leader 3 --fail 3 --restart 3 --why-not 3");
-  expect(whyNot).toContain("S2 led already when it came back");
+  expect(whyNot).toContain("When it came back, S2 was already the leader");
   expect(whyNot).toContain("It wins if it stays up.");
   // Who never came back was down, and no more.
   expect(await text("explain --servers 3 --leader 3 --fail 3 --why-not 3")).toContain(

@@ -8,8 +8,8 @@ interface MythText {
 
 /** Misunderstandings beside those on the page of rules, in English. The other languages have the same keys. */
 export const en = {
-  title: "Often said, and wrong",
-  note: "each with a run that shows it",
+  title: "Common misconceptions",
+  note: "each with a command that demonstrates it",
   groups: {
     winning: "Who wins",
     votes: "Votes",
@@ -20,136 +20,139 @@ export const en = {
 
   myths: {
     "newest-for-speed": {
-      claim: "The newest write wins, so that less must be copied.",
-      truth: "It wins so that no confirmed write is lost: whoever has it refuses to vote for somebody who does not.",
+      claim: "The newest write wins so that less data must be copied.",
+      truth:
+        "It wins so that no confirmed write is lost: a server that has the write never votes for a server that lacks it.",
     },
     "second-to-start": {
       claim: "The second server to start usually leads.",
       truth:
-        "Once a majority is up, the one of it with the newest write leads; of equals, the one with the largest id. Started in the order of their ids, that is the second of three, but the third of five.",
+        "Once a majority is up, the server in it with the newest write leads. On a tie, the highest id wins. If servers start in id order, that is the second of three, but the third of five.",
     },
     "half-survives": {
-      claim: "It works as long as half of the servers are up.",
-      truth: "More than half. Two of four elect nobody.",
+      claim: "ZooKeeper works as long as half of the servers are up.",
+      truth: "It needs more than half. Two of four servers cannot elect a leader.",
     },
     "two-at-least": {
       claim: "An ensemble needs at least two servers.",
       truth:
-        "One is enough: it elects itself or, by default, works without an election. Two are no safer: more than half of two is two.",
+        "One server is enough: it elects itself or, by default, runs without an election. Two are no safer than one, because a majority of two is two.",
     },
     "last-one-goes-on": {
-      claim: "When the others have failed, the last server carries on.",
-      truth: "A server that is left alone serves nobody. It cannot know whether the others are dead or only cut off.",
+      claim: "When the others have failed, the last server keeps serving.",
+      truth: "The last remaining server serves no clients. It cannot know whether the others are dead or only cut off.",
     },
     "every-failure-elects": {
       claim: "Each failure starts an election.",
       truth:
-        "A failure starts an election only when it hits the leader, or leaves it without a majority. When any other server fails, nothing changes.",
+        "A failure starts an election only if the leader fails or loses its majority. Any other failure changes nothing.",
     },
     "majority-ends-it": {
-      claim: "The election is over as soon as one has more than half of the votes.",
-      truth: "With enough votes a server still waits 200 ms. In that time a better vote can come, and win.",
+      claim: "The election is over as soon as one server has more than half of the votes.",
+      truth: "A server with enough votes still waits 200 ms. During that time a better vote can arrive and win.",
     },
     "result-is-sent": {
-      claim: "After the election its result is sent to all.",
+      claim: "After the election, the result is sent to all servers.",
       truth:
-        "No server sends a result: each counts the votes that it hears. Later it only answers those that still look for a leader.",
+        "No server sends a result: each one counts the votes that it receives. Afterwards it only replies to servers that are still LOOKING.",
     },
     "late-vote-loses": {
       claim: "A late server is outvoted, 3 to 1.",
       truth: "Its vote is not counted at all. The others tell it who leads, and it follows.",
     },
     "held-vote-stays": {
-      claim: "When a newer election comes, a server compares the vote that it holds.",
+      claim: "On joining a newer election, a server compares its current vote.",
       truth:
-        "When a newer election comes, a server begins again with its first vote. It also forgets what it has counted.",
+        "On joining a newer election, a server restarts from its initial vote. It also discards the votes that it has counted.",
     },
     "round-is-epoch": {
-      claim: "The round of the election is the epoch of the leader.",
+      claim: "The election round is the leader's epoch.",
       truth:
-        "The round of the election and the epoch of the leader are two numbers. One goes up when a server looks for a leader, the other when a leader has found its followers.",
+        "The election round and the leader's epoch are different numbers. The round increases when a server starts an election, and the epoch when a leader has gathered its followers.",
     },
     "vote-has-two-rounds": {
-      claim: "A vote has the round of its sender and the round of the proposed server.",
-      truth: "The second one is peerEpoch: how new the data of the proposed server is. It is no round.",
+      claim: "A vote contains the sender's round and the proposed server's round.",
+      truth:
+        "The second number is not a round. It is the peerEpoch, which shows how recent the proposed server's data is.",
     },
     "zxid-is-checked": {
-      claim: "A vote is valid if its zxid is.",
-      truth: "It is valid if sender and proposed server both have a vote. Of zxids only -1 is left out.",
+      claim: "A vote is valid if its zxid is valid.",
+      truth:
+        "A vote is valid if both the sender and the proposed server are voters. The only zxid that is rejected is -1.",
     },
     "minority-writes-go": {
-      claim: "A new leader drops writes that fewer than half have.",
+      claim: "A new leader discards writes that only a minority has.",
       truth:
-        "A new leader keeps everything that is in its own log. It sends that to the others; only they drop writes.",
+        "A new leader keeps every write in its own log. It sends these writes to the followers, and only followers discard writes.",
     },
     "logs-stay-apart": {
-      claim: "When an old leader returns, its log differs for ever.",
-      truth: "It drops what it alone has, and takes over what the new leader has written.",
+      claim: "When an old leader returns, its log stays different forever.",
+      truth: "It discards the writes that only it has, and copies the new leader's writes.",
     },
     "client-port": {
       claim: "cnxnFactory.start() opens the network for the election.",
-      truth: "That is the port for clients. Votes have connections of their own (QuorumCnxManager).",
+      truth: "That call opens the client port. Votes use separate connections (QuorumCnxManager).",
     },
     "votes-by-nio": {
-      claim: "Servers send votes to each other by NIO.",
-      truth: "By blocking sockets, with two threads for each. NIO is for clients.",
+      claim: "Servers send votes to each other with NIO.",
+      truth: "They use blocking sockets, with two threads per connection. NIO is for clients.",
     },
     "read-only": {
-      claim: "During the election a server answers reads.",
+      claim: "During an election, servers answer reads.",
       truth:
-        "During the election clients wait. Reads are answered only with -Dreadonlymode.enabled=true, and after 2 s at the earliest.",
+        "During an election, clients must wait. Servers answer reads only with -Dreadonlymode.enabled=true, and only after at least 2 s.",
     },
     "starts-each-time": {
-      claim: "Each election starts FastLeaderElection anew.",
-      truth: "Its threads start once, with the server. An election only calls lookForLeader().",
+      claim: "Each election restarts FastLeaderElection.",
+      truth: "Its threads start once, when the server starts. An election only calls lookForLeader().",
     },
     "server-leads": {
       claim: "A leader runs new LeaderZooKeeperServer().lead().",
-      truth: "LeaderZooKeeperServer has no such method. makeLeader() puts it into a Leader, and that has lead().",
+      truth: "LeaderZooKeeperServer has no such method. makeLeader() wraps it in a Leader, which has lead().",
     },
     "one-election-only": {
-      claim: "lookForLeader compares every vote that comes.",
+      claim: "lookForLeader compares every vote that it receives.",
       truth:
-        "First it looks which election a vote is of. An older one is ignored, a newer one begins the election anew.",
+        "It first checks the vote's election epoch. A vote from an older election is ignored, and a vote from a newer one restarts the election.",
     },
     "id-in-zoo-cfg": {
       claim: "A server reads its id from zoo.cfg.",
-      truth: "A server reads its id from the file myid. zoo.cfg says which address each id has.",
+      truth: "A server reads its id from the myid file. zoo.cfg lists the address for each id.",
     },
     paxos: {
       claim: "Zab and Raft are variants of Paxos.",
-      truth: "They solve the same problem in ways of their own: both elect a leader first, and it orders all writes.",
+      truth: "They solve the same problem in their own ways: both first elect a leader, which then orders all writes.",
     },
     "fast-paxos": {
-      claim: "ZooKeeper elects by basic Paxos or, by default, by fast Paxos.",
+      claim: "ZooKeeper elects with basic Paxos or, by default, with fast Paxos.",
       truth:
-        "It has neither. FastLeaderElection is its only algorithm: servers take over better votes until more than half have the same.",
+        "It uses neither. Its only algorithm is FastLeaderElection: servers adopt better votes until more than half have the same vote.",
     },
     "named-candidates": {
-      claim: "In Raft an administrator names the candidates.",
-      truth: "Any server becomes one when it has heard nothing from a leader for a while.",
+      claim: "In Raft, an administrator chooses the candidates.",
+      truth: "Any server becomes a candidate if it has not heard from a leader for a while.",
     },
     "only-candidates": {
-      claim: "In Zab any server can win, in Raft only candidates.",
+      claim: "In Zab any server can win, but in Raft only candidates can.",
       truth:
-        "In Zab and in Raft any server can win. In Raft it is enough not to be behind; in Zab all stand, and only the best vote wins.",
+        "Any server can win in both Zab and Raft. In Raft, a server only needs a log that is not behind. In Zab, all servers are candidates and the best vote wins.",
     },
     "kafka-no-herd": {
-      claim: "Kafka's controller is elected without a herd.",
+      claim: "Kafka's controller election has no herd effect.",
       truth:
-        "With ZooKeeper all brokers watch /controller, and all run for it when it goes. There is one such znode, though, not one a partition. With KRaft there is none.",
+        "With ZooKeeper, all brokers watch /controller, and all race for it when it is deleted. But there is only one such znode, not one per partition. KRaft has none.",
     },
     "kafka-no-split-brain": {
       claim: "Kafka never has two controllers.",
-      truth: "Kafka can have two controllers for a while. Brokers refuse the old one, since its epoch is older.",
+      truth: "Kafka can have two controllers for a while. Brokers reject the old one, because its epoch is older.",
     },
     "offline-preferred": {
       claim: "When a partition loses its leader, the preferred replica takes over.",
       truth: "When a partition loses its leader, the first replica that is live and in sync takes over.",
     },
     "all-preferred": {
-      claim: "All five selectors of Kafka take the preferred replica.",
-      truth: "One does. The others take one that is live and in sync, and NoOpLeaderSelector is never asked.",
+      claim: "All five of Kafka's leader selectors pick the preferred replica.",
+      truth: "Only one does. The others pick a live, in-sync replica, and NoOpLeaderSelector is never called.",
     },
   } satisfies Record<MythId, MythText>,
 

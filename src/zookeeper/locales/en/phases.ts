@@ -34,17 +34,19 @@ export const en = {
   /** @param highest undefined where there was a leader, and no epoch is given */
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
-      ? `epoch ${epoch}: the first, since none is given for a quorum (${serverCell(sids)})`
+      ? `epoch ${epoch}: the first, as no epoch is given for the quorum (${serverCell(sids)})`
       : `epoch ${epoch}: highest acceptedEpoch of a quorum (${serverCell(sids)}) is ${highest}, plus 1`,
-  noEpoch: (leader: number) => `leader S${leader}: no quorum comes to accept an epoch`,
+  noEpoch: (leader: number) => `leader S${leader}: no quorum accepts a new epoch`,
   inOffice: (leader: number, epoch: number | undefined) =>
-    epoch === undefined ? `leader S${leader} serves already` : `leader S${leader} serves in epoch ${epoch} already`,
-  notReached: (leader: number) => `leader S${leader} is not reached`,
+    epoch === undefined
+      ? `leader S${leader} is already serving`
+      : `leader S${leader} is already serving in epoch ${epoch}`,
+  notReached: (leader: number) => `leader S${leader} cannot be reached`,
   under: (leader: number, epoch: number | undefined) =>
     epoch === undefined ? `leader S${leader}` : `leader S${leader}, epoch ${epoch}`,
-  history: (leader: number, zxid: string) => `leader S${leader} has all up to ${zxid}`,
+  history: (leader: number, zxid: string) => `leader S${leader} has all transactions up to ${zxid}`,
   serves: (leader: number, epoch: number) =>
-    `leader S${leader}, epoch ${epoch}; what a quorum acknowledges is committed`,
+    `leader S${leader}, epoch ${epoch}; a write commits when a quorum acknowledges it`,
 
   refused: (what: "epoch" | "zxid", its: string, leaders: string) => `refused, ${what} ${its} > ${leaders}`,
   refusedAhead: "refused, ahead of the leader",
@@ -52,17 +54,17 @@ export const en = {
 
   snapshot: "a snapshot",
   /** Why a learner is brought up to date in that way. Counts are undefined where the trace does not tell them. */
-  same: "has all",
-  behind: (lacks: number | undefined) => (lacks === undefined ? "lacks some" : `lacks ${transactions(lacks)}`),
+  same: "up to date",
+  behind: (lacks: number | undefined) => (lacks === undefined ? "lacks transactions" : `lacks ${transactions(lacks)}`),
   newEpochOnly: (zxid: string, lacks: number | undefined) =>
-    `${zxid} only begins an epoch${lacks === undefined ? "" : `; lacks ${transactions(lacks)}`}`,
+    `${zxid} only marks the start of an epoch${lacks === undefined ? "" : `; lacks ${transactions(lacks)}`}`,
   ahead: (count: number | undefined) => `has ${count ?? "some"} the leader never had`,
-  diverged: (count: number | undefined) => `has ${count ?? "some"} where the leader has others`,
+  diverged: (count: number | undefined) => `has ${count ?? "some"} in conflict with the leader`,
   otherEpoch: (count: number | undefined) =>
     `has ${count ?? "some"} the leader never had; the leader has written in a later epoch`,
-  tooFar: "ends before all that the leader keeps one by one",
+  tooFar: "too far behind the leader's recent transactions",
   /** @param zxid of the leader */
-  keepsNone: (zxid: string) => `the leader at ${zxid} keeps none`,
+  keepsNone: (zxid: string) => `the leader at ${zxid} has no recent transactions`,
   unknown: "history unknown",
   mode: (mode: string, why: string) => `${mode}, ${why}`,
 
@@ -81,7 +83,7 @@ export const en = {
 
   committed: "committed",
   onlyLogged: "only logged",
-  unheard: (leader: number) => `logged by a quorum, but leader S${leader} has not heard so`,
+  unheard: (leader: number) => `logged by a quorum, but leader S${leader} does not know yet`,
   lostHere: "lost",
   /** Sentences, of which the first words are zxids. */
   carriedOn: (zxids: string, count: number, leader: number) =>
@@ -90,19 +92,19 @@ export const en = {
     `${zxids} ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   /** The same of what had been committed. */
   undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
-    `${zxids} ${pluralForm(count, "was", "were")} committed and ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
+    `${zxids} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
     `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
   /** Of a TRUNC, which leaves that in the tree. */
-  logOnly: (zxid: string) => `${zxid}, off its log`,
+  logOnly: (zxid: string) => `${zxid}, log only`,
   keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
-    `${servers(sids)} ${pluralForm(sids, "cuts", "cut")} ${zxids} off ${pluralForm(sids, "its log", "their logs")} (TRUNC), but ${pluralForm(sids, "keeps", "keep")} ${pluralForm(count, "it", "them")} in ${pluralForm(sids, "its tree", "their trees")}: the last snapshot has ${pluralForm(count, "it", "them")}.`,
+    `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${zxids} from ${pluralForm(sids, "its log", "their logs")} (TRUNC), but ${pluralForm(sids, "keeps", "keep")} ${pluralForm(count, "it", "them")} in ${pluralForm(sids, "its data tree", "their data trees")}, because the last snapshot contains ${pluralForm(count, "it", "them")}.`,
   sendsSnapshot: (leader: number, sids: readonly number[]) =>
     `Leader S${leader} sends its snapshot to ${servers(sids)} (SNAP).`,
   onlyLoggedBy: (count: number, sids: readonly number[], support: Support) =>
     `${capitalize(transactions(count))} ${are(count)} only logged, on ${servers(sids)}: ${formatSupport(support)}, ${needed(support)}; nothing is committed.`,
   unheardBy: (count: number, sids: readonly number[], support: Support, leader: number) =>
-    `${capitalize(transactions(count))} ${are(count)} logged by a quorum, ${servers(sids)} (${formatSupport(support)}), but leader S${leader} has not heard so; nothing is committed.`,
+    `${capitalize(transactions(count))} ${are(count)} logged by a quorum, ${servers(sids)} (${formatSupport(support)}), but leader S${leader} does not know yet; nothing is committed.`,
   /** What became of all that was proposed: how many, and the zxids of what is lost or open. */
   fates: (
     proposed: number,
@@ -115,7 +117,7 @@ export const en = {
       `${committed === proposed && proposed > 1 ? "all" : committed} ${are(committed)} committed`,
       ...(undone.count > 0
         ? [
-            `${undone.count} ${pluralForm(undone.count, "was", "were")} committed and ${are(undone.count)} lost (${undone.zxids})`,
+            `${undone.count} ${pluralForm(undone.count, "was", "were")} committed but ${are(undone.count)} lost (${undone.zxids})`,
           ]
         : []),
       ...(lost.count > 0 ? [`${lost.count} ${are(lost.count)} lost (${lost.zxids})`] : []),

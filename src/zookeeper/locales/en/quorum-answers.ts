@@ -28,21 +28,21 @@ export const en = {
     if (failed !== undefined) return afterFailures(counts, failed);
     if (isSought) {
       return {
-        answer: `It takes ${servers} servers, so that ${mayFail} may fail`,
-        why: `That is 2 × ${mayFail} + 1: the ${needed} that are left are more than half.`,
+        answer: `You need ${servers} servers to survive ${plural(mayFail, "failure")}`,
+        why: `That is 2 × ${mayFail} + 1: the remaining ${needed} are more than half.`,
       };
     }
-    if (servers === 1) return { answer: "One server works alone", why: "When it fails, there is no service." };
+    if (servers === 1) return { answer: "A single server works", why: "If it fails, there is no service." };
     if (servers === 2) {
       return {
-        answer: "Two servers work while both are up: none may fail",
-        why: "More than half of two is two. So they are no safer than one, and three survive a failure.",
+        answer: "Two servers work only while both are up",
+        why: "A majority of two is two, so two servers are no safer than one. Three survive one failure.",
       };
     }
-    const fewer = servers % 2 === 0 ? ` ${servers - 1} servers survive as many failures.` : "";
+    const fewer = servers % 2 === 0 ? ` ${servers - 1} servers survive the same number of failures.` : "";
     return {
-      answer: `Of ${servers} servers ${needed} are needed, and ${mayFail} may fail`,
-      why: `More than half must be up, and vote for the same leader; observers do not count.${fewer}`,
+      answer: `With ${servers} servers, ${needed} are needed and ${mayFail} may fail`,
+      why: `More than half must be up and vote for the same leader. Observers do not count.${fewer}`,
     };
   },
 };
@@ -52,7 +52,7 @@ function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: numbe
   const left = up === 0 ? "None is left" : `${up} ${pluralForm(up, "is", "are")} left`;
   const why = `${left}, and ${needed} ${pluralForm(needed, "is", "are")} needed: more than half of ${servers}.`;
   return failed <= mayFail
-    ? { answer: `With ${failed} of ${plural(servers, "server")} down, the others go on`, why }
+    ? { answer: `With ${failed} of ${plural(servers, "server")} down, the others keep working`, why }
     : { answer: `With ${failed} of ${plural(servers, "server")} down, there is no leader and no service`, why };
 }
 

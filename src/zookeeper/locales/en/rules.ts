@@ -1,173 +1,175 @@
 /** Every text of the page of rules, in English. The other languages have the same keys, which are the ids in JSON. */
 export const en = {
   title: "The rules of ZooKeeper's leader election",
-  source: "FastLeaderElection, as the servers of version 3.8 run it",
+  source: "FastLeaderElection, as implemented in version 3.8",
   /** All that a beginner needs. */
   first: [
     "Each server first votes for itself: its id (sid) and its last write (zxid).",
-    "It changes to a better vote: the newer write; of equals, the larger id.",
-    "A server for which more than half of all vote becomes the leader.",
-    "It leads until it fails, or no longer has more than half behind it.",
-    "A server that comes later follows it, even with a newer write or larger id.",
+    "It adopts any better vote: higher epoch, then higher zxid, then higher sid.",
+    "A server that gets the votes of more than half of all servers is the leader.",
+    "It stays the leader until it fails or loses its majority.",
+    "A server that starts later follows it, even with a higher zxid or sid.",
   ],
-  asked: "Often asked",
+  asked: "Common questions",
   questions: {
     majority: {
       question: "Why more than half?",
       answer:
-        "Those that are left cannot know whether the others are dead or only cut off. If both sides went on, they could accept different writes; only one side can be more than half.",
+        "A server cannot know whether the others are dead or only cut off. If both sides of a split kept working, they could accept conflicting writes. Only one side can have more than half.",
     },
     odd: {
       question: "Why an odd number?",
-      answer: "Four servers survive one failure, as three do, and a cut into 2 and 2 stops both halves.",
+      answer:
+        "Four servers survive only one failure, the same as three. And if the network splits them 2 and 2, both halves stop.",
     },
     "split-brain": {
-      question: "Can two lead at once?",
-      answer: "A leader that was paused may believe so for a moment. Only the one with a majority can commit writes.",
+      question: "Can there be two leaders at once?",
+      answer:
+        "A paused leader may briefly believe that it still leads. Only the leader with a majority can commit writes.",
     },
     service: {
-      question: "When is there service?",
+      question: "When is the service available?",
       answer:
-        "While a leader has a majority. A follower fails: nothing changes. The leader fails: the others elect. Half or fewer are left: clients cannot write. So of 3 servers one may fail, of 5 two.",
+        "While a leader has a majority. If a follower fails, nothing changes. If the leader fails, the others elect a new one. With half or fewer left, clients cannot write. So 3 servers survive one failure, and 5 survive two.",
     },
     winner: {
       question: "Why this leader, and not another?",
       answer:
-        "Of those that voted it had the newest write or, of equals, the largest id. Who comes later follows it. Of one server, zk-elect explain --why-not 4 tells.",
+        "It had the newest write among the servers that voted or, on a tie, the highest id. Servers that start later follow it. To see why S4 lost, for example, run zk-elect explain --why-not 4.",
     },
     when: {
       question: "When is there an election?",
       answer:
-        "When servers start and nobody leads yet; when the leader fails, or no longer has a majority behind it. Any other failure starts none.",
+        "When servers start and there is no leader yet, and when the leader fails or loses its majority. No other failure starts an election.",
     },
     duration: {
       question: "How long does an election take?",
       answer:
-        "Little more than 200 ms: so long a server waits for a better vote. Before that the failure must be noticed: at once when a process dies, after syncLimit ticks when it is silent. Without a majority it has no end.",
+        "A little over 200 ms, which is how long a server waits for a better vote. But the failure must be detected first: at once if the process dies, or after syncLimit ticks if it is only silent. Without a majority, the election never ends.",
     },
     "why-leader": {
       question: "Why is there a leader?",
       answer:
-        "It puts all writes in one order, and all servers take them over in that order. If each decided for itself, their data would differ.",
+        "The leader puts all writes in one order, and every server applies them in that order. If each server chose its own order, their data would differ.",
     },
     "epoch-use": {
       question: "What is the epoch for?",
       answer:
-        "Each new leader begins a newer one, and servers refuse a leader of an older one: it cannot write any more.",
+        "Each new leader starts a higher epoch. Servers reject a leader with an older epoch, so an old leader can no longer write.",
     },
     kept: {
       question: "What does a new leader keep?",
       answer:
-        "All that its own log has, confirmed to clients or not. It sends that to the others; only they delete writes.",
+        "Every write in its own log, whether confirmed to clients or not. It sends these writes to the followers, and only followers discard writes.",
     },
     disks: {
       question: "Can a confirmed write be lost?",
       answer:
-        "Not when servers crash: whoever leads next has it. (Before 3.8.5 and 3.9.2 a crash at a rare moment can lose it.) It can be lost with its disk: a server with an empty disk votes for any other, even one that lacks the write. So replace one at a time, while all others are up, and let it catch up first.",
+        "Not through crashes: the next leader has it. (Before 3.8.5 and 3.9.2, a crash at a rare moment can lose it.) But it can be lost with a disk, because a server with an empty disk votes even for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
     },
     "first-start": {
-      question: "Does the first start elect differently from later elections?",
+      question: "Does the first election differ from later elections?",
       answer:
-        "The rules are the same. At the first start there are no writes yet, so the largest id wins of the servers that are up when they are more than half. Later the newest write comes first, and the id decides only between equal ones.",
+        "The rules are the same. At the first start there are no writes, so as soon as a majority is up, the highest id in it wins. In later elections the newest write wins, and the id only breaks ties.",
     },
     "epoch-change": {
       question: "When does the epoch change?",
       answer:
-        "With each new leader, before it serves: it hears from more than half of the servers which epoch each accepted last, and takes the highest plus 1. Votes and writes do not change it.",
+        "With each new leader, before it serves clients. The leader collects the last accepted epoch from a majority of the servers, and adds 1 to the highest. Votes and writes do not change the epoch.",
     },
     tie: {
       question: "What happens in a tie?",
       answer:
-        "A tie does not last: of two votes one is always better, since no two servers have the same id, and servers change to the better one. Only where the network keeps them apart, and no side has more than half, nobody leads.",
+        "A tie cannot last. No two servers have the same id, so one of any two votes is better, and servers change to it. There is no leader only if the network splits the servers so that no side has a majority.",
     },
     during: {
       question: "What if a server fails during the election?",
       answer:
-        "The others go on while they are more than half. If they have just chosen the one that failed, they cannot connect to it, and elect anew.",
+        "The others continue as long as they are a majority. If they have just elected the failed server, they cannot connect to it, so they hold a new election.",
     },
     noticed: {
-      question: "How is it noticed that the leader has failed?",
+      question: "How do followers detect that the leader has failed?",
       answer:
-        "When its process dies, its connections break at once. When it is only silent, its followers leave it after syncLimit ticks: 10 s with the sample configuration.",
+        "If the leader's process dies, its connections break at once. If the leader is only silent, its followers leave after syncLimit ticks, which is 10 s with the sample configuration.",
     },
     "for-clients": {
-      question: "What do clients notice of an election?",
+      question: "What happens to clients during an election?",
       answer:
-        "Their connections are closed, and they try the servers on their list until one serves again. A write that was under way ends with ConnectionLoss: it may have been made or not. Sessions last, with their ephemeral nodes: the new leader gives each its full timeout again. Clients need not know the leader: any server passes writes on to it.",
+        "Their connections are closed, and they try the servers on their list until one accepts them. A write in progress fails with ConnectionLoss, and may or may not have been applied. Sessions and their ephemeral nodes survive, because the new leader restarts each session's timeout. Clients do not need to know the leader: any server forwards writes to it.",
     },
     consistency: {
       question: "Is ZooKeeper strongly consistent?",
       answer:
-        "Writes are: the leader puts them in one order. Reads may be a little old, since each server answers from its own data; after a sync() they have all that the leader had committed.",
+        "For writes, yes: the leader puts them in one order. Reads may be slightly stale, because each server answers from its own data. After a sync(), a read sees everything that the leader had committed.",
     },
     "zab-raft": {
       question: "How do Zab and Raft differ?",
       answer:
-        "In Zab all servers stand, and change their votes until more than half have the best one, so the newest log wins. In Raft a server that misses the leader asks for votes; each has one vote a term, and gives it to the first whose log is not behind its own. A new leader of Zab brings more than half up to date before it serves; one of Raft does so while it serves.",
+        "In Zab, all servers are candidates and change their votes until a majority has the best one, so the newest log wins. In Raft, a server that stops hearing from the leader asks for votes. Each server votes once per term, for the first candidate whose log is not behind its own. A new Zab leader brings a majority up to date before it serves; a Raft leader does so while it serves.",
     },
     "zab-paxos": {
       question: "How do Zab and Paxos differ?",
       answer:
-        "Paxos lets servers agree on one value, whoever proposes it. Zab elects a leader first, and all take over its writes in its order: none comes before one that it builds on.",
+        "Paxos lets servers agree on one value, which any of them may propose. Zab first elects a leader, and all servers apply its writes in its order, so a write is never applied before one that it depends on.",
     },
     older: {
       question: "Can a server with older data lead?",
       answer:
-        "Yes, where those with newer data do not vote: they are down, or come too late. And where the newer data are left over from an older epoch, which loses. No confirmed write is lost by that: more than half have it, and no leader is elected without one of them.",
+        "Yes, if the servers with newer data do not vote, because they are down or start too late. It can also win if the newer data is left over from an older epoch. No confirmed write is lost this way: a majority has that write, and a leader cannot be elected without one of those servers.",
     },
     choose: {
-      question: "Can one choose who leads?",
+      question: "Can I choose the leader?",
       answer:
-        "No setting names the leader: the newest write wins. Only between equal ones the largest id does, so the server that you prefer can have that. One that must not lead can be an observer. When the leader is restarted, the others elect another.",
+        "No setting names the leader: the newest write wins. The highest id only breaks ties, so you can give it to the server that you prefer. If a server must never lead, make it an observer. If you restart the leader, the others elect a new one.",
     },
     "who-leads": {
       question: "Which server leads now?",
       answer:
-        "zkServer.sh status, run on each server, says Mode: leader on one of them. So does the command srvr at the client port: echo srvr | nc HOST 2181.",
+        "Run zkServer.sh status on each server: the leader prints Mode: leader. The srvr command on the client port prints the same line: echo srvr | nc HOST 2181.",
     },
     requests: {
       question: "Which requests does a follower answer?",
       answer:
-        "Reads it answers itself, from its own data. Writes it passes on to the leader, and answers once they are committed. An observer does the same.",
+        "A follower answers reads from its own data. It forwards writes to the leader, and replies once they are committed. An observer does the same.",
     },
     "more-servers": {
       question: "Do more servers make it faster?",
       answer:
-        "More reads at once, yes: each server answers those of its own clients. Writes get slower: more servers must confirm each. Observers take more readers, and no write waits for them.",
+        "For reads, yes: each server answers its own clients, so more reads can run at once. Writes get slower, because more servers must acknowledge each one. Observers add read capacity, and writes do not wait for them.",
     },
     "two-sites": {
       question: "How are servers spread over data centres?",
       answer:
-        "So that no one of them has half of the servers: that takes three. Of two, one has half or more, and when it fails the other cannot elect.",
+        "Make sure that no data centre has half of the servers or more. That needs three data centres. With two, one of them has at least half, and if it fails, the other cannot elect a leader.",
     },
     grow: {
       question: "How are servers added?",
       answer:
-        "One at a time. Start it with a zoo.cfg that lists all servers and itself, and let it catch up. Then give the others this list, and restart them in turn, the leader last. With several new ones at once two could lead, while some servers have the old list. From 3.5 on the command reconfig adds servers without restarts, where reconfigEnabled=true is set.",
+        "Add one at a time. Start the new server with a zoo.cfg that lists all servers, including itself, and let it catch up. Then give the others the same list and restart them one by one, the leader last. If you add several at once, there could be two leaders while some servers still have the old list. Since 3.5, the reconfig command adds servers without restarts if reconfigEnabled=true is set.",
     },
     uneven: {
       question: "How many are needed with observers, weights or groups?",
       answer:
-        "Observers have no vote, and all of them may fail: more than half of the other servers are needed. With weights and groups it is more than half of the weight in more than half of the groups.",
+        "Observers do not vote, so all of them may fail. You need more than half of the other servers. With weights and groups, you need more than half of the weight in more than half of the groups.",
     },
     "same-id": {
       question: "What if two servers have the same id?",
       answer:
-        "Most often the second cannot take part: it tries to listen on the address that server.N in zoo.cfg has for this id, and that is the other's. Where both can listen, the others take them for one server with one vote, and a new connection of either ends the other's. So each myid file needs the number of its own server.N line.",
+        "Usually the second server cannot take part. It tries to listen on the address that server.N in zoo.cfg gives for that id, which belongs to the first server. If both can listen, the others treat them as one server with one vote, and each new connection from one closes the other's. So each myid file must contain the number from that server's own server.N line.",
     },
   },
   epochs: {
     title: "Four kinds of epoch",
     kinds: {
-      acceptedEpoch: "the newest epoch that a server has promised a leader",
-      currentEpoch: "the epoch of the leader whose history it has",
-      peerEpoch: "in a vote: the currentEpoch of the server that it is for",
-      electionEpoch: "which election this is (n.round in logs); nobody wins by it",
+      acceptedEpoch: "the newest epoch that a server has accepted from a leader",
+      currentEpoch: "the epoch of the leader that the server last synced with",
+      peerEpoch: "in a vote: the currentEpoch of the proposed server",
+      electionEpoch: "counts elections (n.round in logs); never decides who wins",
     },
   },
-  more: "More on a term, such as epoch, quorum or LOOKING",
+  more: "Look up a term, such as epoch, quorum or LOOKING",
   /** Above what does not answer a question, but is about the same. */
-  nearest: "Nothing here answers just this. What comes nearest:",
+  nearest: "There is no exact answer to this question. The nearest match is:",
   /** A claim that is not true. */
   quoted: (claim: string) => `"${claim}"`,
 
@@ -180,10 +182,13 @@ export const en = {
           text: "the proposed server's sid, last zxid and peerEpoch",
         },
         notification: { term: "notification", text: "the sender's vote, electionEpoch and state" },
-        peerEpoch: { term: "peerEpoch", text: "that server's currentEpoch; compared first, the higher wins" },
-        zxid: { term: "zxid", text: "decides between equal peerEpochs: the higher wins" },
-        sid: { term: "sid", text: "decides when the zxids are equal, too: the larger wins" },
-        weight: { term: "weight", text: "a vote for a server of weight 0 never beats another" },
+        peerEpoch: {
+          term: "peerEpoch",
+          text: "the proposed server's currentEpoch; it is compared first, and the higher one wins",
+        },
+        zxid: { term: "zxid", text: "if the peerEpochs are equal, the higher zxid wins" },
+        sid: { term: "sid", text: "if the zxids are also equal, the higher sid wins" },
+        weight: { term: "weight", text: "a vote for a server with weight 0 never beats another vote" },
       },
     },
     looking: {
@@ -191,24 +196,24 @@ export const en = {
       rules: {
         looking: {
           term: "LOOKING",
-          text: "a server that has started, or lost its leader, or as leader its quorum; a voter sends every voter a vote for itself",
+          text: "the state of a server that has just started, has lost its leader, or was the leader and lost its quorum. A voter in this state sends a vote for itself to every voter",
         },
         electionEpoch: {
           term: "electionEpoch",
-          text: "the logical clock: one more each time a server goes LOOKING",
+          text: "the logical clock: it increases by one each time a server becomes LOOKING",
         },
         "same-election": {
           term: "same",
-          text: "a better vote is adopted and sent to all; all go into recvset",
+          text: "the server adopts a better vote and sends it to all voters; every vote is stored in recvset",
         },
         "newer-election": {
           term: "newer",
-          text: "the server sets its clock to it and empties recvset; of that vote and its own initial one, it sends the better to all",
+          text: "the server adopts the newer election epoch and clears recvset. It compares the vote with its own initial vote, and sends the better one to all voters",
         },
-        "older-election": { term: "older", text: "the vote is ignored, its sender answered with one's own" },
+        "older-election": { term: "older", text: "the server ignores the vote and replies with its own" },
         notTimeout: {
           term: "notTimeout",
-          text: "after 200 ms without a notification it sends its vote again, or reconnects, and doubles this wait, up to 60 s",
+          text: "after 200 ms without a notification, the server resends its vote or reconnects. The wait then doubles, up to 60 s",
         },
       },
     },
@@ -217,7 +222,7 @@ export const en = {
       rules: {
         majority: {
           term: "quorum",
-          text: "more than half of the configured voters, up or not, have the same vote in the same election; observers are no voters",
+          text: "more than half of the configured voters, running or not, have the same vote in the same election; observers are not voters",
         },
         groups: {
           term: "with groups",
@@ -225,56 +230,59 @@ export const en = {
         },
         finalizeWait: {
           term: "finalizeWait",
-          text: "with a quorum for its vote, a server decides only after 200 ms without a notification: a better vote may be on its way",
+          text: "a server that has a quorum for its vote decides only after 200 ms without a notification, because a better vote may be on its way",
         },
         decided: {
           term: "LEADING",
-          text: "has decided on itself; one that decides on another: FOLLOWING",
+          text: "the state of a server that has chosen itself as leader; a server that has chosen another is FOLLOWING",
         },
-        observing: { term: "OBSERVING", text: "an observer that has learned who leads; it is never elected" },
+        observing: {
+          term: "OBSERVING",
+          text: "the state of an observer that has found the leader; an observer is never elected",
+        },
         "late-server": {
           term: "late server",
-          text: "is answered by those that have decided; it joins once a quorum names one leader and that leader says LEADING",
+          text: "gets replies from the servers that have decided. It joins once a quorum names the same leader and that leader reports LEADING",
         },
       },
     },
     epoch: {
-      title: "What follows",
+      title: "After the election",
       rules: {
         discovery: {
           term: "discovery",
-          text: "the new epoch: the highest acceptedEpoch of a quorum, plus 1",
+          text: "the new epoch is the highest acceptedEpoch in a quorum, plus 1",
         },
         synchronization: {
           term: "synchronization",
-          text: "servers take over the leader's history and set currentEpoch; once a quorum has, the epoch is established",
+          text: "servers copy the leader's history and set currentEpoch. Once a quorum has done so, the epoch is established",
         },
         broadcast: {
           term: "broadcast",
-          text: "zxids: the new epoch in the upper 32 bits, a counter below it",
+          text: "each zxid has the new epoch in its upper 32 bits and a counter in the lower 32",
         },
       },
     },
   },
 
-  notTrue: { title: "Often said, and wrong", note: "each with a run that shows it" },
+  notTrue: { title: "Common misconceptions", note: "each with a command that demonstrates it" },
   misunderstandings: {
     "lowest-znode": {
       claim: "The lowest znode number leads.",
-      truth: "So clients of ZooKeeper elect among themselves. Its servers vote, newest write first.",
+      truth: "That is how applications elect a leader. ZooKeeper's own servers vote, and the newest write wins.",
     },
     "clock-decides": {
       claim: "The logical clock decides who wins.",
-      truth: "It only tells elections apart; within one, peerEpoch, zxid and sid decide.",
+      truth: "It only identifies the election. peerEpoch, zxid and sid decide who wins.",
     },
     "zxid-and-sid-only": {
       claim: "Only zxid and sid count.",
-      truth: "peerEpoch comes first: the server's currentEpoch, which is no part of its zxid.",
+      truth: "peerEpoch is compared first. It is the server's currentEpoch, which is not part of its zxid.",
     },
     "epoch-per-vote": {
       claim: "The epoch rises with each vote.",
       truth:
-        "Votes change within one electionEpoch, and each has the peerEpoch of the server it proposes. A new epoch comes only once a leader is elected.",
+        "Changing a vote does not change the electionEpoch, and each vote carries the peerEpoch of the server that it proposes. A new epoch starts only after a leader is elected.",
     },
     "largest-sid": {
       claim: "The largest sid always wins.",
@@ -282,12 +290,12 @@ export const en = {
     },
     "late-takeover": {
       claim: "A late server with a larger zxid takes over.",
-      truth: "It joins the leader that a quorum follows, and drops what that leader lacks.",
+      truth: "It follows the current leader, and discards the writes that the leader lacks.",
     },
     "even-number": {
-      claim: "An even number of servers cannot elect.",
+      claim: "An even number of servers cannot elect a leader.",
       truth:
-        "Of any two votes one is better, so servers that hear each other never stay tied: three of four elect. Two do not: four survive one failure, as three do.",
+        "One of any two votes is always better, so servers that can reach each other never stay tied. Three of four servers can elect a leader, but two cannot. So four servers survive one failure, the same as three.",
     },
   },
 };

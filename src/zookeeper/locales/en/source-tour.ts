@@ -3,48 +3,49 @@ import type { TourStepId } from "../../teaching/content/source-tour.ts";
 
 /** The walk through ZooKeeper's source, in English. */
 export const en = {
-  title: "How a server comes to elect, in ZooKeeper's source",
-  version: "version 3.8.0, in the order in which it runs",
+  title: "From startup to election in ZooKeeper's source",
+  version: "version 3.8.0, in execution order",
   loop: "FastLeaderElection.lookForLeader",
-  loopNote: "lines of FastLeaderElection.java",
+  loopNote: "line numbers in FastLeaderElection.java",
   after:
-    "The loop ends there, and no result is sent: each server finds the leader by itself. Those that still look are answered (WorkerReceiver).",
-  ran: "What ran of lookForLeader",
+    "The loop ends here. No result is sent: each server works out the leader by itself. WorkerReceiver replies to servers that are still LOOKING.",
+  ran: "Branches of lookForLeader that ran",
 
   steps: {
-    main: "begins, with the path of zoo.cfg",
+    main: "the entry point; its argument is the path of zoo.cfg",
     initializeAndRun:
-      "reads zoo.cfg and the file myid. With args.length == 1 && config.isDistributed(), which is more than one voter, it goes on; else a standalone server starts, without any election",
-    runFromConfig: "makes the QuorumPeer, hands it what zoo.cfg says, and calls quorumPeer.start()",
-    loadDataBase: "reads snapshot and log: from now on it knows its last write (zxid) and its epochs",
-    startServerCnxnFactory: "opens the port for clients (cnxnFactory.start()); votes do not come this way",
-    adminServer: "opens a page for operators",
-    startLeaderElection: "its vote (currentVote) is itself, with its last zxid and its currentEpoch",
+      "reads zoo.cfg and the myid file. It continues if args.length == 1 && config.isDistributed(), which means more than one voter. Otherwise it starts a standalone server, which holds no election",
+    runFromConfig: "creates the QuorumPeer, passes it the settings from zoo.cfg, and calls quorumPeer.start()",
+    loadDataBase: "reads the snapshot and the log, so the server knows its last write (zxid) and its epochs",
+    startServerCnxnFactory: "opens the client port (cnxnFactory.start()); votes do not use this port",
+    adminServer: "starts the admin web server for operators",
+    startLeaderElection: "sets currentVote to a vote for itself, with its last zxid and its currentEpoch",
     createElectionAlgorithm:
-      "once, not at each election: opens the port for votes (QuorumCnxManager.Listener) and starts the two threads of FastLeaderElection (Messenger: WorkerSender, WorkerReceiver)",
-    superStart: "QuorumPeer is a thread: run() begins",
+      "runs once, not at each election. It opens the election port (QuorumCnxManager.Listener) and starts the two threads of FastLeaderElection (Messenger: WorkerSender, WorkerReceiver)",
+    superStart: "starts the QuorumPeer thread, which calls run()",
     looking:
-      "setCurrentVote(makeLEStrategy().lookForLeader()). Only with -Dreadonlymode.enabled=true a ReadOnlyZooKeeperServer serves reads meanwhile, from 2 s on",
-    following: "makeFollower(), followLeader(): until it loses the leader",
-    leading: "makeLeader(), with a LeaderZooKeeperServer; Leader.lead(): until too few follow; setLeader(null)",
-    observing: "makeObserver(), observeLeader(): a server without a vote",
+      "setCurrentVote(makeLEStrategy().lookForLeader()). If -Dreadonlymode.enabled=true is set, a ReadOnlyZooKeeperServer serves reads in the meantime, after at least 2 s",
+    following: "makeFollower(), then followLeader() until the server loses its leader",
+    leading:
+      "makeLeader() with a LeaderZooKeeperServer, then Leader.lead() until too few servers follow, then setLeader(null)",
+    observing: "makeObserver(), then observeLeader(); for a server that does not vote",
   } satisfies Record<TourStepId, string>,
 
   /** Turns of its loop. */
   branches: {
-    begin: "logicalclock + 1; it votes for itself (updateProposal) and tells every voter (sendNotifications)",
+    begin: "increments logicalclock, votes for itself (updateProposal) and notifies every voter (sendNotifications)",
     timeout:
-      "nothing came for notTimeout ms: it sends its vote again, or reconnects where nothing got through (haveDelivered), and waits twice as long",
-    invalid: "sender and proposed leader must both have a vote (validVoter), else the vote is ignored",
+      "nothing arrived for notTimeout ms: resends its vote, or reconnects if nothing was delivered (haveDelivered), and doubles the wait",
+    invalid: "ignores the vote unless both the sender and the proposed leader are voters (validVoter)",
     newer:
-      "a newer election: it takes over its number, empties recvset, and sends the better of that vote and its own first one",
-    older: "an older election: ignored here; WorkerReceiver answers its sender",
-    better: "a better vote (totalOrderPredicate): it takes it over, and tells every voter",
-    count: "whether it changed or not, the vote goes into recvset and is counted (getVoteTracker)",
-    wait: "enough votes (hasAllQuorums): for 200 ms (finalizeWait) a better one can still come; others are dropped",
-    decide: "none came: it is LEADING if the vote is for itself, else FOLLOWING (setPeerState)",
+      "a vote from a newer election: adopts its number, clears recvset, and sends the better of that vote and its own initial vote",
+    older: "a vote from an older election: ignored here; WorkerReceiver replies to the sender",
+    better: "a better vote (totalOrderPredicate): adopts it and notifies every voter",
+    count: "stores the vote in recvset and counts it (getVoteTracker), whether or not it was adopted",
+    wait: "a quorum (hasAllQuorums): waits 200 ms (finalizeWait) for a better vote, and drops all other votes",
+    decide: "no better vote arrived: becomes LEADING if its vote is for itself, otherwise FOLLOWING (setPeerState)",
     report:
-      "from a server that has decided: goes into recvset or outofelection. Once a majority names one leader, and that one says LEADING (checkLeader), it joins",
+      "a notification from a server that has decided: stored in recvset or outofelection. The server joins once a majority names the same leader and that leader reports LEADING (checkLeader)",
   } satisfies Record<JavaBranch, string>,
 };
 

@@ -66,9 +66,9 @@ function lesserText({ field, other, was }: ChangeText, instead: string | null): 
     case "role":
       return `if ${who} stays an ${was}`;
     case "start":
-      return instead === null ? "in the order given" : `in the order ${instead}`;
+      return instead === null ? "in the original order" : `in the order ${instead}`;
     default:
-      return instead === null ? `with ${names[field]} ${was}, which it had` : `with ${names[field]} ${instead}`;
+      return instead === null ? `with the original ${names[field]} ${was}` : `with ${names[field]} ${instead}`;
   }
 }
 
@@ -104,17 +104,17 @@ function placeText({ step, afterMs, round }: PlaceText): string {
 }
 
 const noChange: Record<NoChange, string> = {
-  log: "What real servers did cannot be run again, so none is named.",
-  "no-election": "None: nobody was elected, so there was nothing to win.",
-  "cut-off": "None: no number of its own makes it heard.",
-  "no-quorum": "None: its vote would be the best, but no quorum can come to it.",
-  limit: "None: the winner's numbers are as high as they can be.",
-  "not-found": "None was found in its numbers, its role, being up, or the order of starting.",
+  log: "Unknown: an election from real logs cannot be rerun with changes.",
+  "no-election": "None: no leader was elected, so there was no election to win.",
+  "cut-off": "None: the other servers cannot receive its vote, whatever values it has.",
+  "no-quorum": "None: its vote would be the best, but it cannot get a quorum.",
+  limit: "None: the winner's values are already the highest possible.",
+  "not-found": "None found by changing its values, its role, whether it is up, or the start order.",
 };
 
 /** What is said of changed scenarios, in English. The other languages have the same keys. */
 export const en = {
-  began: (sid: number, vote: string) => `S${sid} began with ${vote}.`,
+  began: (sid: number, vote: string) => `S${sid} started with ${vote}.`,
   had: (sid: number, vote: string) => `S${sid} had ${vote}.`,
   leads: (sid: number) => `S${sid} did win.`,
   lostTo: (leader: number, round: number | undefined, loss: string) =>
@@ -122,12 +122,12 @@ export const en = {
   lost: (loss: string) => `It did not win. ${capitalize(loss)}.`,
   wasDown: "It was down.",
   cameBack: (leader: number) =>
-    `It was down when S${leader} was elected. S${leader} led already when it came back, and a leader stays until it fails or loses its majority.`,
+    `It was down when S${leader} was elected. When it came back, S${leader} was already the leader, and a leader stays until it fails or loses its majority.`,
 
   smallest: "Smallest change",
   changes: (changes: readonly ChangeText[]) => `It wins if ${list(changes.map(changeText))}.`,
   moreUp: (count: number) => `${count} more ${pluralForm(count, "server", "servers")} must be up.`,
-  each: "Each of these is needed.",
+  each: "Each of these changes is needed.",
   lesser: (change: ChangeText, instead: string | null, leader: number | null) =>
     `${capitalize(lesserText(change, instead))}, ${leads(leader)}.`,
   none: (reason: NoChange) => noChange[reason],
@@ -137,9 +137,9 @@ export const en = {
   /** Who leads with the changes, and who as it is. */
   outcome: (changes: string, before: number | null, after: number | null) => {
     if (before === after)
-      return `With ${changes}, ${after === null ? "still nobody leads" : `S${after} leads all the same`}.`;
-    if (before === null) return `With ${changes}, S${after} leads; as it is, nobody does.`;
-    return `With ${changes}, ${leads(after)}${after === null ? `; as it is, S${before} does` : ` instead of S${before}`}.`;
+      return `With ${changes}, ${after === null ? "there is still no leader" : `S${after} still leads`}.`;
+    if (before === null) return `With ${changes}, S${after} leads; originally, nobody does.`;
+    return `With ${changes}, ${leads(after)}${after === null ? `; originally, S${before} does` : ` instead of S${before}`}.`;
   },
   /** What is otherwise where the leader is not. */
   differences: {
@@ -150,13 +150,13 @@ export const en = {
       `${servers(sids)} ${pluralForm(sids, "ends", "end")} ${is}, not ${was}`,
     rounds: (is: string, was: string) => `${is} ${is === "1" ? "round" : "rounds"}, not ${was}`,
     ms: (is: string, was: string) => `${is} ms to elect, not ${was}`,
-    noWrites: "No write is lost or left open.",
+    noWrites: "No write is lost or left uncommitted.",
   },
   columns: {
-    asItIs: "as it is",
+    asItIs: "original",
     changed: (changes: string) => `with ${changes}`,
     /** Where the changes are too long for the head of a column. */
-    long: "with that",
+    long: "changed",
   },
   rows: {
     leader: "leader",
@@ -166,12 +166,12 @@ export const en = {
     ms: "ms",
     server: (sid: number) => `S${sid}`,
   },
-  by: { only: "nobody else", office: "leader at the start", told: "still followed" },
+  by: { only: "no other candidate", office: "initial leader", told: "still followed" },
   parting: (place: PlaceText, sid: number, here: ActionText, there: ActionText) =>
-    `They part${placeText(place)}: S${sid} ${actionText(here)}; with the change it ${actionText(there)}.`,
+    `The runs first differ${placeText(place)}: S${sid} ${actionText(here)}; with the change it ${actionText(there)}.`,
   otherLeader: (here: number | null, there: number | null) =>
-    `Every server votes and decides alike, but ${leads(here)}, and with the change ${leads(there)}.`,
-  same: "They do not part: every server votes and decides as before.",
+    `Every server votes and decides the same way, but ${leads(here)} originally, and ${leads(there)} with the change.`,
+  same: "The runs do not differ: every server votes and decides as before.",
 };
 
 /** What a language must provide to tell of changed scenarios. */

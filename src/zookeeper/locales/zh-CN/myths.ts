@@ -16,7 +16,7 @@ export const zhCN: MythMessages = {
   myths: {
     "newest-for-speed": {
       claim: "写入最新的胜出，是为了少复制数据。",
-      truth: "是为了不丢失已确认的写入：拥有它的服务器不会投给没有它的。",
+      truth: "是为了不丢失已确认的写入：有这次写入的服务器，不会投给缺少它的服务器。",
     },
     "second-to-start": {
       claim: "通常是第二台启动的服务器当选。",
@@ -58,7 +58,7 @@ export const zhCN: MythMessages = {
     "round-is-epoch": {
       claim: "选举轮次就是 Leader 的 epoch。",
       truth:
-        "选举轮次和 Leader 的 epoch 是两个数。一个在服务器开始寻找 Leader 时增加，一个在 Leader 得到跟随者时增加。",
+        "选举轮次和 Leader 的 epoch 是两个不同的数。前者在服务器发起选举时增加，后者在 Leader 得到足够的跟随者时增加。",
     },
     "vote-has-two-rounds": {
       claim: "选票里有发送者的轮次，还有被推举者的轮次。",
@@ -69,7 +69,7 @@ export const zhCN: MythMessages = {
       truth: "发送者和被推举者都有投票权，选票才有效。zxid 只排除 -1。",
     },
     "minority-writes-go": {
-      claim: "新 Leader 会丢弃不到一半服务器拥有的写入。",
+      claim: "新 Leader 会丢弃只有少数服务器记录的写入。",
       truth: "新 Leader 保留自己日志里的全部写入。它把这些发给其他服务器，只有其他服务器会丢弃写入。",
     },
     "logs-stay-apart": {

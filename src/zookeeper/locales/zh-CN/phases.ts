@@ -46,13 +46,13 @@ export const zhCN: PhaseMessages = {
   later: "稍后才到",
 
   snapshot: "快照",
-  same: "全都有",
+  same: "已是最新",
   behind: (lacks) => `缺${some(lacks)}事务`,
   newEpochOnly: (zxid, lacks) => `${zxid} 只是 epoch 的开头${lacks === undefined ? "" : `；缺${some(lacks)}事务`}`,
   ahead: (count) => `有 Leader 从未有过的${number(count)}事务`,
   diverged: (count) => `有${some(count)}事务与 Leader 的不同`,
   otherEpoch: (count) => `有 Leader 从未有过的${number(count)}事务；Leader 已在较新的 epoch 中写入`,
-  tooFar: "早于 Leader 逐个保留的全部事务",
+  tooFar: "落后太多，Leader 无法逐个补发",
   keepsNone: (zxid) => `Leader 在 ${zxid}，未保留任何事务`,
   unknown: "历史不明",
   mode: (mode, why) => `${mode}，${why}`,
@@ -75,7 +75,7 @@ export const zhCN: PhaseMessages = {
   undone: (zxids, count, leader, on) =>
     `${zxids} 已提交却丢失：Leader S${leader} 没有${it(count)}就开始服务${on.length === 0 ? "" : `；只有 ${servers(on)} 还留着${it(count)}`}。`,
   drops: (sids, zxids, mode) => `${servers(sids)} 丢弃 ${zxids}${mode === undefined ? "" : `（${mode}）`}。`,
-  logOnly: (zxid) => `${zxid}，只从日志`,
+  logOnly: (zxid) => `${zxid}，仅日志`,
   keepsInTree: (sids, zxids, count) =>
     `${servers(sids)} 从日志中截掉 ${zxids}（TRUNC），但数据树里还留着：最近的快照里有${it(count)}。`,
   sendsSnapshot: (leader, sids) => `Leader S${leader} 把快照发给 ${servers(sids)}（SNAP）。`,

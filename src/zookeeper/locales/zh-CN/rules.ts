@@ -8,10 +8,10 @@ export const zhCN: RulesMessages = {
 
   first: [
     "每台服务器先投自己：自己的 ID（sid）和最后一次写入（zxid）。",
-    "收到更优的选票就改投：写入较新者胜；相同时，ID 较大者胜。",
+    "收到更优的选票就改投：依次比较 epoch、zxid 和 sid，大的胜出。",
     "得票过半的服务器成为 Leader；过半按全部服务器计算。",
     "它一直是 Leader，直到宕机，或不再有过半的服务器跟随。",
-    "后来的服务器跟随它，即使自己的写入较新或 ID 较大。",
+    "后启动的服务器跟随它，即使自己的 zxid 或 sid 更大。",
   ],
   asked: "常见问题",
   questions: {
@@ -28,7 +28,7 @@ export const zhCN: RulesMessages = {
       answer: "暂停过的 Leader 可能一时还以为自己是 Leader。只有得到过半支持的那个能提交写入。",
     },
     service: {
-      question: "什么时候有服务？",
+      question: "服务什么时候可用？",
       answer:
         "有过半的服务器跟随 Leader 时。跟随者宕机，服务不受影响；Leader 宕机，其余服务器重新选举；只剩一半或更少时，客户端无法写入。所以 3 台容许宕机 1 台，5 台容许 2 台。",
     },
@@ -61,7 +61,7 @@ export const zhCN: RulesMessages = {
     disks: {
       question: "已确认的写入会丢失吗？",
       answer:
-        "宕机不会：下一个 Leader 一定有这次写入（3.8.5 和 3.9.2 之前的版本，在极少见的时刻宕机会丢）。保存它的磁盘丢失时会：磁盘空了的服务器会投给任何一台，包括没有这次写入的。所以磁盘要逐台更换，更换时其他服务器都要在运行；等这一台补齐数据，再换下一台。",
+        "宕机不会导致丢失：下一个 Leader 一定有这次写入（3.8.5 和 3.9.2 之前的版本，在极少见的时刻宕机会丢）。磁盘损坏则可能丢失：磁盘被清空的服务器会投给任何一台，包括缺少这次写入的。所以磁盘要逐台更换，更换时其他服务器都要在运行；等这一台补齐数据，再换下一台。",
     },
     "first-start": {
       question: "第一次启动时的选举，和以后的选举有什么区别？",
@@ -94,7 +94,7 @@ export const zhCN: RulesMessages = {
     consistency: {
       question: "ZooKeeper 是强一致性吗？",
       answer:
-        "写入是：全部写入由 Leader 决定顺序。读取可能稍旧，因为每台服务器用自己的数据回答；先调用 sync()，就能读到 Leader 此前提交的全部写入。",
+        "写入是强一致的：全部写入由 Leader 决定顺序。读到的数据可能稍旧，因为每台服务器用自己的数据回答；先调用 sync()，就能读到 Leader 此前提交的全部写入。",
     },
     "zab-raft": {
       question: "Zab 和 Raft 有什么区别？",
@@ -156,7 +156,7 @@ export const zhCN: RulesMessages = {
     kinds: {
       acceptedEpoch: "服务器向 Leader 承诺过的最新 epoch",
       currentEpoch: "服务器的数据来自哪个 epoch 的 Leader",
-      peerEpoch: "选票里的：所推举服务器的 currentEpoch",
+      peerEpoch: "选票中的字段：被推举服务器的 currentEpoch",
       electionEpoch: "选举轮次（日志里的 n.round）：这是哪次选举；不决定谁胜出",
     },
   },
@@ -169,7 +169,7 @@ export const zhCN: RulesMessages = {
       rules: {
         vote: { term: "选票", text: "所推举服务器的 sid、最后的 zxid 和 peerEpoch" },
         notification: { term: "通知", text: "发送者的选票、electionEpoch 和状态" },
-        peerEpoch: { term: "peerEpoch", text: "即它的 currentEpoch；最先比较，大者胜出" },
+        peerEpoch: { term: "peerEpoch", text: "被推举服务器的 currentEpoch；最先比较，大者胜出" },
         zxid: { term: "zxid", text: "peerEpoch 相同时，zxid 大者胜出" },
         sid: { term: "sid", text: "zxid 也相同时，sid 大者胜出" },
         weight: { term: "权重", text: "投给权重为 0 的服务器的选票，永远不会胜出" },

@@ -28,7 +28,7 @@ export const zhCN: GlossaryMessages = {
     sid: {
       what: "服务器的编号，来自 myid 文件",
       names: ["服务器 ID"],
-      not: "等级：只有 epoch 和最后的写入都相同，才由较大的 ID 决定",
+      not: "优先级：只有 epoch 和 zxid 都相同时，ID 较大的才胜出",
     },
     role: {
       label: "角色",
@@ -41,8 +41,8 @@ export const zhCN: GlossaryMessages = {
       label: "Leader",
       names: ["群首", "领导者", "主节点"],
       found: ["主", "主从"],
-      what: "决定全部写入顺序的那一台，过半的服务器跟随它",
-      not: "ID 最大的，也不是最先启动的",
+      what: "唯一决定写入顺序的服务器，有过半的服务器跟随它",
+      not: "一定由 ID 最大或最先启动的服务器担任",
     },
     follower: {
       label: "跟随者",
@@ -110,7 +110,7 @@ export const zhCN: GlossaryMessages = {
     round: {
       label: "轮次",
       found: ["轮", "交换", "第 N 轮", "第 N 轮交换"],
-      what: "一次选举之内的一轮交换：最初的选票是第 1 轮，因此改投的是第 2 轮",
+      what: "一次选举中的一轮选票交换：最初的选票是第 1 轮，由此引起的改投是第 2 轮",
       not: "选举轮次：日志里写作 n.round 的是 electionEpoch",
     },
     "same-election": { label: "同一次选举", what: "属于服务器当前这次选举的选票" },
@@ -120,7 +120,7 @@ export const zhCN: GlossaryMessages = {
     zxid: {
       names: ["事务 ID", "事务编号"],
       found: ["最后的写入", "事务"],
-      what: "一次写入的编号：高 32 位是产生这次写入的 Leader 的 epoch，低 32 位是它的第几次写入。选票里的是被推举的服务器最后一次写入的",
+      what: "一次写入的编号：高 32 位是发起这次写入的 Leader 的 epoch，低 32 位是该 epoch 内的计数。选票携带的是被推举服务器最新的 zxid",
       not: "单纯递增的一个数：每个新 epoch 都重新计数",
     },
     electionEpoch: {
@@ -128,7 +128,7 @@ export const zhCN: GlossaryMessages = {
       found: ["选举编号"],
       not: "zxid 里的 epoch，也不是第几轮交换；不决定谁胜出",
     },
-    peerEpoch: { what: "选票里的：被推举的服务器的数据有多新", not: "zxid 里的 epoch，虽然两者通常相同" },
+    peerEpoch: { what: "选票中的字段，表示被推举服务器的数据有多新", not: "zxid 里的 epoch，虽然两者通常相同" },
     currentEpoch: { not: "它承诺接受的 epoch：那个可能更新（acceptedEpoch）" },
     acceptedEpoch: { not: "比较选票的依据：依据是 currentEpoch" },
 
@@ -139,20 +139,20 @@ export const zhCN: GlossaryMessages = {
       not: "收到的全部：等待 200 ms 期间到达、又不更优的选票会被丢弃",
     },
     outofelection: {
-      what: "已选定的服务器报告的内容；后来的服务器靠它找到 Leader",
-      not: "用来和自己的选票比较的：在那里，更优的选票也不改变什么",
+      what: "已选定 Leader 的服务器发来的通知；后启动的服务器靠它找到 Leader",
+      not: "用来和自己的选票比较的：即使自己的选票更优，结果也不变",
     },
     majority: {
       names: ["过半", "半数以上", "多数", "大多数", "多数派", "法定人数", "一半以上"],
       found: ["仲裁", "少数", "少数派", "半数", "容错", "容错能力"],
-      not: "在运行的服务器的过半",
+      not: "只按正在运行的服务器计算的过半",
     },
     tally: {
       label: "统计选票",
       names: ["计票"],
       found: ["票数"],
       what: "服务器统计的选票中，有几张与自己的相同",
-      not: "各台都一样：每台自己统计，够了就停",
+      not: "每台服务器上都一样：各自统计，过半就停止",
     },
     validity: {
       label: "有效性",
@@ -194,7 +194,7 @@ export const zhCN: GlossaryMessages = {
     ports: {
       label: "端口",
       found: ["选举端口"],
-      what: "每台服务器习惯上有三个：客户端连 2181，选票走 3888，跟随者连 Leader 的 2888",
+      what: "每台服务器有三个端口，通常是：客户端连 2181，选票走 3888，跟随者连 Leader 的 2888",
       not: "每台都全部打开：只有 Leader 监听 2888",
     },
 
@@ -218,26 +218,26 @@ export const zhCN: GlossaryMessages = {
     broadcast: {
       names: ["广播", "消息广播", "原子广播"],
       found: ["提案", "提议", "数据一致性"],
-      what: "正常工作：Leader 把每次写入发给跟随者，过半的记录之后就提交",
+      what: "正常工作阶段：Leader 把每次写入发给跟随者，过半的服务器记录之后就提交",
       not: "发给客户端的，也不是选举的一部分",
     },
     established: {
       label: "确立",
       found: ["建立完成"],
       what: "过半的服务器在新的 epoch 里跟随 Leader；从此开始服务",
-      not: "当选：从当选到这时，它仍可能失败",
+      not: "当选：当选之后、确立之前，Leader 仍可能失败",
     },
     DIFF: { names: ["差异同步"], what: "跟随者逐个补上缺少的写入", not: "比较文件" },
     TRUNC: {
       found: ["回滚", "截断"],
       what: "跟随者从日志里截掉 Leader 没有的写入",
-      not: "丢失已确认的写入：过半的服务器从未有过这些",
+      not: "丢失已确认的写入：这些写入从未到达过半的服务器",
     },
     SNAP: {
       names: ["全量同步"],
       found: ["快照"],
-      what: "跟随者缺得太多，Leader 不能逐个补发，于是得到全部数据的副本",
-      not: "每次都这样",
+      what: "跟随者落后太多，Leader 无法逐个补发，于是发送完整的快照",
+      not: "每次同步都要发送",
     },
     commit: {
       label: "提交",
@@ -247,12 +247,12 @@ export const zhCN: GlossaryMessages = {
     },
     "two-phase-commit": {
       label: "两阶段提交",
-      what: "写入到达各台的方式：Leader 提出，服务器记录并确认，Leader 再提交",
+      what: "复制写入的方式：Leader 发起提案，各服务器记录并确认，Leader 再提交",
       not: "数据库的那种：没有服务器能拒绝，过半就够",
     },
     tickTime: {
       found: ["心跳", "超时"],
-      what: "ZooKeeper 各种时限的单位。跟随者在 syncLimit 个 tick 内没有消息，就离开 Leader；新 Leader 有 initLimit 个 tick 赢得跟随者",
+      what: "ZooKeeper 各种时限的单位。跟随者在 syncLimit 个 tick 内收不到消息，就离开 Leader；新 Leader 要在 initLimit 个 tick 内得到足够的跟随者",
       not: "选举所用的时间",
     },
     Zab: {
@@ -265,7 +265,7 @@ export const zhCN: GlossaryMessages = {
       label: "网络分区",
       found: ["一致性", "可用性"],
       what: "网络断成几块。有过半服务器的一侧继续工作，其余的在恢复之前不提供服务：一致性先于可用性（CP）",
-      not: "产生两个都能提交的 Leader 的途径：两个过半总有共同的服务器",
+      not: "产生两个都能提交的 Leader 的途径：任意两个多数派至少有一台共同的服务器",
     },
     "split-brain": {
       label: "脑裂",
@@ -278,7 +278,7 @@ export const zhCN: GlossaryMessages = {
       names: ["防护令牌"],
       found: ["租约"],
       what: "Leader 向别处写入时带上一个编号，比前一个 Leader 的大；较小的会被拒绝",
-      not: "ZooKeeper 替客户端做的：只有锁，挡不住暂停过的那一个",
+      not: "ZooKeeper 替客户端做的：只靠锁，挡不住暂停后恢复的客户端",
     },
     "herd-effect": {
       label: "羊群效应",
@@ -300,7 +300,7 @@ export const zhCN: GlossaryMessages = {
     session: {
       label: "会话",
       found: ["心跳", "超时"],
-      what: "客户端与集群的约定；几秒没有心跳就结束，它的临时节点随之消失",
+      what: "客户端与集群之间的会话；几秒没有心跳就过期，它的临时节点随之删除",
       not: "连接：在同一会话里，连接可以断开再恢复",
     },
     LeaderLatch: {
@@ -318,15 +318,15 @@ export const zhCN: GlossaryMessages = {
     },
     ISR: {
       names: ["同步副本"],
-      what: "Kafka 分区中跟得上 Leader 的副本，包括 Leader 自己。Leader 宕机时，控制器让其中第一个存活的接替。名单在 ZooKeeper 里；用 KRaft 时，在控制器自己的日志里",
+      what: "Kafka 分区中跟得上 Leader 的副本，包括 Leader 自己。Leader 宕机时，控制器按副本的分配顺序，选第一个存活且在 ISR 中的接替。名单在 ZooKeeper 里；用 KRaft 时，在控制器自己的日志里",
       not: "过半：可能只剩一个",
     },
     KRaft: {
       what: "不用 ZooKeeper 的 Kafka：几台服务器是控制器，用 Raft 以过半的选票选出其中一个，由它为各分区选 Leader。3.3 起可用于生产，4.0 起只有这一种",
-      not: "分区选 Leader 的方式：仍是 ISR 中第一个存活的副本",
+      not: "分区选 Leader 的方式：仍是按分配顺序第一个存活且在 ISR 中的副本",
     },
     PartitionLeaderSelector: {
-      what: "Kafka 1.0 及以前，控制器选分区 Leader 的方式。Offline：第一个存活且同步的副本；Reassigned：新副本中的同样一个；PreferredReplica：全部副本中的第一个；ControlledShutdown：要关闭的那个之外的一个",
+      what: "Kafka 1.0 及以前，控制器选分区 Leader 的方式。Offline：第一个存活且同步的副本；Reassigned：新副本中第一个存活且同步的；PreferredReplica：全部副本中的第一个；ControlledShutdown：不在关闭中的一个副本",
       not: "都选首选副本；而 NoOp 谁也不选，从未被调用",
     },
     candidate: {
@@ -339,7 +339,7 @@ export const zhCN: GlossaryMessages = {
     "pre-vote": {
       label: "预投票",
       what: "在 Raft 中，候选者先问能否当选，再开始新的 term；这样，恢复连接的服务器不会推翻正在服务的 Leader",
-      not: "ZooKeeper 选举的一部分：在那里，回来的服务器得知谁是 Leader，就跟随它",
+      not: "ZooKeeper 选举的一部分：在 ZooKeeper 中，恢复的服务器得知谁是 Leader 后直接跟随",
     },
     "zen-discovery": {
       label: "Zen discovery",
