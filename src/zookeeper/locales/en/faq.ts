@@ -1,6 +1,9 @@
 /**
- * The words of questions, by what they mean, in English; a comma between them. `for ?` is a "for" that ends a question.
- * What a term of the glossary is called stands there.
+ * The English vocabulary for matching questions: each key is a meaning, and its value is a comma-separated list of
+ * words with that meaning. `for ?` matches "for" at the end of a question. Names of glossary terms are defined in the
+ * glossary.
+ *
+ * The program reads these words, so changing them changes which questions `zk-elect rules` understands.
  */
 export const en = {
   why: "why, how come, reason, rationale",
@@ -90,5 +93,5 @@ export const en = {
     default, typical, typically, go, goes, going, went, use, used, number, problem, issue, syndrome, scenario, phenomenon, at a time, at the same time, at once, adopt, take, takes, took, taken, client, application, app, file, set, usually, possible, allow, exist, enough, sufficient, until, wins over, mine, order, matter, example, tutorial, explained, diagram, interview, question, answer, result, theorem, theory, source code, let, via, using, called, term, word`,
 };
 
-/** What a language must provide. */
+/** The question vocabulary that each language must provide. */
 export type FaqMessages = typeof en;

@@ -1,4 +1,4 @@
-/** What ZooKeeper says about itself, in English. */
+/** All messages of the ZooKeeper protocol, in English. */
 
 import { en as film } from "./animation.ts";
 import { en as explain } from "./explain-full.ts";
@@ -30,5 +30,5 @@ export const texts = {
   whatIf,
 };
 
-/** What a language must provide. */
+/** The ZooKeeper messages that each language must provide. */
 export type ZooKeeperMessages = typeof texts;

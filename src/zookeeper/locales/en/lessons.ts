@@ -2,15 +2,15 @@ import type { LessonId } from "../../teaching/content/lessons.ts";
 
 interface LessonText {
   readonly title: string;
-  /** Five, each short enough for a line. */
+  /** Exactly five lines, each at most 80 columns wide. */
   readonly lines: readonly string[];
 }
 
-/** What a language must provide. */
+/** The lesson messages that each language must provide. */
 export interface LessonMessages {
   readonly title: string;
   readonly heading: (number: number, of: number, title: string) => string;
-  /** Several remarks on a lesson as one. */
+  /** Joins the status notes of one lesson in the lesson list, such as its score. */
   readonly notes: (texts: readonly string[]) => string;
   readonly done: (right: number, of: number) => string;
   readonly here: string;
@@ -27,7 +27,6 @@ export interface LessonMessages {
 export const en: LessonMessages = {
   title: "How ZooKeeper elects its leader, in thirteen short lessons",
   heading: (number, of, title) => `Lesson ${number} of ${of}: ${title}`,
-  /** Behind a lesson that somebody has been through. */
   notes: (texts) => texts.join("; "),
   done: (right, of) => `done, ${right} of ${of} right`,
   here: "you are here",

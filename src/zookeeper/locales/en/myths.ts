@@ -1,12 +1,12 @@
 import type { MythGroup, MythId } from "../../teaching/content/myths.ts";
 
-/** What is often said, and what is so. */
+/** A common wrong claim and its correction. The quiz uses the first sentence of `truth` as the right choice. */
 interface MythText {
   readonly claim: string;
   readonly truth: string;
 }
 
-/** Misunderstandings beside those on the page of rules, in English. The other languages have the same keys. */
+/** The misconceptions that `zk-elect rules --myths` adds to those on the rules page, in English. */
 export const en = {
   title: "Common misconceptions",
   note: "each with a command that demonstrates it",
@@ -156,11 +156,11 @@ export const en = {
     },
   } satisfies Record<MythId, MythText>,
 
-  /** In a quiz. */
+  /** The quiz question that asks the user to choose between a claim and its correction. */
   which: "Which is right?",
 };
 
-/** What a language must provide. */
+/** The misconception messages that each language must provide. */
 export interface MythMessages {
   readonly title: string;
   readonly note: string;

@@ -7,7 +7,7 @@ const groups = ({ unit }: Support) => (unit === "votes" ? "" : " groups");
 const needed = (support: Support) => `${support.need}${groups(support)} needed`;
 const are = (count: number) => pluralForm(count, "is", "are");
 
-/** Texts about what follows an election, in English: discovery, synchronization, broadcast. */
+/** The messages for the Zab phases after an election (discovery, synchronization and broadcast), in English. */
 export const en = {
   phases: { discovery: "Discovery", synchronization: "Synchronization", broadcast: "Broadcast" },
   columns: {
@@ -18,20 +18,23 @@ export const en = {
     drops: "drops",
     gets: "gets",
     has: "has",
-    /** Above both, where they share a column. */
+    /** The heading used when "had" and "has" share one column. */
     hadAndHas: "had, has",
-    /** Of NEWLEADER. */
+    /** The column that shows whether the server acknowledged NEWLEADER. */
     acknowledges: "ACK",
     zxids: "zxids",
     proposedBy: "proposed by",
     loggedBy: "logged by",
-    /** In logs: how long after the section's first line. */
+    /** The time since the first line of the section. Shown only for logs. */
     after: "after",
   },
   ms: (ms: number) => `${ms} ms`,
   leads: (sid: number) => `S${sid} leads`,
 
-  /** @param highest undefined where there was a leader, and no epoch is given */
+  /**
+   * @param highest the quorum's highest acceptedEpoch; undefined if the scenario has an initial leader but gives no
+   * epoch
+   */
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
       ? `epoch ${epoch}: the first, as no epoch is given for the quorum (${serverCell(sids)})`
@@ -53,7 +56,10 @@ export const en = {
   later: "later",
 
   snapshot: "a snapshot",
-  /** Why a learner is brought up to date in that way. Counts are undefined where the trace does not tell them. */
+  /**
+   * This and the following messages give the reason for a learner's sync mode. A count is undefined if the trace lacks
+   * it.
+   */
   same: "up to date",
   behind: (lacks: number | undefined) => (lacks === undefined ? "lacks transactions" : `lacks ${transactions(lacks)}`),
   newEpochOnly: (zxid: string, lacks: number | undefined) =>
@@ -63,19 +69,19 @@ export const en = {
   otherEpoch: (count: number | undefined) =>
     `has ${count ?? "some"} the leader never had; the leader has written in a later epoch`,
   tooFar: "too far behind the leader's recent transactions",
-  /** @param zxid of the leader */
+  /** @param zxid the leader's last zxid */
   keepsNone: (zxid: string) => `the leader at ${zxid} has no recent transactions`,
   unknown: "history unknown",
   mode: (mode: string, why: string) => `${mode}, ${why}`,
 
-  /** @param support undefined where the leader serves already */
+  /** @param support undefined if the leader is already serving */
   acknowledged: (sids: readonly number[], epoch: number, support: Support | undefined, isQuorum: boolean) => {
     const many = sids.length > 1;
     const says = `${servers(sids)} ${many ? "write" : "writes"} currentEpoch ${epoch} and ${many ? "acknowledge" : "acknowledges"} NEWLEADER`;
     if (!support) return `${says}.`;
     return `${says}: ${formatSupport(support)}, ${isQuorum ? "a quorum" : needed(support)}.`;
   },
-  /** @param same whether they are those that the sentence before is about */
+  /** @param same whether the previous sentence is about the same servers, so that a pronoun can be used */
   serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
     const who = !same ? servers(sids) : sids.length > 1 ? "They" : "It";
     return `${who} ${sids.length > 1 ? "serve" : "serves"}${epoch === undefined ? "" : ` in epoch ${epoch}`}.`;
@@ -85,17 +91,17 @@ export const en = {
   onlyLogged: "only logged",
   unheard: (leader: number) => `logged by a quorum, but leader S${leader} does not know yet`,
   lostHere: "lost",
-  /** Sentences, of which the first words are zxids. */
+  /** States that a new leader commits transactions because they are in its history. */
   carriedOn: (zxids: string, count: number, leader: number) =>
     `${zxids} ${are(count)} committed now: leader S${leader} has ${pluralForm(count, "it", "them")} in its history.`,
   lost: (zxids: string, count: number, leader: number, on: readonly number[]) =>
     `${zxids} ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
-  /** The same of what had been committed. */
+  /** States that transactions are lost although they had been committed. */
   undone: (zxids: string, count: number, leader: number, on: readonly number[]) =>
     `${zxids} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves without ${pluralForm(count, "it", "them")}${on.length === 0 ? "" : `; only ${servers(on)} still ${pluralForm(on, "has", "have")} ${pluralForm(count, "it", "them")}`}.`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined) =>
     `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${zxids}${mode === undefined ? "" : ` (${mode})`}.`,
-  /** Of a TRUNC, which leaves that in the tree. */
+  /** Marks a zxid that TRUNC removes from the log but leaves in the data tree. */
   logOnly: (zxid: string) => `${zxid}, log only`,
   keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
     `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${zxids} from ${pluralForm(sids, "its log", "their logs")} (TRUNC), but ${pluralForm(sids, "keeps", "keep")} ${pluralForm(count, "it", "them")} in ${pluralForm(sids, "its data tree", "their data trees")}, because the last snapshot contains ${pluralForm(count, "it", "them")}.`,
@@ -105,7 +111,7 @@ export const en = {
     `${capitalize(transactions(count))} ${are(count)} only logged, on ${servers(sids)}: ${formatSupport(support)}, ${needed(support)}; nothing is committed.`,
   unheardBy: (count: number, sids: readonly number[], support: Support, leader: number) =>
     `${capitalize(transactions(count))} ${are(count)} logged by a quorum, ${servers(sids)} (${formatSupport(support)}), but leader S${leader} does not know yet; nothing is committed.`,
-  /** What became of all that was proposed: how many, and the zxids of what is lost or open. */
+  /** Summarizes all proposed transactions: how many were committed, and which were lost or are still uncommitted. */
   fates: (
     proposed: number,
     committed: number,
@@ -125,10 +131,10 @@ export const en = {
     ];
     return `Of ${transactions(proposed)} proposed, ${list(parts)}.`;
   },
-  /** Ranges of zxids, of very many only the first. */
+  /** Lists zxid ranges. `more` is the number of further ranges that are left out. */
   zxids: (ranges: readonly string[], more: number) =>
     more === 0 ? list(ranges) : `${ranges.join(", ")} and ${more} more`,
 };
 
-/** What a language must provide. */
+/** The phase messages that each language must provide. */
 export type PhaseMessages = typeof en;

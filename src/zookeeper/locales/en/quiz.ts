@@ -3,7 +3,10 @@ import type { Support } from "../../../trace/cluster/quorum.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { DecisionTiming, LearnerDataOutcome, Mistake } from "../../teaching/questions/question.ts";
 
-/** A vote that comes, written out; `election`: where its sender is in another one than who hears it. */
+/**
+ * A received vote, formatted for a question. `election` is set only if the sender and the receiver are in different
+ * elections.
+ */
 interface HeardText {
   readonly from: number;
   readonly vote: string;
@@ -12,7 +15,7 @@ interface HeardText {
 
 const times = (count: number) => ["never", "once", "twice"][count] ?? `${count} times`;
 
-/** Those that come from the same election together. */
+/** Lists received votes, grouped by the election that they come from. */
 function heardTexts(heard: readonly HeardText[]): string {
   const groups = groupBy(heard, ({ election }) => String(election?.epoch));
   const texts = groups.map((group) => {
@@ -24,9 +27,9 @@ function heardTexts(heard: readonly HeardText[]): string {
   return texts.join("; ");
 }
 
-/** Everything that the quiz says, in English. The other languages have the same keys. */
+/** The quiz messages, in English. */
 export const en = {
-  /** @param of absent: there is always another one */
+  /** @param of the total number of questions; undefined if the quiz is endless or is printed as a sheet */
   progress: (number: number, of: number | undefined, right: number | undefined) =>
     `Question ${number}${of === undefined ? "" : ` of ${of}`}${right === undefined ? "" : `, ${right} right so far`}`,
   board: "So far",
@@ -36,7 +39,7 @@ export const en = {
     const already = hasQuorum ? ", which has a majority, and is waiting for a better vote" : "";
     return `S${sid} votes ${holds}${where}${already}. Then it receives ${heardTexts(heard)}. What is its vote now?`;
   },
-  /** @param votes where the board has no room for them */
+  /** @param votes the initial votes, if the board has no room for them; otherwise empty */
   leader: (leads: number | undefined, votes: readonly string[]) => {
     const now = leads === undefined ? "" : `S${leads} leads now. `;
     return `${now}${votes.length === 0 ? "" : `The votes are ${list(votes)}. `}Who leads in the end?`;
@@ -92,14 +95,13 @@ export const en = {
   thisOne: "And this election:",
   more: "For more questions: zk-elect quiz --random",
 
-  /** Why the vote wins that was just named, or another one: the first number in which they differ. */
-  /** Several reasons as one. */
+  /** Joins several reasons into one sentence. */
   reasons: (texts: readonly string[]) => texts.join("; "),
   wins: (winner: string | undefined, over: readonly { readonly vote: string; readonly sign: string }[]) =>
     `${winner ?? "it"} beats ${list(over.map(({ vote, sign }) => `${vote} (${sign})`))}`,
-  /** Everything that it heard was of an older election, or no better. */
+  /** The reason given when every received vote was from an older election or was not better. */
   older: (sid: number) => `S${sid} ignores votes from older elections, and changes its vote only for a better one`,
-  /** Votes are held against each other anew when a newer election begins. */
+  /** The reason given when a vote from a newer election makes the server restart from its initial vote. */
   anew: (sid: number, election: number, initial: string) =>
     `Election ${election} is newer, so S${sid} joins it and restarts from its initial vote, ${initial}`,
   because: {
@@ -127,7 +129,7 @@ export const en = {
     lastWrite: "the new leader keeps every write in its own log, and no others",
   },
 
-  /** Said to whoever makes that mistake. */
+  /** The feedback for each wrong choice, by the mistake that leads to it. */
   mistakes: {
     "largest-sid": "You chose the higher id. The id decides only if the epochs and the last writes are equal.",
     "zxid-alone": "You compared only the last writes. If they are equal, the higher id wins.",
@@ -162,7 +164,11 @@ export const en = {
       "The new leader cannot tell which writes were confirmed, and does not need to: it keeps its whole log.",
   } satisfies Record<Mistake, string>,
 
-  /** @param other a server that it does not depend on: how changes are written */
+  /**
+   * Asks for one change that makes server `sid` the leader.
+   *
+   * @param other another server, used in the syntax examples
+   */
   open: (sid: number, other: number) =>
     `Your turn: which single change makes S${sid} the leader? (Examples: ${other}.zxid=5 sets a last write, ${other}.epoch=2 an epoch, start=1+2,3 the start order; also ${other}.up or ${other}.down)`,
   openPrompt: "Your change? (Enter: show an answer, q: stop) ",
@@ -173,5 +179,5 @@ export const en = {
   openSmallest: (sid: number, change: string) => `For example, with ${change}, S${sid} leads.`,
 };
 
-/** What a language must provide. */
+/** The quiz messages that each language must provide. */
 export type QuizMessages = typeof en;

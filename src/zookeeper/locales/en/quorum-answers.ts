@@ -1,17 +1,17 @@
-/** What follows from counts of servers: the words. */
+/** Messages for questions that contain server counts, such as "how many of 7 servers may fail?". */
 import { plural, pluralForm } from "../../../locales/en/grammar.ts";
 
-/** Of so many servers, so many are needed and may fail; one or the other, or both, are given. */
+/** The quorum arithmetic for an ensemble size that a question gives or asks for. */
 export interface QuorumCounts {
-  /** All that have a vote. */
+  /** The number of voting servers. */
   readonly servers: number;
-  /** More than half of them. */
+  /** The number of servers needed for a majority. */
   readonly needed: number;
-  /** How many may fail, so that a leader is still elected. */
+  /** The number of servers that can fail while the rest can still elect a leader. */
   readonly mayFail: number;
-  /** How many fail in the question. */
+  /** The number of failed servers that the question mentions. */
   readonly failed?: number;
-  /** The question asks how many servers it takes, so that so many may fail. */
+  /** True if the question asks how many servers are needed to survive a given number of failures. */
   readonly isSought?: true;
 }
 
@@ -20,9 +20,11 @@ interface Told {
   readonly why: string;
 }
 
-/** In English. */
+/** The quorum answers, in English. */
 export const en = {
-  /** What becomes of an ensemble, of which some servers fail; or how many may. */
+  /**
+   * Returns whether the ensemble survives the given failures, or else how many failures it survives, with the reason.
+   */
   told(counts: QuorumCounts): Told {
     const { servers, needed, mayFail, failed, isSought } = counts;
     if (failed !== undefined) return afterFailures(counts, failed);
@@ -56,5 +58,5 @@ function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: numbe
     : { answer: `With ${failed} of ${plural(servers, "server")} down, there is no leader and no service`, why };
 }
 
-/** What a language must provide. */
+/** The quorum answers that each language must provide. */
 export type QuorumAnswerMessages = typeof en;

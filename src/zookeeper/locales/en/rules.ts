@@ -1,8 +1,8 @@
-/** Every text of the page of rules, in English. The other languages have the same keys, which are the ids in JSON. */
+/** The messages of the rules page, in English. The keys also serve as the ids in JSON output. */
 export const en = {
   title: "The rules of ZooKeeper's leader election",
   source: "FastLeaderElection, as implemented in version 3.8",
-  /** All that a beginner needs. */
+  /** The summary for beginners at the top of the page. */
   first: [
     "Each server first votes for itself: its id (sid) and its last write (zxid).",
     "It adopts any better vote: higher epoch, then higher zxid, then higher sid.",
@@ -168,9 +168,9 @@ export const en = {
     },
   },
   more: "Look up a term, such as epoch, quorum or LOOKING",
-  /** Above what does not answer a question, but is about the same. */
+  /** Printed above a related entry when no entry answers the user's question exactly. */
   nearest: "There is no exact answer to this question. The nearest match is:",
-  /** A claim that is not true. */
+  /** Puts a wrong claim in quotation marks. */
   quoted: (claim: string) => `"${claim}"`,
 
   sections: {
@@ -300,5 +300,5 @@ export const en = {
   },
 };
 
-/** What a language must provide. */
+/** The messages of the rules page that each language must provide. */
 export type RulesMessages = typeof en;

@@ -1,7 +1,7 @@
 import type { JavaBranch } from "../../explain/java-branches.ts";
 import type { TourStepId } from "../../teaching/content/source-tour.ts";
 
-/** The walk through ZooKeeper's source, in English. */
+/** The messages of the tour through ZooKeeper's source code, in English. */
 export const en = {
   title: "From startup to election in ZooKeeper's source",
   version: "version 3.8.0, in execution order",
@@ -31,7 +31,7 @@ export const en = {
     observing: "makeObserver(), then observeLeader(); for a server that does not vote",
   } satisfies Record<TourStepId, string>,
 
-  /** Turns of its loop. */
+  /** The branches of the loop in lookForLeader. */
   branches: {
     begin: "increments logicalclock, votes for itself (updateProposal) and notifies every voter (sendNotifications)",
     timeout:
@@ -49,5 +49,5 @@ export const en = {
   } satisfies Record<JavaBranch, string>,
 };
 
-/** What a language must provide. */
+/** The source tour messages that each language must provide. */
 export type SourceTourMessages = typeof en;

@@ -1,26 +1,26 @@
 import type { TermId } from "../../teaching/content/terms.ts";
 
-/** What a term means; what it is often taken for, and is not. */
+/** The glossary text for one term: its definition (`what`), and what it is often mistaken for (`not`). */
 interface TermText {
-  /** The name above it, where that is neither its id nor on the page of rules. */
+  /** The heading of the entry. Defaults to the term's name on the rules page, or else to its id. */
   readonly label?: string;
-  /** What else it is called in this language; names in English and Java are in `content/terms.ts`. */
+  /** Synonyms in this language. The English and Java names are in `content/terms.ts`. */
   readonly names?: readonly string[];
-  /** What else it is looked for by. */
+  /** Search keywords that find this term but are not shown as synonyms. */
   readonly found?: readonly string[];
-  /** Absent where the page of rules says it. */
+  /** The definition. If absent, the text from the rules page is used. */
   readonly what?: string;
   readonly not?: string;
 }
 
-/** What a language must provide. */
+/** The glossary messages that each language must provide. */
 export interface GlossaryMessages {
   readonly labels: {
     readonly not: string;
     readonly java: string;
     readonly names: string;
     readonly run: string;
-    /** Between names. */
+    /** The separator between names in a list. */
     readonly between: string;
   };
   readonly terms: Readonly<Record<TermId, TermText>>;

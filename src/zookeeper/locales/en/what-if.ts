@@ -2,30 +2,30 @@ import { capitalize, list, pluralForm, servers } from "../../../locales/en/gramm
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { NoChange } from "../../what-if/facts.ts";
 
-/** One change, its values as they are written. */
+/** One change to a scenario, with its values formatted for display. */
 export interface ChangeText {
-  /** `stays`: up, where it was down for a while. */
+  /** The changed property. `stays` means that the server stays up instead of being down for a while. */
   readonly field: "zxid" | "epoch" | "electionEpoch" | "weight" | "group" | "role" | "up" | "stays" | "down" | "start";
-  /** Another server than the one that is spoken of; undefined for that one. */
+  /** The sid of the changed server; undefined if that is the server that the sentence is already about. */
   readonly other: number | undefined;
   readonly value: string;
-  /** null where it had none. */
+  /** The original value; null if there was none. */
   readonly was: string | null;
 }
 
-/** What a server did at the place where two outcomes part. */
+/** What a server did at the point where the original run and the changed run first differ. */
 export type ActionText =
   | { readonly kind: "votes"; readonly vote: string }
   | { readonly kind: "changes"; readonly vote: string; readonly sign: string }
-  /** It went over to a newer election, in which it casts this vote. */
+  /** The server joined a newer election and cast this vote in it. */
   | { readonly kind: "election"; readonly epoch: number; readonly vote: string }
   | { readonly kind: "decides" | "joins" | "keeps"; readonly leader: number }
-  /** It is down, or it did nothing where it voted, or decided, on the other side. */
+  /** The server was down, or it did not vote or decide although it did in the other run. */
   | { readonly kind: "down" | "silent" | "undecided" };
 
-/** Where in the story that is; undefined where it is needless to say. */
+/** The point in a run at which two runs first differ. Fields that are not needed to identify it are undefined. */
 export interface PlaceText {
-  /** 1-based, or after how much time, when no step began that part. */
+  /** The 1-based step number. If no step started that part of the run, `afterMs` is set instead. */
   readonly step: number | undefined;
   readonly afterMs: number | undefined;
   readonly round: number | undefined;
@@ -35,7 +35,7 @@ const leads = (leader: number | null) => (leader === null ? "nobody leads" : `S$
 
 const names = { zxid: "zxid", epoch: "epoch", electionEpoch: "electionEpoch", weight: "weight", group: "group" };
 
-/** "it has zxid 8 instead of 7", "it is up" */
+/** Describes one change as a clause, such as "it has zxid 8 instead of 7" or "it is up". */
 function changeText({ field, other, value, was }: ChangeText): string {
   const who = other === undefined ? "it" : `S${other}`;
   switch (field) {
@@ -53,7 +53,7 @@ function changeText({ field, other, value, was }: ChangeText): string {
   }
 }
 
-/** The next smaller change in place of one, or none, as a condition. */
+/** Describes a condition in which a change is reduced to the value `instead`, or left out if `instead` is null. */
 function lesserText({ field, other, was }: ChangeText, instead: string | null): string {
   const who = other === undefined ? "it" : `S${other}`;
   switch (field) {
@@ -112,7 +112,7 @@ const noChange: Record<NoChange, string> = {
   "not-found": "None found by changing its values, its role, whether it is up, or the start order.",
 };
 
-/** What is said of changed scenarios, in English. The other languages have the same keys. */
+/** The messages of `--what-if` and `--why-not`, in English. */
 export const en = {
   began: (sid: number, vote: string) => `S${sid} started with ${vote}.`,
   had: (sid: number, vote: string) => `S${sid} had ${vote}.`,
@@ -134,14 +134,14 @@ export const en = {
   tried: (changes: readonly ChangeText[], loss: string) =>
     `Even if ${list(changes.map(changeText))}, it does not win. ${capitalize(loss)}.`,
 
-  /** Who leads with the changes, and who as it is. */
+  /** States who leads with the changes (`after`), compared with the original run (`before`). */
   outcome: (changes: string, before: number | null, after: number | null) => {
     if (before === after)
       return `With ${changes}, ${after === null ? "there is still no leader" : `S${after} still leads`}.`;
     if (before === null) return `With ${changes}, S${after} leads; originally, nobody does.`;
     return `With ${changes}, ${leads(after)}${after === null ? `; originally, S${before} does` : ` instead of S${before}`}.`;
   },
-  /** What is otherwise where the leader is not. */
+  /** Messages for the other differences between two runs that have the same leader. */
   differences: {
     all: (texts: readonly string[]) => `What changes: ${texts.join("; ")}.`,
     votes: (is: string, was: string) => `votes ${is}, not ${was}`,
@@ -155,7 +155,7 @@ export const en = {
   columns: {
     asItIs: "original",
     changed: (changes: string) => `with ${changes}`,
-    /** Where the changes are too long for the head of a column. */
+    /** The column heading used when the list of changes is too long to fit. */
     long: "changed",
   },
   rows: {
@@ -174,5 +174,5 @@ export const en = {
   same: "The runs do not differ: every server votes and decides as before.",
 };
 
-/** What a language must provide to tell of changed scenarios. */
+/** The what-if messages that each language must provide. */
 export type WhatIfMessages = typeof en;

@@ -1,4 +1,4 @@
-/** What ZooKeeper says about itself, in simplified Chinese. */
+/** All messages of the ZooKeeper protocol, in simplified Chinese. */
 import type { ZooKeeperMessages } from "../en/index.ts";
 import { zhCN as film } from "./animation.ts";
 import { zhCN as explain } from "./explain-full.ts";

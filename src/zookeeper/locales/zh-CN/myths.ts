@@ -1,6 +1,6 @@
 import type { MythMessages } from "../en/myths.ts";
 
-/** Misunderstandings beside those on the page of rules, in simplified Chinese. */
+/** The misconceptions that `zk-elect rules --myths` adds to those on the rules page, in simplified Chinese. */
 export const zhCN: MythMessages = {
   title: "常见误解",
   note: "每条都附有可以验证的命令",

@@ -8,7 +8,7 @@ const some = (count: number | undefined) => (count === undefined ? "一些" : ` 
 const number = (count: number | undefined) => (count === undefined ? "" : ` ${count} 个`);
 const it = (count: number) => (count === 1 ? "它" : "它们");
 
-/** Texts about what follows an election, in simplified Chinese. */
+/** The messages for the Zab phases after an election, in simplified Chinese. */
 export const zhCN: PhaseMessages = {
   phases: { discovery: "发现", synchronization: "同步", broadcast: "广播" },
   columns: {

@@ -1,7 +1,7 @@
 import { duration, list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { QuizMessages } from "../en/quiz.ts";
 
-/** Everything that the quiz says, in simplified Chinese. */
+/** The quiz messages, in simplified Chinese. */
 export const zhCN: QuizMessages = {
   progress: (number, of, right) =>
     `第 ${number} 题${of === undefined ? "" : `（共 ${of} 题）`}${right === undefined ? "" : `，已答对 ${right} 题`}`,

@@ -1,6 +1,6 @@
 import type { QuorumAnswerMessages, QuorumCounts } from "../en/quorum-answers.ts";
 
-/** What follows from counts of servers, in simplified Chinese. */
+/** The quorum answers, in simplified Chinese. */
 export const zhCN: QuorumAnswerMessages = {
   told(counts) {
     const { servers, needed, mayFail, failed, isSought } = counts;

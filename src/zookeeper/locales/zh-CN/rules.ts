@@ -1,6 +1,6 @@
 import type { RulesMessages } from "../en/rules.ts";
 
-/** Every text of the page of rules, in simplified Chinese. */
+/** The messages of the rules page, in simplified Chinese. */
 export const zhCN: RulesMessages = {
   title: "ZooKeeper 选举 Leader 的规则",
   source: "FastLeaderElection，以 3.8 版的服务器为准",

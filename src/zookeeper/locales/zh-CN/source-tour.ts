@@ -1,6 +1,6 @@
 import type { SourceTourMessages } from "../en/source-tour.ts";
 
-/** The walk through ZooKeeper's source, in simplified Chinese. */
+/** The messages of the tour through ZooKeeper's source code, in simplified Chinese. */
 export const zhCN: SourceTourMessages = {
   title: "从启动到选举：ZooKeeper 源码导读",
   version: "3.8.0 版，按执行顺序",

@@ -4,7 +4,7 @@ import type { ActionText, ChangeText, PlaceText, WhatIfMessages } from "../en/wh
 
 const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `S${leader} 是 Leader`);
 
-/** Latin words stand between blanks. */
+/** Field names. Names in Latin letters include the spaces that separate them from the Chinese text. */
 const names = {
   zxid: " zxid ",
   epoch: " epoch ",
@@ -14,7 +14,7 @@ const names = {
 };
 const roles: Record<string, string> = { participant: "参与者", observer: "观察者" };
 
-/** 「它的 zxid 为 8（原为 7）」 */
+/** Describes one change as a clause, such as 「它的 zxid 为 8（原为 7）」. */
 function changeText({ field, other, value, was }: ChangeText): string {
   const who = other === undefined ? "它" : `S${other} `;
   const before = was === null ? "" : `（原为 ${was}）`;
@@ -89,7 +89,7 @@ const noChange: Record<NoChange, string> = {
   "not-found": "在它的数值、角色、在线与否和启动顺序中都没有找到。",
 };
 
-/** What is said of changed scenarios, in simplified Chinese. */
+/** The messages of `--what-if` and `--why-not`, in simplified Chinese. */
 export const zhCN: WhatIfMessages = {
   began: (sid, vote) => `S${sid} 开始时是 ${vote}。`,
   had: (sid, vote) => `S${sid} 的选票是 ${vote}。`,

@@ -1,33 +1,36 @@
-/** The lessons: which election each shows, and which others it asks about. The words are in `lessons.ts` of each language. */
+/**
+ * Defines the election that each lesson shows and the questions that it asks. The text is in each language's
+ * `lessons.ts`.
+ */
 import type { ScenarioFlags } from "../../../scenario/flags/parse-flags.ts";
 import type { Mistake, Question } from "../questions/question.ts";
 import type { MythId } from "./myths.ts";
 
-/** Questions about an election, of these kinds; or which of two statements is right. */
+/** A source of questions for a lesson: an election with the kinds of question to ask about it, or a misconception. */
 export type LessonQuiz =
   | {
       readonly election: string | ScenarioFlags;
       readonly kinds: readonly Question["kind"][];
-      /** Only questions in which somebody can make it. */
+      /** If set, only questions with a choice that represents this mistake are asked. */
       readonly mistake?: Mistake;
     }
   | { readonly myth: MythId };
 
 interface Lesson {
-  /** The built-in scenario that is shown. */
+  /** The name of the built-in scenario that the lesson shows. */
   readonly shows: string;
-  /** What to type to see more of it. */
+  /** The command that the lesson suggests for more detail. */
   readonly more: string;
   readonly asks: readonly LessonQuiz[];
 }
 
-/** S2 leads and fails; S3 has the newest write of those that are left, and not the largest id. */
+/** A scenario in which leader S2 fails. Among the remaining servers, S3 has the newest write but not the highest id. */
 const leaderFails: ScenarioFlags = {
   ...{ servers: "5", zxid: "7,9,9,8,8", epoch: "1", leader: "2" },
   steps: [{ flag: "fail", text: "2" }],
 };
 
-/** In their order. */
+/** The lessons, in teaching order. */
 export const lessons = {
   majority: {
     shows: "no-quorum",

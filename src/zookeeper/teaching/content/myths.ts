@@ -1,13 +1,13 @@
-/** What is often said of elections, and wrong: what runs to show otherwise, and the terms that it is about. */
+/** A common misconception: the command that disproves it, and the glossary terms that it relates to. */
 import type { TermId } from "./terms.ts";
 
 interface Myth {
-  /** What to type behind `zk-elect`. */
+  /** The arguments to `zk-elect` that disprove the misconception. */
   readonly run: string;
   readonly about: readonly TermId[];
 }
 
-/** By what they are about, and in each group the most common first. */
+/** The misconceptions, grouped by topic. The most common ones come first in each group. */
 export const myths = {
   winning: {
     "newest-for-speed": { run: "simulate leader-fails-after-commit", about: ["pk", "commit"] },
@@ -55,7 +55,7 @@ type Groups = typeof myths;
 export type MythGroup = keyof Groups;
 export type MythId = { [Group in MythGroup]: keyof Groups[Group] }[MythGroup];
 
-/** Every one of them with its group. */
+/** All misconceptions as a flat list, each with its id and group. */
 export const allMyths: readonly (Myth & { readonly id: MythId; readonly group: MythGroup })[] = Object.entries(
   myths,
 ).flatMap(([group, ofGroup]) =>

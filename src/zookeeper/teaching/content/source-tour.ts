@@ -1,13 +1,13 @@
 /**
- * The way through ZooKeeper's source from its start to the end of an election, in the order in which it runs. The words are in `source-tour.ts`
- * of each language; a test holds the names against those of the real classes.
+ * One step of the tour through ZooKeeper's source, which runs from server startup to the end of an election. The text
+ * is in each language's `source-tour.ts`. A test checks the Java names against the real classes.
  */
 import type { JavaBranch } from "../../explain/java-branches.ts";
 
 interface Step {
-  /** As it is printed. */
+  /** The label printed for the step. */
   readonly name: string;
-  /** Classes and members that it speaks of, beside its name, for those who look them up. */
+  /** The Java classes and members that the step mentions. Looking up any of them finds the step. */
   readonly java: readonly string[];
 }
 
@@ -65,7 +65,7 @@ const steps = {
 
 export type TourStepId = keyof typeof steps;
 
-/** The branches of lookForLeader: where they begin in version 3.8.0, and what they call. */
+/** The branches of lookForLeader: the line at which each starts in version 3.8.0, and the Java members that it uses. */
 export const branchSteps: Record<JavaBranch, { readonly line: number; readonly java: readonly string[] }> = {
   begin: {
     line: 942,
@@ -92,7 +92,7 @@ export const branchSteps: Record<JavaBranch, { readonly line: number; readonly j
   },
 };
 
-/** The methods in which the steps stand. */
+/** The steps of the tour, grouped by the Java class or method that contains them. */
 export const sourceTour: readonly { readonly method: string; readonly steps: readonly TourStepId[] }[] = [
   { method: "QuorumPeerMain", steps: ["main", "initializeAndRun", "runFromConfig"] },
   {
@@ -109,16 +109,18 @@ export function getTourStep(id: TourStepId): Step {
   return steps[id];
 }
 
-/** Every name of the source that the walk speaks of. */
+/** Every Java name that the source tour mentions. */
 export const sourceTourNames: readonly string[] = [
   ...Object.values(steps).flatMap(({ java }) => [...java]),
   ...Object.values(branchSteps).flatMap(({ java }) => [...java]),
 ];
 
-/** A place of the walk: a step before the loop of lookForLeader, one of its branches, or all of them. */
+/** A place in the source tour: a step outside lookForLeader, one branch of its loop, or the whole loop. */
 export type TourStop = { readonly step: TourStepId } | { readonly branch: JavaBranch } | "loop";
 
-/** Where a class or a member is spoken of, by its own name or with its class before it. */
+/**
+ * Finds the place in the tour that mentions a Java class or member. A member may be written with or without its class.
+ */
 export function findTourStop(name: string): TourStop | undefined {
   const asked = name.replace(/\(\)$/, "").toLowerCase();
   if (asked.endsWith("lookforleader")) return "loop";

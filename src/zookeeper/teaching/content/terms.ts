@@ -1,16 +1,15 @@
 /**
- * Everything that can be looked up by name: what people call it, where it is in the Java source, and what runs to show
- * it. The words, and names in other languages than English, are in `terms.ts` of each language; of what has a line on
- * the page of rules, that line says what it is.
+ * The language-independent data of a glossary term: its names, its place in the Java source, and a command that
+ * demonstrates it. Definitions and translated names are in each language's `terms.ts`, or on the rules page.
  */
 interface Term {
-  /** What means the same. */
+  /** Synonyms of the term. */
   readonly names: readonly string[];
-  /** What else it is looked for by: parts of it, near things. Several terms may have the same word. */
+  /** Search keywords that are not synonyms, such as parts or related ideas. Several terms may share a keyword. */
   readonly found?: readonly string[];
-  /** Classes, or members of classes. */
+  /** The Java classes or members that implement the term. */
   readonly java?: readonly string[];
-  /** What to type behind `zk-elect`. */
+  /** The arguments to `zk-elect` that demonstrate the term. */
   readonly run: string;
 }
 
@@ -24,7 +23,7 @@ export const terms = {
     run: "simulate",
   },
 
-  // Who takes part.
+  // Servers and their roles.
   server: {
     names: ["node", "peer"],
     found: ["QuorumPeer", "machine", "instance", "host"],
@@ -51,7 +50,7 @@ export const terms = {
     run: "simulate hierarchical-groups",
   },
 
-  // Their states.
+  // Server states.
   state: {
     names: ["server state"],
     found: ["ServerState"],
@@ -63,7 +62,7 @@ export const terms = {
   decided: { names: [], java: ["QuorumPeer.makeLeader", "Leader.lead"], run: "simulate" },
   observing: { names: [], java: ["QuorumPeer.makeObserver", "Observer.observeLeader"], run: "simulate observer" },
 
-  // What they say to each other.
+  // Votes and notifications.
   vote: { names: ["ballot"], found: ["voting"], java: ["Vote"], run: "simulate" },
   notification: {
     names: [],
@@ -108,7 +107,7 @@ export const terms = {
     run: "simulate higher-clock-loses",
   },
 
-  // Numbers.
+  // Zxids and epochs.
   zxid: {
     names: ["transaction id"],
     found: ["last write", "last zxid", "lastLoggedZxid", "lastProcessedZxid"],
@@ -132,7 +131,7 @@ export const terms = {
     run: "simulate leader-dies-in-discovery --phases",
   },
 
-  // How it is decided.
+  // Counting votes and deciding.
   recvset: { names: ["received votes"], java: ["FastLeaderElection.lookForLeader"], run: "explain --full" },
   outofelection: {
     names: ["out of election"],
@@ -188,7 +187,7 @@ export const terms = {
     run: "rules --source",
   },
 
-  // How votes travel.
+  // Sending and receiving votes.
   Messenger: {
     names: [],
     found: ["WorkerSender", "WorkerReceiver", "sendqueue", "recvqueue of FastLeaderElection"],
@@ -220,7 +219,7 @@ export const terms = {
     run: "rules --source",
   },
 
-  // What follows.
+  // The phases after the election.
   recovery: {
     names: ["crash recovery", "recovery mode"],
     found: ["crash", "failure", "failover", "high availability"],
@@ -268,7 +267,7 @@ export const terms = {
   },
   Zab: { names: ["ZAB protocol", "ZooKeeper atomic broadcast"], found: ["Paxos", "consensus"], run: "compare" },
 
-  // What clients and other systems do.
+  // Clients and other systems.
   partition: { names: ["network split"], found: ["CAP", "CP", "AP", "consistency"], run: "simulate partition" },
   "split-brain": { names: [], found: ["two leaders", "gc pause"], run: "simulate paused-leader" },
   fencing: { names: ["fencing token"], found: ["fence", "lease"], run: "simulate latch-suspended" },
@@ -340,12 +339,12 @@ export const terms = {
 
 export type TermId = keyof typeof terms;
 
-/** Of a term: what is known of it in every language. */
+/** Returns the language-independent data of a glossary term. */
 export function termOf(id: TermId): Term {
   return terms[id];
 }
 
-/** As people type a name: case, blanks, dashes and brackets do not matter. */
+/** Normalizes a term for lookup: ignores case and a trailing `()`, and treats spaces, dashes and underscores alike. */
 export function normalizeTermName(name: string): string {
   return name
     .toLowerCase()
@@ -355,8 +354,8 @@ export function normalizeTermName(name: string): string {
 }
 
 /**
- * What may be meant by a phrase that is copied from a text or from source code, the whole first: `sid (myid)`,
- * `leader / follower`, `new LeaderZooKeeperServer().lead()`, `什么是脑裂`.
+ * Returns the names that a phrase copied from an article or source code may refer to, starting with the whole phrase.
+ * Example phrases: `sid (myid)`, `leader / follower`, `new LeaderZooKeeperServer().lead()`, `什么是脑裂`.
  */
 export function extractCandidateNames(phrase: string): string[] {
   const parts = phrase.replaceAll("#", ".").split(/[(),/|，、（）]+/);
@@ -365,16 +364,16 @@ export function extractCandidateNames(phrase: string): string[] {
     const words = runsIn(part.trim().split(/\s+/)).map((run) => run.join(" "));
     return [part, ...words, ...identifiers, ...identifiers.flatMap((name) => name.split(".").reverse())];
   });
-  // Chinese has no blanks between its words.
+  // Chinese has no spaces between words, so try every run of characters.
   const chinese = (phrase.match(/\p{Script=Han}+/gu) ?? []).flatMap((text) => runsIn([...text]));
   const all = [phrase, ...names, ...chinese.map((run) => run.join(""))];
   return [...new Set(all.map((name) => name.trim()))].filter((name) => name !== "");
 }
 
-/** No name has more words, or more characters in Chinese. */
+/** The maximum length of a term's name, in words or Chinese characters. */
 const longestName = 8;
 
-/** What stands side by side, two or more, the longest first. */
+/** Returns every run of two or more adjacent items, longest first, up to the maximum length of a name. */
 function runsIn(all: readonly string[]): string[][] {
   const longest = Math.min(all.length, longestName);
   return Array.from({ length: Math.max(0, longest - 1) }, (_, shorter) => longest - shorter).flatMap((length) =>

@@ -1,24 +1,27 @@
-/** Which card answers what is asked, by what the words of a question mean. */
+/** The table that maps the meanings of the words in a question to the FAQ entry that answers it. */
 import type { RulesMessages } from "../../locales/en/rules.ts";
 import type { MythId } from "../content/myths.ts";
 
 export type QuestionId = keyof RulesMessages["questions"];
 export type MisunderstandingId = keyof RulesMessages["misunderstandings"];
 
-/** What can answer a question. */
+/** A reference to content that answers a question: a common question, a misconception, or glossary terms. */
 export type FaqEntry =
   | { readonly question: QuestionId }
   | { readonly misunderstanding: MisunderstandingId }
   | { readonly myth: MythId }
-  /** The question stands before the terms that it compares. */
+  /** Glossary terms. If `question` is set, its answer is printed before them. */
   | { readonly terms: readonly string[]; readonly question?: QuestionId };
 
-/** Meanings are the names of lists in `faq.ts` of each language, and ids of terms; a blank stands between them. */
+/**
+ * A rule that matches questions to an FAQ entry. Its patterns are space-separated meanings. A meaning is a key of the
+ * vocabulary in each language's `faq.ts`, or the id of a glossary term.
+ */
 interface Answer {
   readonly card: FaqEntry;
-  /** All meanings of one of these are in the question; a bar stands between those of which one is enough. */
+  /** Patterns, of which one must match. A pattern matches if the question has all its meanings; `a|b` means either. */
   readonly asked: readonly string[];
-  /** What the question may speak of besides, since the card answers that, too. */
+  /** Other meanings that the question may contain, because the entry covers them too. */
   readonly besides?: string;
 }
 

@@ -1,4 +1,4 @@
-/** Finds what answers a phrase, by the names that it has in any language. */
+/** Looks up the page for a term or a question, which may be written in any supported language. */
 
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
@@ -24,19 +24,19 @@ import {
 import { parseQuorumQuestion } from "./quorum-questions.ts";
 import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
 
-/** A question that is copied from a list comes with its number. */
+/** Matches the number or heading mark in front of a question that was copied from a list. */
 const numbered = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
 
-/** A call, or a member of a class. */
+/** Matches text that looks like code: a call or a class member. */
 const code = /\w[(.#]\w|\w\(\)/;
 
 /** Building a dictionary takes longer than answering a question, so each one is kept. */
 const dictionaries = new Map<Language, Dictionary>();
 
 /**
- * The page for a term by any of its names, or for a question.
+ * Returns the page for a term, given by any of its names, or for a question.
  *
- * @throws InputError where nothing answers it
+ * @throws InputError if there is no answer and no related entry
  */
 export function lookUpPage(phrase: string, language: Language): FaqPage {
   const own = buildPageForNames([phrase], language);
@@ -63,7 +63,9 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
   throw new InputError([{ fault: unknownFault(phrase, words, known, language) }]);
 }
 
-/** The page that answers all that is asked, and what follows from the numbers in it. */
+/**
+ * Returns the page that answers the whole question, preceded by quorum arithmetic if the question has server counts.
+ */
 function pageAnswering(question: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const card = findFaqEntry(words);
   const counts = isAboutUncoveredSystem(question) ? [] : parseQuorumQuestion(question);
@@ -72,14 +74,14 @@ function pageAnswering(question: string, words: readonly Token[], language: Lang
   return page && counting ? prependQuorumAnswers(counts, page, language) : page;
 }
 
-/** What everything is called that has a page, and what else it is found by, each with its id. */
+/** Lists the names (`called`) and search keywords (`found`) of all rules, terms and Java members, each with its id. */
 function namesOfAll(language: Language) {
   const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
   const walked = sourceTourNames.map((name) => [memberOf(name), name] as const);
   return { called: [...rules.called, ...terms.called], found: [...rules.found, ...terms.found, ...walked] };
 }
 
-/** The words that questions are made of, each with what it means. */
+/** Lists the question vocabulary of all languages as pairs of word and meaning. */
 function askingWords() {
   return languages.flatMap((language) =>
     Object.entries(faqMessagesOf(language)).flatMap(([meaning, words]) =>
@@ -88,7 +90,10 @@ function askingWords() {
   );
 }
 
-/** Of the first name in a phrase that asks nothing and has no unknown word, or is copied from source code. */
+/**
+ * Returns the page for the first known name inside a phrase. Applies only if the phrase looks like code, or if it has
+ * neither question words nor unknown words.
+ */
 function pageWithin(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const isQuestion = words.some(({ means }) => [...means].some((one) => Object.hasOwn(en, one)));
   const isKnown = words.every(({ means }) => means.size > 0);
@@ -98,7 +103,7 @@ function pageWithin(phrase: string, words: readonly Token[], language: Language)
     .find((page) => page !== undefined);
 }
 
-/** With the known names that come nearest. */
+/** Builds the error for an unknown phrase, with the most similar known names as suggestions. */
 function unknownFault(
   phrase: string,
   words: readonly Token[],
@@ -111,7 +116,7 @@ function unknownFault(
   if (fault[0] !== "unknownOf") return fault;
   const alike = sharingWords(phrase, known);
   if (alike.length > 0) return nearFault(phrase, alike);
-  // All names are too many to be read.
+  // There are too many names to print them all, so list only the main name of each term.
   const { rules, epochs } = buildRulesData(rulesMessagesOf(language));
   const terms = listGlossaryEntries(glossaryMessagesOf(language), [...rules, ...epochs]).map(({ term }) => term);
   return ["unknownOf", fault[1], fault[2], ["epoch", ...terms]];
@@ -121,13 +126,13 @@ function nearFault(phrase: string, names: readonly string[]): ErrorCode {
   return ["unknownNear", "term", quote(phrase), [...new Set(names)].slice(0, 3)];
 }
 
-/** Known names that have a word of the phrase in them. */
+/** Returns the known names that contain a word of the phrase. */
 function sharingWords(phrase: string, known: readonly string[]): readonly string[] {
   const words = extractCandidateNames(phrase).filter((word) => word.length >= (/\p{Script=Han}/u.test(word) ? 2 : 5));
   return words.flatMap((word) => known.filter((name) => name.includes(word)));
 }
 
-/** `lookForLeader` of `FastLeaderElection.lookForLeader`. */
+/** Returns the last part of a qualified name, such as `lookForLeader` for `FastLeaderElection.lookForLeader`. */
 function memberOf(name: string): string {
   return name.slice(name.lastIndexOf(".") + 1);
 }

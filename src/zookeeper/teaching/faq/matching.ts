@@ -1,4 +1,4 @@
-/** Finds the card that answers a question, by what its words mean. */
+/** Finds the FAQ entry that answers a question, based on the meanings of its words. */
 import { en, type FaqMessages } from "../../locales/en/faq.ts";
 import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
 import type { TermId } from "../content/terms.ts";
@@ -8,22 +8,25 @@ import type { Token } from "./tokenize.ts";
 type Aspect = keyof FaqMessages;
 type Meaning = Aspect | TermId | "epoch";
 
-/** In every question, and it changes nothing. */
+/** Meanings that may appear in any question without affecting which entry matches. */
 const anywhere: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
 
-/** What asks for the meaning of a word, or of several. */
+/** Meanings that may appear in a question that only asks for a definition. */
 const meaning: readonly Aspect[] = ["filler", "how", "what", "needs", "and", "acts", "purpose", "differ"];
-/** Nearly every question speaks of them; the first ones say least. */
+/**
+ * Terms that appear in almost every question, so they say little about its subject. The least specific group comes
+ * first.
+ */
 const general: readonly (readonly string[])[] = [
   ["server", "ensemble"],
   ["leader", "follower", "election", "vote", "Zab"],
   ["state", "role"],
 ];
 
-/** What a question must have in it: of each part one meaning. */
+/** A parsed pattern. A question matches if it contains at least one meaning from each inner list. */
 type Parts = readonly (readonly string[])[];
 
-/** The card of which most is in a question, among those that answer something in it. */
+/** Returns the entry with the longest pattern that matches the words and is accepted by `fits`. */
 function bestOf(
   words: readonly Token[],
   fits: (parts: Parts, besides: readonly string[]) => boolean,
@@ -39,7 +42,7 @@ function bestOf(
   return best?.card;
 }
 
-/** The card that answers all that is asked; undefined where none does. */
+/** Returns the FAQ entry that covers every word of the question, or undefined if there is none. */
 export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (words.some(({ means }) => means.size === 0)) return undefined;
   const best = bestOf(words, (parts, besides) =>
@@ -48,14 +51,14 @@ export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   return best ?? definition(words);
 }
 
-/** What else belongs to an answer that follows from the numbers of servers in a question. */
+/** The ids of the entries that may be printed below a computed quorum answer. */
 const aboutCounts: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
 const asksForCounts: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
 
 /**
- * The card below what follows from counts of servers; undefined where the question is about something else.
+ * Returns the entry to print below a computed quorum answer, or undefined if the question is not about quorum sizes.
  *
- * @param card what answers the question without them, if anything does
+ * @param card the entry that the question's words match, if any
  */
 export function findQuorumFaqEntry(
   card: FaqEntry | undefined,
@@ -70,8 +73,8 @@ export function findQuorumFaqEntry(
 }
 
 /**
- * What comes nearest to a question that nothing answers: the card that speaks of most that is in it, or else the terms
- * that it names; undefined where it is no question, or names none.
+ * Finds the closest entry for a question that has no exact answer: the best partial match, or else the terms that the
+ * question names. Returns undefined if the phrase is not a question or names no term.
  */
 export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (!words.some((word) => canMean(word, asking))) return undefined;
@@ -80,16 +83,16 @@ export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefin
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, mostTerms) } : undefined);
 }
 
-/** Words that say alone what a question is about. */
+/** Meanings that are specific enough to identify the subject of a question by themselves. */
 const telling = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(" ");
 
 function isTelling(parts: Parts): boolean {
   return parts.flat().every((part) => telling.includes(part));
 }
 
-/** More would be a list to search. */
+/** The maximum number of terms shown as the closest match. A longer list would not help the reader. */
 const mostTerms = 3;
-/** What makes a phrase a question. */
+/** Meanings that mark a phrase as a question. */
 const asking: readonly Aspect[] = [
   "why",
   "what",
@@ -103,7 +106,7 @@ const asking: readonly Aspect[] = [
   "filler",
 ];
 
-/** The terms whose meaning is asked for, where nothing else is. */
+/** Returns the glossary terms to show if the question only asks for their definitions. */
 function definition(words: readonly Token[]): FaqEntry | undefined {
   const subjects = findSubjectTerms(words);
   const isAsked = (word: Token) => subjects.includes(word) || canMean(word, [...meaning, ...general.flat()]);
@@ -112,7 +115,10 @@ function definition(words: readonly Token[]): FaqEntry | undefined {
   return { terms: [...new Set(terms.flatMap((one) => one.split(" ")))] };
 }
 
-/** The terms that a phrase is about: of those in it the ones that say most. */
+/**
+ * Returns the words that name the subject of a phrase. Specific terms take precedence over general ones such as
+ * "server".
+ */
 export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
   const named = words.filter(({ means }) => termsAmong(means).length > 0);
   const tests = [
@@ -124,7 +130,7 @@ export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
   return tests.reduce((left, says) => (left.some(says) ? left.filter(says) : left), named);
 }
 
-/** Whether several terms are asked about together: `leader / follower`, `zxid 和 epoch 的区别`. */
+/** Checks whether a phrase asks about several terms together, as in `leader / follower` or `zxid 和 epoch 的区别`. */
 function isList(words: readonly Token[]): boolean {
   return words.every(({ means }) => termsAmong(means).length > 0) || words.some((w) => canMean(w, ["differ", "and"]));
 }

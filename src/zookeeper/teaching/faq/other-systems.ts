@@ -1,6 +1,6 @@
 /**
- * Other systems that elect. The name of one in a question decides: its other words mean what they mean there, and
- * nothing of ZooKeeper's own answers it.
+ * A system other than ZooKeeper that elects a leader. If a question names such a system, its words are interpreted for
+ * that system, and ZooKeeper's own FAQ entries are not used.
  */
 import type { FaqMessages } from "../../locales/en/faq.ts";
 import type { TermId } from "../content/terms.ts";
@@ -9,11 +9,11 @@ import { buildDictionary, type DictionaryEntry, tokenize } from "./tokenize.ts";
 
 export interface OtherSystem {
   readonly names: readonly string[];
-  /** How it elects: what answers where none of its terms is named. */
+  /** The terms that explain the system's election. They are shown if the question names none of the system's terms. */
   readonly elects: readonly TermId[];
-  /** What tells it from ZooKeeper. */
+  /** The FAQ question that compares the system with ZooKeeper. */
   readonly differs?: QuestionId;
-  /** Its terms, each with what else means it there. */
+  /** The system's glossary terms, each with the extra words that refer to it in a question about this system. */
   readonly terms: Partial<Record<TermId, readonly string[]>>;
 }
 
@@ -50,28 +50,31 @@ const systems: readonly OtherSystem[] = [
   { names: ["curator"], elects: ["LeaderLatch", "LeaderSelector"], terms: { LeaderLatch: [], LeaderSelector: [] } },
 ];
 
-/** What a question may speak of besides, since its terms answer that, too: not how long it takes, nor what becomes of data. */
+/**
+ * Meanings that a system's glossary terms cover. Questions about anything else, such as duration or data loss, get no
+ * exact answer.
+ */
 const answered: readonly (keyof FaqMessages | TermId)[] = [
   ...(["filler", "what", "how", "why", "when", "who", "differ", "and", "purpose", "needs", "acts"] as const),
   ...(["elects", "joins", "fails", "handles", "prevents"] as const),
   ...(["election", "server", "ensemble", "leader", "follower", "role", "vote", "majority", "split-brain"] as const),
 ];
 
-/** Systems of which nothing is told here: what is so of ZooKeeper would answer wrongly. */
+/** Matches systems that the glossary does not cover. An answer about ZooKeeper would be wrong for them. */
 const untold =
   /\b(?:redis|sentinel|nacos|eureka|hbase|hadoop|hdfs|namenode|yarn|spark|flink|storm|solr|mongo(?:db)?|mysql|mariadb|galera|postgres(?:ql)?|patroni|cassandra|rocketmq|rabbitmq|activemq|pulsar|nats|dubbo|kubernetes|k8s|vault|nomad|cockroach(?:db)?|tidb|tikv|clickhouse|doris|chubby|ceph|akka|hazelcast|ignite|bookkeeper)\b/i;
 
-/** Whether a phrase is about a system of which nothing is told here. */
+/** Checks whether a phrase names a system that the glossary does not cover. */
 export function isAboutUncoveredSystem(phrase: string): boolean {
   return untold.test(phrase);
 }
 
-/** Whether it is the name of another system, and nothing else. */
+/** Checks whether the whole string is the name of another system, such as "kafka". */
 export function isOtherSystem(name: string): boolean {
   return systems.some(({ names }) => names.includes(name.trim().toLowerCase()));
 }
 
-/** The systems that a phrase names. */
+/** Returns the other systems that a phrase names. */
 export function findOtherSystems(phrase: string): readonly OtherSystem[] {
   const names = systems.flatMap((system) => system.names.map((name) => [name, system.elects.join()] as const));
   const named = tokenize(phrase, buildDictionary(names, [])).flatMap(({ means }) => [...means]);
@@ -79,10 +82,10 @@ export function findOtherSystems(phrase: string): readonly OtherSystem[] {
 }
 
 /**
- * What answers a question about other systems; undefined where nothing does.
+ * Returns the entry that answers a question about other systems, or undefined if there is none.
  *
- * @param termNames what each term is called
- * @param others all other words that are known
+ * @param termNames the names of all glossary terms
+ * @param others all other known words
  */
 export function answerSystemQuestion(
   asked: readonly OtherSystem[],

@@ -1,4 +1,4 @@
-/** What `zk-elect rules TERM` shows. */
+/** The output of `zk-elect rules TERM`, as blocks for display and as data for JSON. */
 import { type Language, languages } from "../../../locales/languages.ts";
 import type { Block } from "../../../render/blocks.ts";
 import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
@@ -26,15 +26,18 @@ export interface FaqPage {
   };
 }
 
-/** What follows from a number of servers in the question. */
+/** An answer computed from a server count in the question. */
 export interface Counted extends QuorumCounts {
   readonly answer: string;
   readonly why: string;
-  /** What to run to see it; absent for more servers than can be read. */
+  /** A command that demonstrates the answer. Absent for more than 15 servers. */
   readonly command?: string;
 }
 
-/** All that is known by some names; undefined where they are names of nothing. */
+/**
+ * Builds the page with every term, rule and source tour step that has one of the names. Returns undefined if there is
+ * none.
+ */
 export function buildPageForNames(names: readonly string[], language: Language): FaqPage | undefined {
   const rules = rulesMessagesOf(language);
   const { rules: lines, epochs } = buildRulesData(rules);
@@ -48,7 +51,7 @@ export function buildPageForNames(names: readonly string[], language: Language):
   return pageWith({ about, entries, place, myths }, language);
 }
 
-/** A card with what belongs to it. */
+/** Builds the page for an FAQ entry, including related content. */
 export function buildPageForEntry(card: FaqEntry, language: Language): FaqPage | undefined {
   if ("terms" in card) {
     const page = buildPageForNames(card.terms, language);
@@ -70,7 +73,7 @@ function joined(first: FaqPage, { blocks, data }: FaqPage): FaqPage {
   return { blocks: [...first.blocks, ...blocks], data: { ...data, questions } };
 }
 
-/** The page below what follows from the numbers in the question. */
+/** Adds the answers computed from the question's server counts to the top of a page. */
 export function prependQuorumAnswers(
   counts: readonly QuorumCounts[],
   { blocks, data }: FaqPage,
@@ -90,10 +93,10 @@ export function prependQuorumAnswers(
   };
 }
 
-/** Lists of more sids are not read. */
+/** The largest ensemble for which a command is suggested. Longer lists of sids are hard to read. */
 const mostShown = 15;
 
-/** The last servers fail, the leader among them. */
+/** Builds a `simulate` command in which the servers with the highest ids fail, including the leader. */
 function commandFor({ servers, mayFail, failed = mayFail }: QuorumCounts): Pick<Counted, "command"> {
   if (servers > mostShown) return {};
   const last = Array.from({ length: failed }, (_, at) => servers - failed + 1 + at);
@@ -101,14 +104,14 @@ function commandFor({ servers, mayFail, failed = mayFail }: QuorumCounts): Pick<
   return { command: `zk-elect simulate --servers ${servers}${failing}` };
 }
 
-/** The page below a line that says that it is no answer. */
+/** Adds a first line to a page which says that the page is only the closest match, not an answer. */
 export function markAsClosestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
   const { nearest } = rulesMessagesOf(language);
   return { blocks: [{ kind: "line", text: nearest }, ...blocks], data: { ...data, nearest: true } };
 }
 
 interface Found {
-  /** What the page of rules has. */
+  /** The matching content from the rules page. */
   readonly about: RulesData;
   readonly entries: readonly Entry[];
   readonly place?: TourStop | undefined;
@@ -117,7 +120,7 @@ interface Found {
 
 function pageWith({ about, entries, place, myths }: Found, language: Language): FaqPage {
   const rules = rulesMessagesOf(language);
-  // What the entry says already is not said again.
+  // Leave out rules that a glossary entry already shows.
   const rest = { ...about, rules: about.rules.filter((rule) => !entries.some(({ id }) => id === rule.id)) };
   const isHeaded = rest.misunderstandings.length > 0 || myths.length === 0;
   const blocks: Block[] = [

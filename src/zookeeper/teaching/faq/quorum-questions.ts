@@ -1,4 +1,4 @@
-/** Questions with counts of servers, and what follows from the counts: "how many of 7 may fail", 「3台挂了2台还能用吗」. */
+/** Extracts server counts from questions such as "how many of 7 may fail" or 「3台挂了2台还能用吗」. */
 
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
@@ -23,19 +23,21 @@ const numerals: readonly (readonly string[])[] = [
 
 const measure = String.raw`\s*(?:台|臺|个|個)?(?:的)?`;
 const noun = `(?:[- ]*(?:zookeeper|zk|voting|more|other|of them|of the))?[- ]*(?:servers?|nodes?|machines?|members?|instances?|hosts?|peers?|voters?|服务器|伺服器|节点|節點|机器|機器|实例|執行個體)`;
-/** "5 servers", "5-node", 「5 台」 */
+/** Matches the text after a number that counts servers, as in "5 servers", "5-node" or 「5 台」. */
 const counted = new RegExp(String.raw`^(?:\s*(?:or|and|vs|和|或|还是|還是)\s*\d+)?(?:${measure}${noun}|\s*[台臺])`);
 const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
-/** What fails may be counted behind the word: 「3 台挂了 2 台」. */
+/** Matches a word for failing, unless the count of failed servers follows it, as in 「3 台挂了 2 台」. */
 const failure =
   `(?:fail|crash|die|dead|down|offline|lost|unavailable|unreachable|故障|宕|挂|掛|当机|當機|坏|壞|停|死|失联|失聯|下线|下線|不可用)` +
   String.raw`(?!(?:机|機|掉|了)*\s*(?:\d|几|幾|多少|一半))`;
-/** Behind a number that counts what fails. One without a noun, and with a verb for one, is the id of a server: "3 is down". */
+/**
+ * Matches the text after a number that counts failed servers. It does not match "3 is down", where 3 is a server id.
+ */
 const fails = new RegExp(
   String.raw`^${outOf}(?:(?:${measure}${noun}|\s*[台臺])\s*(?:is|are|has|have|were|go|goes|both|all|都|同时|同時|已经|已經)?\s*${failure}` +
     String.raw`|\s+(?:(?:are|have|go|both|all)\s+(?:down|failed|crashed|dead|offline|lost)|(?:fail|crash|die|failed|crashed|died|down|failures|crashes)\b|failure\b))`,
 );
-/** Before a number that counts what fails. */
+/** Matches the text before a number that counts failed servers, such as "tolerate". */
 const failing =
   /(?:\b(?:los(?:e|es|ing|t)|loss of|tolerat(?:e|es|ing)|surviv(?:e|es|ing)|withstand|handle|kill|stop|without)(?: up to| the (?:loss|failure|crash) of| any)?|(?:容忍|容许|容許|允许|允許|承受|宕|挂|掛|坏|壞|故障|停|死|失去)(?:机|機|掉|了|其中|任意)*)\s*$/;
 const isLatin = /[a-z]\s*$/;
@@ -43,22 +45,25 @@ const left = new RegExp(
   String.raw`^${outOf}${measure}(?:${noun})?\s*(?:is|are|还|還)?\s*(?:still )?(?:left|alive|up\b|running|remain|online|available|healthy|存活|在线|在線|活着|正常)`,
 );
 const leaving = /(?:剩|剩下|剩余|剩餘|还有|還有)\s*$/;
-/** "of 7", "a cluster of 5" */
+/** Matches the text before the total number of servers, as in "of 7" or "a cluster of 5". */
 const ofAll =
   /(?:\b(?:of|than)(?: (?:a|the|my|our|all))?|(?:节点|節點|服务器|伺服器|机器|機器)?(?:数|數|数量|數量)[是为為]?)\s*$/;
-/** The number of one server, or a part of a name, a version or a formula. */
+/** Matches the text before a number that is not a count: a server id, or part of a name, version or formula. */
 const named = /(?:[\w.:=+*/-]|第|每|(?:server|node|machine|id|port|version|服务器|伺服器|节点|節點|编号|編號)\s*)$/;
-/** A part of a version, a formula or an address. */
+/** Matches the text after a number that is part of a version, formula or address. */
 const goesOn = /^(?:[a-z+*/]|[.:]\d)/;
 
-/** Servers without a vote, or with more than one: the counts do not say how many votes there are. */
+/** Matches observers, weights, groups and data centres. With these, a server count does not determine the quorum. */
 const isUneven = /observer|观察者|觀察者|weight|权重|權重|group|分组|分組|data ?cent|机房|機房/;
 const asksHowMany = /how many|number of|needed|need|require|minimum|size|几|幾|多少|需要|至少/;
 
-/** More servers than anybody has. */
+/** The largest number that is accepted as a server count. */
 const most = 1000;
 
-/** What follows from the counts of servers in a question: for each number of servers one; nothing where none is counted. */
+/**
+ * Returns the quorum arithmetic for each ensemble size in a question. The list is empty if the question has no server
+ * counts.
+ */
 export function parseQuorumQuestion(question: string): readonly QuorumCounts[] {
   const text = inDigits(question.toLowerCase());
   if (isUneven.test(text)) return [];
@@ -99,7 +104,9 @@ function needsOf(servers: number): QuorumCounts {
   return { servers, needed, mayFail: servers - needed };
 }
 
-/** With small numbers as digits, where they count something. */
+/**
+ * Replaces the number words from one to eleven with digits. Chinese numerals are replaced only if they count servers.
+ */
 function inDigits(text: string): string {
   return numerals.reduceRight((all, [english = "", ...chinese], at) => {
     const digits = String(at + 1);

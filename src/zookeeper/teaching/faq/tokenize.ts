@@ -1,22 +1,22 @@
-/** A phrase as words that are known, whatever language they are of, and words that are not. */
+/** Splits a phrase in any supported language into known and unknown words. */
 import type { FaqMessages } from "../../locales/en/faq.ts";
 
-/** A word, or several that belong together, as they stand in the phrase. */
+/** A word or multi-word expression, as written in the phrase. */
 export interface Token {
   readonly text: string;
-  /** What it can mean; nothing where nobody knows it. */
+  /** The possible meanings. Empty if the word is unknown. */
   readonly means: ReadonlySet<string>;
 }
 
 export type Dictionary = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** Chinese has no blanks between its words: each character is one piece. */
+/** Matches the smallest units of a phrase. Chinese has no spaces between words, so each character is one unit. */
 const pieces = /\p{Script=Han}|[a-z]+|\d+|\?/gu;
 
 /**
- * Of words and what each of them means; a word may come more than once.
+ * Builds a dictionary from pairs of word and meaning. A word may have several meanings.
  *
- * @param further what a word means where the first list does not have it
+ * @param further fallback meanings, used only for words that are not in `entries`
  */
 export function buildDictionary(entries: readonly DictionaryEntry[], further: readonly DictionaryEntry[]): Dictionary {
   return new Map([...meaningsOf(further), ...meaningsOf(entries)]);
@@ -32,15 +32,17 @@ function meaningsOf(entries: readonly DictionaryEntry[]): Dictionary {
 
 export type DictionaryEntry = readonly [word: string, meaning: string];
 
-/** As it stands, and without its ending. */
+/** Returns the dictionary keys of a word: its original form and its stem. */
 function formsOf(word: string): Set<string> {
   const parts = piecesOf(word).map(({ text }) => text);
   return new Set([parts.join(" "), parts.map(stem).join(" ")]);
 }
 
-/** The longest known word that begins at each place; English ones in any of their forms. */
+/**
+ * Splits a phrase into tokens, taking the longest known expression at each position. English words also match by stem.
+ */
 export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
-  // Every phrase ends as a question does, so that words can be known by standing last.
+  // Always end with "?", so that dictionary entries such as `for ?` can match the last word.
   const parts = piecesOf(`${phrase.replace(/[\s?？。.!！]+$/, "")} ?`);
   const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {
@@ -53,7 +55,7 @@ export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
   return words;
 }
 
-/** No known word has more pieces. */
+/** The maximum length of a dictionary entry, in words or Chinese characters. */
 const longest = 8;
 
 function longestAt(parts: readonly Piece[], at: number, dictionary: Dictionary) {
@@ -76,7 +78,7 @@ function piecesOf(phrase: string): Piece[] {
   return [...phrase.toLowerCase().matchAll(pieces)].map(({ 0: text, index: at }) => ({ text, at }));
 }
 
-/** `elects`, `elected` and `electing` are one word. */
+/** Removes an English suffix, so that `elects`, `elected` and `electing` match each other. */
 function stem(word: string): string {
   return word.replace(/(?<=^[a-z]{3,})(?:ing|ed|es|s|e)$/, "");
 }

@@ -3,7 +3,7 @@ import type { MythMessages } from "../../locales/en/myths.ts";
 import { allMyths, type MythGroup, type MythId } from "../content/myths.ts";
 import type { TermId } from "../content/terms.ts";
 
-/** A misunderstanding in one language. */
+/** A common misconception with its correction, in the user's language. */
 export interface MythEntry {
   readonly id: MythId;
   readonly group: MythGroup;
@@ -12,7 +12,7 @@ export interface MythEntry {
   readonly command: string;
 }
 
-/** All of them, or those about one term. */
+/** Lists all misconceptions, or only those related to the term `about`. */
 export function listMyths({ myths }: MythMessages, about?: TermId): MythEntry[] {
   return allMyths
     .filter((myth) => about === undefined || myth.about.includes(about))

@@ -2,7 +2,7 @@ import type { Block } from "../../../render/blocks.ts";
 import type { RulesMessages } from "../../locales/en/rules.ts";
 import { normalizeTermName } from "../content/terms.ts";
 
-/** The built-in scenario that shows each misunderstanding to be one. */
+/** The built-in scenario that disproves each misconception. */
 const shownBy: Record<keyof RulesMessages["misunderstandings"], string> = {
   "lowest-znode": "latch-without-herd",
   "clock-decides": "higher-clock-loses",
@@ -13,7 +13,7 @@ const shownBy: Record<keyof RulesMessages["misunderstandings"], string> = {
   "even-number": "four-servers",
 };
 
-/** The built-in scenario that shows the answer to each question; none shows what is no matter of an election. */
+/** The built-in scenario that demonstrates the answer to each question; undefined if no simulation can show it. */
 const answeredBy: Record<keyof RulesMessages["questions"], string | undefined> = {
   majority: "partition",
   odd: "split-in-half",
@@ -48,7 +48,7 @@ const answeredBy: Record<keyof RulesMessages["questions"], string | undefined> =
 
 const clockNames = ["logicalclock", "logical clock", "n.round", "选举轮次", "選舉輪次", "逻辑时钟", "邏輯時鐘"];
 
-/** The epoch of a leader; texts in Chinese translate the word in many ways. */
+/** Names for a leader's epoch. Chinese articles translate the word in many ways. */
 const epochNames = [
   ...[
     "epoch",
@@ -67,7 +67,7 @@ const epochNames = [
   ...["周期", "週期", "leader 周期", "leader 週期"],
 ];
 
-/** Other names by which people look for a rule, a question or a misunderstanding, in every language. */
+/** Search keywords in all languages, by the id of the rule, question or misconception that they find. */
 const otherNames: Readonly<Record<string, readonly string[]>> = {
   majority: ["quorum", "more than half", "过半", "過半"],
   odd: ["even", "odd number", "even number", "奇数", "奇數", "偶数", "偶數", "单数", "單數", "双数", "雙數"],
@@ -85,7 +85,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   electionEpoch: clockNames,
 };
 
-/** What the page leaves to those who ask for it. */
+/** The ids of the questions and misconceptions that are left off the main page, and shown only when looked up. */
 const belowTerms: readonly string[] = [
   ...["winner", "when", "duration", "why-leader", "epoch-use", "first-start", "epoch-change", "tie", "during"],
   ...["noticed", "for-clients", "consistency", "zab-raft", "zab-paxos"],
@@ -113,11 +113,11 @@ interface Misunderstanding {
   readonly claim: string;
   readonly truth: string;
   readonly scenario: string;
-  /** What to run to see it. */
+  /** A command that disproves the claim. */
   readonly command: string;
 }
 
-/** In this order in JSON. */
+/** The content of the rules page as data. JSON output has the fields in this order. */
 export interface RulesData {
   readonly rules: readonly Rule[];
   readonly misunderstandings: readonly Misunderstanding[];
@@ -125,7 +125,7 @@ export interface RulesData {
   readonly epochs: readonly { readonly id: string; readonly text: string }[];
 }
 
-/** The rules of the election as data: ids, scenarios and commands are the same in every language. */
+/** Builds the content of the rules page as data. Ids, scenarios and commands are the same in every language. */
 export function buildRulesData(texts: RulesMessages): RulesData {
   return {
     rules: Object.entries(texts.sections).flatMap(([section, { rules }]) =>
@@ -147,7 +147,7 @@ function commandOf(scenario: string): string {
   return `zk-elect simulate ${scenario}`;
 }
 
-/** The rules as a page: what a beginner needs, what is often asked, and what is often said and wrong. */
+/** Renders the rules page: a summary for beginners, common questions, the kinds of epoch, and misconceptions. */
 export function renderRulesPage(texts: RulesMessages): Block[] {
   const { questions, misunderstandings } = buildRulesData(texts);
   return [
@@ -163,9 +163,9 @@ export function renderRulesPage(texts: RulesMessages): Block[] {
 }
 
 /**
- * What of the rules belongs to a term, by any name that people use for it; all lists are empty where nobody knows it.
+ * Returns the parts of the rules page that relate to a term. All lists are empty if the term is unknown.
  *
- * @param names by which it is asked for
+ * @param names one or more names or search keywords of the term
  */
 export function findRulesForTerm(texts: RulesMessages, ...names: readonly string[]): RulesData {
   const given = names.map(normalizeTermName);
@@ -182,7 +182,7 @@ export function findRulesForTerm(texts: RulesMessages, ...names: readonly string
   };
 }
 
-/** The same to be read. */
+/** Renders the questions, rules, epochs and misconceptions that were found for a term. */
 export function renderTermRules(
   texts: RulesMessages,
   { epochs, rules, questions, misunderstandings }: RulesData,
@@ -197,7 +197,7 @@ export function renderTermRules(
   ];
 }
 
-/** What everything here is called, and what else it is found by, with its id. */
+/** Lists the names (`called`) and search keywords (`found`) of everything on the rules page, each with its id. */
 export function listRuleNames(texts: RulesMessages) {
   const { rules, questions, epochs } = buildRulesData(texts);
   return {
@@ -207,7 +207,7 @@ export function listRuleNames(texts: RulesMessages) {
     ],
     found: [
       ...rules.map(({ id, term }) => [id, [term]] as const),
-      // An id of several words is no word of anybody's question.
+      // Skip hyphenated ids, because users do not write them in questions.
       ...questions.filter(({ id }) => !id.includes("-")).map(({ id }) => [id, [id]] as const),
       ...Object.entries(otherNames),
     ].flatMap(([id, names]) => names.map((name) => [name, id] as const)),

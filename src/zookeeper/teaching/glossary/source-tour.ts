@@ -5,7 +5,7 @@ import type { Explanation } from "../../facts/explanation.ts";
 import type { SourceTourMessages } from "../../locales/en/source-tour.ts";
 import { branchSteps, getTourStep, sourceTour, type TourStop } from "../content/source-tour.ts";
 
-/** The way from the start of a server to the end of an election, method by method. */
+/** Renders the tour through ZooKeeper's source, method by method, from server startup to the end of an election. */
 export function renderSourceTour(texts: SourceTourMessages): Block[] {
   return [
     { kind: "title", text: texts.title, note: texts.version },
@@ -18,13 +18,13 @@ export function renderSourceTour(texts: SourceTourMessages): Block[] {
   ];
 }
 
-/** @param who ran it, where that is told */
+/** @param who the servers that ran the branch, shown as a note */
 function branchBlock(branch: JavaBranch, texts: SourceTourMessages, who?: string): Block {
   const text = texts.branches[branch];
   return { kind: "entry", label: String(branchSteps[branch].line), text, ...(who !== undefined && { note: who }) };
 }
 
-/** What the walk says at one place, with the method in which that stands. */
+/** Renders one place in the source tour, under the name of the method that contains it. */
 export function renderTourStop(place: TourStop, texts: SourceTourMessages): Block[] {
   if (place === "loop" || "branch" in place) {
     const shown = place === "loop" ? javaBranches : [place.branch];
@@ -40,7 +40,7 @@ export function renderTourStop(place: TourStop, texts: SourceTourMessages): Bloc
   ];
 }
 
-/** The branches of lookForLeader that ran in an election, each once, and at which servers. */
+/** Renders each branch of lookForLeader that ran in an election, with the servers that ran it. */
 export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, texts: SourceTourMessages): Block[] {
   const ran = findExecutedBranches(parts.flatMap(({ facts }) => facts));
   if (ran.length === 0) return [];
@@ -50,18 +50,18 @@ export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, te
   ];
 }
 
-/** A step of the walk as data. */
+/** One step of the tour through ZooKeeper's source. */
 interface WalkedStep {
   readonly method: string;
-  /** The member that it looks at. */
+  /** The name of the step. Absent for a branch of lookForLeader. */
   readonly step?: string;
-  /** Of FastLeaderElection.java, where it is a branch of the loop. */
+  /** The line in FastLeaderElection.java. Present only for a branch of lookForLeader. */
   readonly line?: number;
   readonly text: string;
   readonly java: readonly string[];
 }
 
-/** The same as data, in their order. */
+/** Returns the steps of the source tour as data, in execution order. */
 export function buildSourceTourData(texts: SourceTourMessages): WalkedStep[] {
   return [
     ...sourceTour.flatMap(({ method, steps }) =>

@@ -2,21 +2,21 @@ import type { Block } from "../../../render/blocks.ts";
 import type { GlossaryMessages } from "../../locales/en/terms.ts";
 import { normalizeTermName, type TermId, termOf, terms } from "../content/terms.ts";
 
-/** A term in one language. */
+/** A glossary term in the user's language. */
 export interface Entry {
   readonly id: TermId;
   readonly term: string;
   readonly text: string;
-  /** How the election uses it, where that is said beside what it is. */
+  /** The election rule that uses the term, if the term also has a separate definition. */
   readonly rule?: { readonly term: string; readonly text: string };
-  /** What it is taken for, and is not. */
+  /** What the term is often mistaken for. */
   readonly not?: string;
   readonly names: readonly string[];
   readonly java: readonly string[];
   readonly command: string;
 }
 
-/** What the page of rules says of it. */
+/** A line of the rules page. It has the same id as the glossary term that it describes. */
 interface Rule {
   readonly id: string;
   readonly term?: string;
@@ -42,9 +42,9 @@ export function listGlossaryEntries(texts: GlossaryMessages, rules: readonly Rul
 }
 
 /**
- * The terms that a name is looked for by: the one that is called so, or else all that it belongs to.
+ * Returns the term that has this name, or else all terms that have it as a search keyword.
  *
- * @param languages in which it may be called so
+ * @param languages the glossaries whose names are searched
  */
 export function findTermsByName(name: string, languages: readonly GlossaryMessages[]): readonly TermId[] {
   const asked = normalizeTermName(name);
@@ -54,7 +54,7 @@ export function findTermsByName(name: string, languages: readonly GlossaryMessag
   return called === undefined ? ids.filter((id) => isAmong(foundBy(id, languages))) : [called];
 }
 
-/** What each term is called, its own name first, and what else it is found by. */
+/** Lists the names (`called`) and search keywords (`found`) of all glossary terms, each with its id. */
 export function listTermNames(languages: readonly GlossaryMessages[]) {
   const pairs = (names: (id: TermId) => readonly string[]) =>
     ids.flatMap((id) => names(id).map((name) => [name, id] as const));
@@ -73,9 +73,9 @@ function foundBy(id: TermId, languages: readonly GlossaryMessages[]): readonly s
 }
 
 /**
- * What it is, what it is not, where it is in the source, and what shows it.
+ * Renders a term's definition, what it is not, its Java names, its synonyms, and a command that demonstrates it.
  *
- * @param isOneOf whether others stand beside it
+ * @param isOneOf whether the page shows several terms
  */
 export function renderGlossaryEntry(entry: Entry, { labels }: GlossaryMessages, isOneOf: boolean): Block[] {
   const { term, text, rule, not, names, java, command } = entry;

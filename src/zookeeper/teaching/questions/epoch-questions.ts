@@ -1,4 +1,4 @@
-/** Two numbers that are taken for each other: the epoch that a leader begins, and the election that servers are in. */
+/** Builds quiz questions about two numbers that are often confused: a leader's epoch and the election epoch. */
 import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { buildChoices, type ClockQuestion, type EpochQuestion } from "./question.ts";
@@ -25,13 +25,13 @@ export function epochQuestions(view: ZooKeeperView): EpochQuestion[] {
   });
 }
 
-/** One server, since it began to look for a leader. */
+/** What has happened to one server since it became LOOKING. */
 interface Search {
   readonly was: number;
   changes: number;
   clock: number;
   newer: ClockQuestion["newer"];
-  /** Into the events: its last vote, which tells its clock. */
+  /** The event index of the server's latest vote, which shows its election epoch. */
   last: number;
 }
 

@@ -6,9 +6,9 @@ import { voteQuestions } from "./vote-questions.ts";
 import { dataQuestions, lastWriteQuestions } from "./write-questions.ts";
 
 /**
- * Everything that can be asked about an election, in the order in which it happens.
+ * Builds every possible quiz question about an election, in chronological order.
  *
- * @param view of a whole trace of ZooKeeper's, with its notifications
+ * @param view a complete ZooKeeper trace that includes notifications
  */
 export function buildQuestions(view: ZooKeeperView): Question[] {
   const all: Question[] = [
@@ -35,14 +35,14 @@ function byTime(a: Placed, b: Placed): number {
   return a.question.before - b.question.before || a.at - b.at;
 }
 
-/** How often each kind of question, and each mistake, has been asked about. */
+/** How often each kind of question and each mistake has already been used. */
 export type QuestionCounts = Map<string, number>;
 
 /**
- * The few that teach most: of each kind and each mistake one before a second one.
+ * Selects the most instructive questions, preferring kinds and mistakes that have not been used yet.
  *
- * @param most how many
- * @param asked what was asked before, about other elections; these are added
+ * @param most the maximum number of questions
+ * @param asked the counts from earlier elections; updated with the selected questions
  */
 export function selectQuestions(
   questions: readonly Question[],
@@ -54,7 +54,7 @@ export function selectQuestions(
   while (chosen.length < most && left.size > 0) {
     const next = [...left].reduce((best, one) => (worthOf(one, asked) > worthOf(best, asked) ? one : best));
     left.delete(next);
-    // The same question at another server teaches nothing.
+    // Skip a question that only repeats an earlier one for another server.
     if (chosen.some((other) => kindOf(other) === kindOf(next))) continue;
     for (const key of keysOf(next)) asked.set(key, (asked.get(key) ?? 0) + 1);
     chosen.push(next);
@@ -70,7 +70,7 @@ function keysOf(question: Question): string[] {
   return [question.kind, ...question.choices.flatMap(({ mistake }) => mistake ?? []), kindOf(question)];
 }
 
-/** What matters most about an election. */
+/** The priority of each kind of question. Kinds with higher weights are selected first. */
 const weights: Record<Question["kind"], number> = {
   ...{ vote: 6, leader: 5, "last-write": 4, decision: 4, needed: 3, data: 3, epoch: 2, clock: 2 },
 };

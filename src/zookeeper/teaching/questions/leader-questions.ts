@@ -1,4 +1,4 @@
-/** Who comes to lead, with how many votes, and when that is decided. */
+/** Builds quiz questions about which server wins, how many votes it needs, and when it decides. */
 
 import { majorityOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
@@ -16,7 +16,7 @@ import {
 } from "./question.ts";
 import { pickBestVote, winsBySid, winsByZxid, winsByZxidThenSid } from "./vote-rules.ts";
 
-/** Who may win, with the vote for itself that it cast last. */
+/** A server that could win, with its most recent initial vote for itself. */
 interface Candidate {
   readonly sid: number;
   readonly vote: Vote;
@@ -24,7 +24,7 @@ interface Candidate {
   readonly isLooking: boolean;
 }
 
-/** Who leads at the end of each step, and how many votes that takes. */
+/** Builds the questions about who leads at the end of each step, and how many votes a leader needs. */
 export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQuestion)[] {
   const own = new Map<number, Omit<Candidate, "sid" | "isLooking">>();
   const reached = new Map<number, Vote>();
@@ -49,7 +49,10 @@ export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQu
   });
 }
 
-/** The first thing that others than the servers themselves bring about: until then nothing is given away. */
+/**
+ * Returns the index of the first event in an election that depends on another server. The events before it can be shown
+ * without revealing the answer.
+ */
 function opening({ events, from }: ZooKeeperSegment): number | undefined {
   const isOwn = (event: TraceEvent) => {
     if (event.type === "receive") return event.from === event.sid;
@@ -74,7 +77,7 @@ function leaderIn(
   decided: Vote | undefined,
 ): LeaderQuestion[] {
   const { leader } = settled.event;
-  // A leader that is paused at the end may lead again, or not.
+  // Ask nothing if the step ends with a paused leader, because it may or may not lead again.
   if (leader === null && view.leadersAt(settled.index).length > 0) return [];
   const looking = candidates.filter(({ isLooking }) => isLooking);
   const [first, ...others] = looking.map(({ vote }) => vote);
@@ -114,7 +117,7 @@ function leaderIn(
     : [];
 }
 
-/** Where some are down: more than half of whom? */
+/** Builds the question of how many votes are needed. It is asked only if some voters are down. */
 function neededIn(view: ZooKeeperView, segment: ZooKeeperSegment, before: number): NeededQuestion[] {
   const { cluster } = view.trace.header;
   const { unit, need, of } = supportOf(cluster, []);
@@ -136,7 +139,9 @@ function neededIn(view: ZooKeeperView, segment: ZooKeeperSegment, before: number
 
 const moments: readonly DecisionTiming[] = ["at-once", "after-wait", "all-voted"];
 
-/** When a server that counts enough votes decides: only where no better vote came in between. */
+/**
+ * Builds the questions about when a server with a quorum decides. Only waits that no better vote interrupted are used.
+ */
 export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
   const { cluster } = view.trace.header;
   return view.ofType("decide").flatMap(({ event: decision, index, line }) => {

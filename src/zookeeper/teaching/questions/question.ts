@@ -1,12 +1,12 @@
 /**
- * Questions about an election, made from its trace: plain data, no words. The right choice is what the trace says; every
- * other one is what a wrong rule makes of the same events, and names that mistake.
+ * Quiz questions as language-independent data. The right choice comes from the trace. Each wrong choice comes from
+ * applying a mistaken rule to the same events, and names that mistake.
  */
 
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 
-/** A built-in scenario whose run refutes each mistake. */
+/** For each mistake, a built-in scenario that disproves it. */
 export const refutingScenarios = {
   "largest-sid": "five-server-zxid-wins",
   "zxid-alone": "three-server-same-zxid",
@@ -35,7 +35,7 @@ export const refutingScenarios = {
 
 export type Mistake = keyof typeof refutingScenarios;
 
-/** `mistake`: the wrong rule that leads to it; the right one has none. */
+/** One choice of a question. `mistake` is the wrong rule that leads to it, and is absent for the right choice. */
 export interface Choice<Value> {
   readonly value: Value;
   readonly mistake?: Mistake;
@@ -43,44 +43,47 @@ export interface Choice<Value> {
 
 interface Asked<Value> {
   readonly choices: readonly Choice<Value>[];
-  /** Into the events of the trace: what comes before may be shown, what comes from there on would give it away. */
+  /** An event index. Earlier events may be shown with the question; this and later events would reveal the answer. */
   readonly before: number;
   /** The lines of the trace that prove the answer. */
   readonly lines: readonly number[];
 }
 
-/** A vote that comes from another server. */
+/** A vote received from another server. */
 export interface IncomingVote {
   readonly from: number;
   readonly vote: Vote;
   readonly electionEpoch: number;
 }
 
-/** What does a server vote after it has heard others? */
+/** Asks what a server votes for after it has received some votes. */
 export interface VoteQuestion extends Asked<Vote> {
   readonly kind: "vote";
   readonly sid: number;
-  /** Its first vote, for itself, and the one that it holds. */
+  /** The server's initial vote for itself. `holds` is its vote before it receives the votes in `heard`. */
   readonly initial: Vote;
   readonly holds: Vote;
   readonly electionEpoch: number;
-  /** More than half hold its vote already. */
+  /** Whether the server's current vote already has a quorum. */
   readonly hasQuorum: boolean;
   readonly heard: readonly IncomingVote[];
 }
 
-/** Who leads when everything has come to rest? */
+/** Asks which server leads at the end of a step. */
 export interface LeaderQuestion extends Asked<number | null> {
   readonly kind: "leader";
-  /** Who leads when it is asked. */
+  /** The leader at the time of the question, if there is one. */
   readonly leads: number | undefined;
-  /** The first votes of those who look for one. */
+  /** The initial votes of the LOOKING servers. */
   readonly votes: readonly Vote[];
-  /** Who had a better vote than the new leader, and was not heard in time; undefined where that one begins to look only later. */
+  /**
+   * The servers whose votes were better than the new leader's but did not arrive in time. Undefined if the new leader
+   * is not yet LOOKING at the time of the question.
+   */
   readonly unheard: readonly number[] | undefined;
 }
 
-/** How many votes are needed? */
+/** Asks how many votes a leader needs. */
 export interface NeededQuestion extends Asked<number> {
   readonly kind: "needed";
   readonly voters: number;
@@ -89,37 +92,40 @@ export interface NeededQuestion extends Asked<number> {
 
 export type DecisionTiming = "at-once" | "after-wait" | "all-voted";
 
-/** When does a server decide that counts enough votes? */
+/** Asks when a server that has a quorum makes its decision. */
 export interface DecisionQuestion extends Asked<DecisionTiming> {
   readonly kind: "decision";
   readonly sid: number;
   readonly leader: number;
   readonly support: Support;
-  /** How many servers have a vote. */
+  /** The number of voting servers. */
   readonly voters: number;
   readonly waitMs: number;
 }
 
-/** Which epoch does a new leader begin? */
+/** Asks which epoch a new leader starts. */
 export interface EpochQuestion extends Asked<number> {
   readonly kind: "epoch";
   readonly leader: number;
-  /** The highest epoch that those who follow have accepted before. */
+  /** The highest epoch that the leader or its followers had accepted before. */
   readonly accepted: number;
 }
 
-/** In which election is a server that has changed its vote, or heard of a newer one? */
+/** Asks for a server's election epoch after it has changed its vote or joined a newer election. */
 export interface ClockQuestion extends Asked<number> {
   readonly kind: "clock";
   readonly sid: number;
-  /** Its clock before it began to look. */
+  /** The server's election epoch before it became LOOKING. */
   readonly was: number;
   readonly changes: number;
-  /** Whose newer election it heard of. */
+  /** The server from which it received a newer election epoch, if any. */
   readonly newer: { readonly sid: number; readonly electionEpoch: number } | undefined;
 }
 
-/** What becomes of a learner's data: it gets what it lacks, or a copy of all; it drops what the leader lacks, keeps it, or gives it to the leader. */
+/**
+ * What happens to a learner's data during synchronization. The learner `gets` the missing writes, `copies` a snapshot,
+ * `drops` the writes that the leader lacks, `keeps` its data unchanged, or `gives` its writes to the leader.
+ */
 export type LearnerDataOutcome = "gets" | "copies" | "drops" | "keeps" | "gives";
 
 export interface DataQuestion extends Asked<LearnerDataOutcome> {
@@ -130,7 +136,7 @@ export interface DataQuestion extends Asked<LearnerDataOutcome> {
   readonly leaderZxid: bigint;
 }
 
-/** Which write is the last one that is left of those that servers had when the leader failed? */
+/** Asks which is the last write that survives a leader's failure. */
 export interface LastWriteQuestion extends Asked<bigint> {
   readonly kind: "last-write";
   readonly failed: number;
@@ -149,10 +155,10 @@ export type Question =
   | LastWriteQuestion;
 
 /**
- * The right value and what the wrong rules come to, each value once, in an order that does not tell which is right.
- * Undefined where every wrong rule is right for once: then there is nothing to ask.
+ * Builds up to four distinct choices from the right value and the results of wrong rules. They are sorted by `order`,
+ * so their position does not reveal the answer. Returns undefined if no wrong rule gives a different value.
  *
- * @param wrong undefined: the rule has nothing to say here
+ * @param wrong each mistake with the value that it leads to, or with undefined if it does not apply
  */
 export function buildChoices<Value>(
   right: Value,

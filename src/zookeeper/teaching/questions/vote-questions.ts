@@ -4,10 +4,10 @@ import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { buildChoices, type IncomingVote, type VoteQuestion } from "./question.ts";
 import { mistakenVotes } from "./vote-rules.ts";
 
-/** A question names no more votes. */
+/** The maximum number of received votes in one question. */
 const mostHeard = 3;
 
-/** What one server has come to, and what it hears since a moment from which on nobody has changed a vote. */
+/** Tracks one server's vote and collects the votes that it receives, in order to build a question from them. */
 class Listener {
   readonly sid: number;
   readonly #initial: Vote;
@@ -16,7 +16,7 @@ class Listener {
   #hasQuorum = false;
   #since: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
   #heard: (IncomingVote & { readonly index: number })[] = [];
-  /** Into the events: the first vote that anybody has changed since then. */
+  /** The event index of the first vote change by any server since `begin`. */
   #changedAt: number | undefined;
 
   constructor(sid: number, vote: Vote, clock: number) {
@@ -33,7 +33,7 @@ class Listener {
     this.#changedAt = undefined;
   }
 
-  /** Somebody has changed a vote. */
+  /** Records that some server changed its vote at this event index. */
   notes(index: number): void {
     this.#changedAt ??= index;
   }
@@ -48,14 +48,17 @@ class Listener {
     this.#hasQuorum = false;
   }
 
-  /** @returns whether it listens on for the same question */
+  /**
+   * Adds a received vote to the current question. Returns false if the question has ended, is full, or has that sender
+   * already.
+   */
   hears({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
     if (!this.#since || this.#heard.length === mostHeard || this.#heard.some((one) => one.from === from)) return false;
     this.#heard.push({ from, vote, electionEpoch, index });
     return true;
   }
 
-  /** The question of what it has heard, once that is complete. */
+  /** Stops collecting and returns the question about the received votes, if there is one to ask. */
   end(lineOf: (index: number) => number): VoteQuestion | undefined {
     const [since, heard] = [this.#since, this.#heard];
     this.#since = undefined;
@@ -75,7 +78,7 @@ class Listener {
   }
 }
 
-/** What each server votes once it has heard a few others. */
+/** Builds the questions about what each server votes for after receiving a few votes. */
 export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
   const { events, header } = view.trace;
   const voters = new Set(header.cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
@@ -108,7 +111,7 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
       }
     } else if (event.type === "tally") listener?.counts(event.quorum);
     else if (event.type === "receive" && event.from !== sid && isCompared(event)) {
-      // What came too late, from one that has decided since, would look like a vote of now.
+      // A delayed vote from a server that has since decided would look like a current vote, so it ends the question.
       const isNow = event.state === "LOOKING" && view.servers.of(event.from, index)?.state === "LOOKING";
       if (!isNow || !listener?.hears(event, index)) end(sid);
     }
@@ -117,7 +120,7 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
   return questions;
 }
 
-/** Whether the loop of lookForLeader takes it for a vote. */
+/** Checks whether lookForLeader compares this notification as a vote, rather than ignoring it as invalid. */
 function isCompared({ by }: ReceiveEvent): boolean {
   return by !== "observer" && by !== "member" && by !== "zxid-unknown";
 }

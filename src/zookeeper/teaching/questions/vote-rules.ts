@@ -1,4 +1,4 @@
-/** What wrong rules, which people believe in, make of the votes that a server hears. */
+/** Applies common mistaken rules to the votes that a server receives, to produce the wrong choices of a question. */
 
 import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { Vote } from "../../../trace/format/events.ts";
@@ -12,7 +12,7 @@ export const winsBySid: Wins = (a, b) => (a.leader ?? -1) > (b.leader ?? -1);
 export const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
 export const winsByZxidThenSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && winsBySid(a, b));
 
-/** By mistake, the vote that it leads to; undefined where the rule has nothing to go by. */
+/** Returns each mistake with the vote that it leads to, or with undefined if the mistake does not apply. */
 export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
   const { holds, heard, electionEpoch, hasQuorum } = voter;
   const others = heard.map(({ vote }) => vote);
@@ -29,12 +29,15 @@ export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
   ];
 }
 
-/** Of equals the first stays. */
+/** Returns the best vote according to `wins`. On a tie, the earlier vote is kept. */
 export function pickBestVote(wins: Wins, first: Vote, others: readonly Vote[]): Vote {
   return others.reduce((held, vote) => (wins(vote, held) ? vote : held), first);
 }
 
-/** In a newer election it holds on to the vote that it had, in place of its first one. */
+/**
+ * Returns the final vote of a server that wrongly keeps its current vote, not its initial one, when it joins a newer
+ * election.
+ */
 function heldVote({ holds, electionEpoch, heard }: Voter): Vote {
   let [vote, clock] = [holds, electionEpoch];
   for (const one of heard) {

@@ -1,4 +1,4 @@
-/** What becomes of the writes that servers have when a new leader comes. */
+/** Builds quiz questions about what happens to the servers' writes when a new leader takes over. */
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { SyncReason } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
@@ -13,7 +13,7 @@ import {
 
 const fates: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
 
-/** By how a learner is brought up to date: what happens, and what people take it for. */
+/** For each sync reason: the right outcome, and the wrong outcomes with the mistakes that lead to them. */
 const asked: Partial<
   Record<SyncReason, readonly [LearnerDataOutcome, readonly (readonly [Mistake, LearnerDataOutcome])[]]>
 > = {
@@ -54,7 +54,7 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
     const { leader, why, from } = detail;
     const [right, wrong] = (phase === "synchronization" && why && asked[why]) || [];
     const leaderZxid = writes.of(leader, index)?.zxid;
-    // What is cut off the log may stay in the data (ZOOKEEPER-1549): that is another story.
+    // Truncated writes can remain in the data tree (ZOOKEEPER-1549). The quiz does not ask about that case.
     if (right === "drops" && !detail.discarded?.length) return [];
     if (!right || !wrong || from === undefined || leaderZxid === undefined || from === leaderZxid) return [];
     const order = (a: LearnerDataOutcome, b: LearnerDataOutcome) => fates.indexOf(a) - fates.indexOf(b);
@@ -64,7 +64,10 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
   });
 }
 
-/** What was committed at a moment: the last commit, or else what more than half had at the beginning. */
+/**
+ * Returns the last committed zxid at an event index. Before the first commit event, that comes from the initial cluster
+ * state.
+ */
 function committedAt(view: ZooKeeperView, index: number): bigint {
   const commit = view.ofType("commit", { from: 0, to: index }).at(-1)?.event;
   if (commit) return commit.zxid;
@@ -74,7 +77,7 @@ function committedAt(view: ZooKeeperView, index: number): bigint {
   return cluster.committed ?? had[majorityOf(voters.length) - 1] ?? 0n;
 }
 
-/** Where a leader fails while servers differ in their last writes. */
+/** Builds the questions about which write survives when a leader fails while the servers have different last writes. */
 export function lastWriteQuestions(view: ZooKeeperView): LastWriteQuestion[] {
   const writes = trackLastWrites(view);
   return view.segments.flatMap((segment) => {

@@ -12,10 +12,12 @@ import { buildBoard } from "../../views/board/rows.ts";
 import { type BoardNotation, chooseBoardNotation, needsEpochs } from "../../views/common/notation.ts";
 import type { Question } from "../questions/question.ts";
 
-/** With more rows, only those of the last step are shown: a question and its board fit one screen. */
+/**
+ * If a board has more rows than this, only its last step is shown, so that the question and the board fit one screen.
+ */
 const mostRows = 8;
 
-/** How votes are written in all questions about an election. */
+/** Chooses one notation for the votes and zxids in all questions about an election. */
 export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): BoardNotation {
   const { split, withEpoch } = chooseBoardNotation(
     view,
@@ -35,7 +37,9 @@ interface BoardWordsAndSigns {
   readonly notation: BoardNotation;
 }
 
-/** The board up to a moment, and what its votes mean: its next row would be the answer. */
+/**
+ * Renders the board up to an event index, with a legend. The board stops before the row that would reveal the answer.
+ */
 export function renderBoardBefore(view: ZooKeeperView, index: number, context: BoardWordsAndSigns): Block[] {
   const { header, events } = view.trace;
   const chapters = buildChapters(new TraceView({ header, events: events.slice(0, index), result: undefined }));
@@ -55,7 +59,7 @@ export function renderBoardBefore(view: ZooKeeperView, index: number, context: B
   return legend === "" ? [board] : [{ kind: "line", text: legend }, board];
 }
 
-/** Any vote explains how votes are written, and the first one does not tell who wins. */
+/** Returns the first vote on the board. The legend uses it as an example because it does not reveal the winner. */
 function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
   for (const { holdings } of frames) {
     for (const holding of holdings.values()) if (holding.kind === "vote") return holding.vote;

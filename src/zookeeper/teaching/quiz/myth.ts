@@ -3,15 +3,17 @@ import { mythMessagesOf } from "../../locales/messages.ts";
 import { allMyths, type MythId } from "../content/myths.ts";
 import type { RenderedQuestion } from "./question-text.ts";
 
-/** And the others: beside a short claim a long truth would be found by its length. */
+/**
+ * Splits off the first sentence of a correction. A choice that is much longer than the claim would reveal the answer.
+ */
 const firstSentence = /^(.+?(?:\.(?= )|。))\s*(.+)$/;
 
-/** Which is right: what is often said, or what a run shows? */
+/** Builds a question that asks the user to choose between a misconception and its correction. */
 export function buildMythQuestion(id: MythId, language: Language): RenderedQuestion {
   const { which, myths } = mythMessagesOf(language);
   const { claim, truth } = myths[id];
   const run = allMyths.find((myth) => myth.id === id)?.run ?? "";
-  // The right one stands first or last, always the same way for one question.
+  // The position of the right choice varies between questions, but is fixed for each one.
   const isFirst = id.length % 2 === 0;
   const [right, wrong] = isFirst ? ["a", "b"] : ["b", "a"];
   const [, short = truth, because] = firstSentence.exec(truth) ?? [];

@@ -1,4 +1,4 @@
-/** Questions in words. */
+/** One choice of a quiz question, in the user's language. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
@@ -14,13 +14,13 @@ import { type Mistake, type Question, refutingScenarios, type VoteQuestion } fro
 import { chooseQuizNotation, renderBoardBefore } from "./board.ts";
 
 export interface ToldChoice {
-  /** What is typed for it: a, b, c, d. */
+  /** The letter to type for this choice: a, b, c or d. */
   readonly key: string;
   readonly text: string;
-  /** The mistake that leads to it, and what runs to show it to be one; the right one has neither. */
+  /** The id of the mistake that leads to this choice. Absent for the right choice. */
   readonly mistake?: string;
   readonly command?: string;
-  /** Why it is not the answer, and what whoever chose it has mistaken. */
+  /** Why this choice is wrong, and which mistake leads to it. */
   readonly why?: string;
 }
 
@@ -29,10 +29,10 @@ export interface RenderedQuestion {
   readonly board: readonly Block[];
   readonly text: string;
   readonly choices: readonly ToldChoice[];
-  /** The key of the right choice, and why it is right. */
+  /** The key of the right choice. */
   readonly answer: string;
   readonly because?: string;
-  /** Lines of the trace that prove it. */
+  /** The lines of the trace that prove the answer. */
   readonly lines: readonly number[];
 }
 
@@ -43,7 +43,7 @@ interface Words {
 }
 
 const keys = ["a", "b", "c", "d"];
-/** So many servers fit side by side with such votes. */
+/** The maximum number of servers for which the board can show votes with their epochs. */
 const widestWithEpochs = 4;
 
 export function renderQuestionTexts(
@@ -74,7 +74,7 @@ export function renderQuestionTexts(
   });
 }
 
-/** With another choice first: in their own order the right one would often stand in the middle. */
+/** Rotates the choices, because in sorted order the right one would often be in the middle. */
 function turned<Q extends Question>(question: Q): Q {
   const { choices, before } = question;
   const first = before % choices.length;
@@ -85,7 +85,7 @@ interface Texts {
   readonly text: string;
   readonly choices: readonly string[];
   readonly because: string;
-  /** Why the answer wins over each choice, where that can be said. */
+  /** For each choice, why the right vote beats it; undefined if there is no simple reason. */
   readonly against?: readonly (string | undefined)[];
 }
 
@@ -98,7 +98,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: BoardNotatio
       return voteTexts(question, notation, words);
     case "leader": {
       const { leads, votes, choices } = question;
-      // With epochs they are too wide for the board of many servers, which then leaves them out.
+      // With many servers, votes with epochs are too wide for the board, so the question lists them instead.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > widestWithEpochs;
       const told = isWide ? votes.map((vote) => formatBoardVote(vote, notation)) : [];
       return {
@@ -187,7 +187,7 @@ function distinct(votes: readonly Vote[]): Vote[] {
   return votes.filter((vote, at) => votes.findIndex((other) => sameVote(other, vote)) === at);
 }
 
-/** `zxid 8 > 7` */
+/** Formats the comparison that decides between two votes, such as `zxid 8 > 7`. */
 function signOf(better: Vote, worse: Vote, notation: BoardNotation): string {
   const field = firstDifference(better, worse);
   if (field === "peerEpoch") return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;

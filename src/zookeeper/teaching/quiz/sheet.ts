@@ -1,4 +1,4 @@
-/** Questions and answers to be read: one by one, as a sheet with its key, or marked. */
+/** Renders quiz questions and answers: one at a time, as a sheet with an answer key, or as marked answers. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
 import type { QuizMessages } from "../../locales/en/quiz.ts";
@@ -9,7 +9,7 @@ interface Words {
   readonly board: BoardMessages;
 }
 
-/** The board so far, the question, and what there is to choose from. */
+/** Renders one question with its board and its choices. */
 export function renderQuestion({ board, text, choices }: RenderedQuestion, progress: string): Block[] {
   return [
     { kind: "heading", text: progress },
@@ -19,18 +19,18 @@ export function renderQuestion({ board, text, choices }: RenderedQuestion, progr
   ];
 }
 
-/** The right choice, as a part of a sentence. */
+/** Returns the text of the right choice without its final full stop, for use inside a sentence. */
 function rightOf({ choices, answer }: RenderedQuestion): string {
   return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
 }
 
-/** Why the answer is right, said to whoever chose this. */
+/** Returns the explanation for a chosen answer: why it is wrong, or else why the right answer is right. */
 function whyOf({ because }: RenderedQuestion, chosen: ToldChoice | undefined, { board }: Words): string[] {
   if (chosen?.why !== undefined) return [chosen.why];
   return because === undefined ? [] : [board.ends(because)];
 }
 
-/** What is said to whoever chose this; without a key, the answer alone. */
+/** Renders the feedback for the chosen key. If `key` is undefined, it only reveals the answer. */
 export function renderFeedback(question: RenderedQuestion, key: string | undefined, words: Words): Block[] {
   const { answer, choices } = question;
   const chosen = choices.find((choice) => choice.key === key);
@@ -46,9 +46,9 @@ export function renderFeedback(question: RenderedQuestion, key: string | undefin
 }
 
 /**
- * All questions, and the answers below them.
+ * Renders all questions, followed by the answer key.
  *
- * @param open which server is to lead after one change, and a change that does it
+ * @param open the final open question: the server that should become leader, and a change that achieves it
  */
 export function renderQuizSheet(
   questions: readonly RenderedQuestion[],
@@ -81,7 +81,7 @@ export function renderQuizSheet(
   ];
 }
 
-/** Answers that were given, marked; what was left out is not right. */
+/** Renders feedback for each given answer, and the score. A skipped question counts as wrong. */
 export function renderMarkedAnswers(
   questions: readonly RenderedQuestion[],
   given: readonly (string | undefined)[],

@@ -13,7 +13,9 @@ interface Notation {
   readonly withEpoch: boolean;
 }
 
-/** The notation of a board. It shows the epoch of zxids only if the counters alone would be in another order. */
+/**
+ * The notation of a board. It shows the epoch of zxids only if their counters would otherwise suggest the wrong order.
+ */
 export type BoardNotation = Notation;
 
 /** Formats a zxid as `8`, or as `1:8` for counter 8 of epoch 1. */
@@ -52,7 +54,10 @@ export function chooseBoardNotation(view: ZooKeeperView, rows: readonly (readonl
   };
 }
 
-/** The last write of each server at first, and where all begin and end that are written, sent or deleted since. */
+/**
+ * Returns each server's initial zxid, and the first and last zxid of every range that is later written, sent or
+ * discarded.
+ */
 function writesIn(view: ZooKeeperView): bigint[] {
   const written = [...view.ofType("propose"), ...view.ofType("logged")].map(({ event }) => {
     const { zxid, count } = event;
@@ -65,7 +70,9 @@ function writesIn(view: ZooKeeperView): bigint[] {
   return [...view.trace.header.cluster.servers.map(({ zxid }) => zxid), ...[...written, ...moved].flat()];
 }
 
-/** @param zxids all that are shown together */
+/**
+ * Checks whether zxids that are shown together need their epochs, because their counters would suggest the wrong order.
+ */
 export function needsEpochs(zxids: readonly bigint[]): boolean {
   const sorted = [...new Set(zxids)].sort((a, b) => (a < b ? -1 : 1));
   return sorted.some((zxid, at) => {
@@ -76,9 +83,9 @@ export function needsEpochs(zxids: readonly bigint[]): boolean {
 
 /** The notation of one section of the round tables. It shows the epoch of zxids as soon as any zxid has one. */
 export interface RoundNotation extends Notation {
-  /** The epoch of all votes, when it is one. */
+  /** The epoch that all votes share; undefined if they differ. */
   readonly epoch: number | undefined;
-  /** There are transactions and an epoch, but no zxid has it: they are numbered from 1, as articles do. */
+  /** True if the votes have an epoch but their zxids are plain counters without one, as in many articles. */
   readonly short: boolean;
 }
 
@@ -91,11 +98,11 @@ export function chooseSectionNotation(section: Section): RoundNotation {
       ...row.heard.map(({ event }) => (event.state === "LOOKING" && event.outcome !== "replied" ? event.vote : null)),
     ]),
   );
-  // Where no votes are shown, those that servers still hold are named in a sentence.
+  // If the section has no rounds, a sentence names the votes that servers still hold.
   return chooseVoteNotation(section.rounds.length > 0 ? votes : section.proposals.map(({ vote }) => vote));
 }
 
-/** How these votes are written together; `null` and votes of observers say nothing. */
+/** Chooses one notation for these votes. `null` and the empty votes of observers are ignored. */
 export function chooseVoteNotation(votes: readonly (Vote | null)[]): RoundNotation {
   const known = votes.filter((vote): vote is Vote => vote !== null && vote.leader !== null);
   const epochs = new Set(known.map((vote) => vote.peerEpoch));
@@ -109,7 +116,7 @@ export function chooseVoteNotation(votes: readonly (Vote | null)[]): RoundNotati
   };
 }
 
-/** "Votes are (sid, zxid); every epoch is 1." */
+/** Builds the legend for a notation, such as "Votes are (sid, zxid); every epoch is 1." */
 export function describeNotation(notation: RoundNotation, messages: TableMessages): string {
   const parts = [messages.notation.votes(notation.withEpoch)];
   if (notation.epoch !== undefined) parts.push(messages.notation.everyEpoch(notation.epoch));

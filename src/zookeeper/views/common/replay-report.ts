@@ -5,20 +5,25 @@ import { sanitize } from "../../../text/sanitize.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Act, Divergence } from "../../replay/server/divergence.ts";
 
-/** What a replay came to: how much was held against the protocol, and where it differs. */
+/**
+ * The result of checking logs against the election algorithm: how much was checked, and where the logs differ from it.
+ */
 export interface ReplayReport {
-  /** Of all that the logs have, those that were asked for. */
+  /** The number of elections that were selected for checking. */
   readonly elections: number;
   readonly all: number;
   readonly notifications: number;
   readonly votes: number;
   readonly decisions: number;
   readonly divergences: readonly Divergence[];
-  /** How many more places there are of which nobody can say whether they differ. */
+  /** The number of further places at which the logs do not show whether the server followed the algorithm. */
   readonly unknown: number;
 }
 
-/** Agreement in one line; else each place with what was found and what was expected. */
+/**
+ * Renders one line if the logs agree with the algorithm, or else each difference with the expected and the logged
+ * action.
+ */
 export function renderReplayText(replayed: ReplayReport, words: LogMessages, messages: TableMessages): string {
   const { elections, notifications, votes, decisions, divergences, unknown } = replayed;
   const open = unknown > 0 ? `${words.unknown(unknown)}\n` : "";
@@ -37,27 +42,27 @@ function actText(act: Act, { noVote }: TableMessages): FormattedAction {
   return { kind: "vote", vote, election: act.electionEpoch };
 }
 
-/** A replay as `--json` has it. */
+/** The result of a replay, as printed by `--json`. */
 export interface ReplayDocument extends Omit<ReplayReport, "divergences"> {
   readonly type: "replay";
   readonly version: 1;
-  /** Whether no server did anything else than the protocol would have it do. */
+  /** True if no server deviated from the election algorithm. */
   readonly agrees: boolean;
   readonly divergences: readonly (Pick<Divergence, "sid" | "expected" | "found"> & {
-    /** `file:line`, as traces have it. */
+    /** The location as `file:line`, in the form that traces use. */
     readonly log: string;
     readonly file: string;
-    /** 1-based. */
+    /** The 1-based line number. */
     readonly line: number;
-    /** The log's own timestamp. */
+    /** The timestamp as written in the log. */
     readonly at: string;
   })[];
 }
 
 /**
- * The same as data, one document.
+ * Renders a replay report as one JSON document.
  *
- * @param isTyped whether it says what it is
+ * @param isTyped whether to include the `type` and `version` fields
  */
 export function renderReplayJson({ divergences, ...replayed }: ReplayReport, isTyped: boolean): string {
   const places = divergences.map(({ sid, record: { file, line, at }, expected, found }) => {

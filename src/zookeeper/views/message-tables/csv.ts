@@ -26,8 +26,8 @@ const columns = [
 type Record = Partial<globalThis.Record<string, string | number | boolean | null | undefined>>;
 
 /**
- * The tables' content for a spreadsheet: a line for each vote cast, vote received, tally and decision, and, where they
- * are asked for, each event of discovery, synchronization and broadcast (RFC 4180).
+ * Converts a round log to CSV (RFC 4180), with one line per vote cast, vote received, tally and decision. If the
+ * selection includes phases, each discovery, synchronization and broadcast event also gets a line.
  */
 export function roundLogToCsv(story: RoundLog, selection: RoundSelection): string {
   const { rounds, servers, phases } = selection;
@@ -50,7 +50,7 @@ export function roundLogToCsv(story: RoundLog, selection: RoundSelection): strin
   return `${lines.join("\r\n")}\r\n`;
 }
 
-/** @param told tallies that have had their line: a row without one of its own repeats the last */
+/** @param told the tallies already written; needed because a row without a new tally repeats the previous one */
 function rowRecords(round: number, { sid, cast, heard, tally }: Row, told: Set<TallyEvent>): Record[] {
   const records: Record[] = heard.map(({ event }) => {
     const { t, electionEpoch, from, state, outcome, by } = event;

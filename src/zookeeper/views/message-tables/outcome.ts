@@ -12,7 +12,7 @@ import { countTransactions } from "../phases/zxids.ts";
 import { describeDecidedRoles, electionEpochsOf, observersOf, votersAmong } from "../rounds/decisions.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 
-/** How a section ended: who decided what and when, in sentences, and the last word on it. */
+/** Renders the sentences at the end of a section: which servers decided what and when, and the final result. */
 export function renderSectionOutcome(section: Section, header: Header, context: SectionContext): Block[] {
   const elected = section.decisions.filter((decision) => decision.via === "quorum");
   const joined = section.decisions.filter((decision) => decision.via === "joined");
@@ -44,7 +44,10 @@ function waitTexts({ waits }: Section, messages: TableMessages): string[] {
   return [messages.triedAgain(sidsOf(waits), least, most)];
 }
 
-/** Who became what by a quorum of votes; some may have decided on a server that is gone. */
+/**
+ * Describes the roles that servers took after a quorum of votes. Some may have chosen a server that is no longer
+ * available.
+ */
 function electedTexts(
   elected: readonly DecideEvent[],
   section: Section,
@@ -80,14 +83,14 @@ function joinedTexts(joined: readonly DecideEvent[], say: TableMessages["joins"]
   });
 }
 
-/** What is committed, and what of what was written here is not. */
+/** Describes the section's commits, and the writes proposed in it that are not committed. */
 function writtenTexts({ step, batches, written, commits }: Section, context: SectionContext): string[] {
   const { cluster, messages, zab } = context;
   const open = batches.filter(({ proposed, committed }) => proposed && !committed && written.includes(proposed));
   const texts = [
     ...commits.map((commit) => {
       const zxid = formatRoundZxid(commit.zxid, batchNotation(batches));
-      // Others may have logged it since.
+      // More servers may have logged the write after the commit.
       const on = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
       return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, on));
     }),
@@ -104,7 +107,7 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Sec
   return texts;
 }
 
-/** Who leads, by how many votes, and how long it took from when the first server began to look. */
+/** Describes the leader, its number of votes, and the time since the first server became LOOKING. */
 function leadsText(decision: DecideEvent, section: Section, { cluster, messages }: SectionContext): string {
   const { leader, supporters, electionEpoch, t } = decision;
   const election = electionEpochsOf(section).length > 1 ? electionEpoch : undefined;
@@ -119,7 +122,7 @@ function leadsText(decision: DecideEvent, section: Section, { cluster, messages 
   return epoch === undefined ? leads : messages.sentences([leads, messages.established(epoch)]);
 }
 
-/** Who votes for a leader: those that it has counted, and those that have decided on it. */
+/** Returns the servers that voted for a leader: those that the leader counted, and those that decided on it. */
 function votersFor({ leader, electionEpoch, supporters }: DecideEvent, { decisions }: Section): number[] {
   const same = decisions.filter(
     (other) => other.via === "quorum" && other.leader === leader && other.electionEpoch === electionEpoch,
@@ -131,7 +134,7 @@ function lookingSince(section: Section): number {
   return section.looking[0]?.t ?? section.start;
 }
 
-/** Why servers are left LOOKING: how far each of the votes that they propose came. */
+/** Describes why servers are still LOOKING, with the support that each of their votes reached. */
 function undecidedTexts(section: Section, header: Header, context: SectionContext): string[] {
   const { messages } = context;
   const away = section.proposals.filter(({ sid }) => turnedAwayBy(sid, section) !== undefined);
@@ -150,7 +153,7 @@ function undecidedTexts(section: Section, header: Header, context: SectionContex
   );
 }
 
-/** The leader that turned it away, as it will whenever it comes: its epoch is below one that the server has accepted. */
+/** Returns the leader that a server cannot follow, because the server has accepted a higher epoch than the leader's. */
 function turnedAwayBy(sid: number, { looking, states, standings }: Section): number | undefined {
   if (!looking.some((event) => event.sid === sid && event.reason === "leader-behind")) return undefined;
   const accepted = standings.get(sid)?.acceptedEpoch ?? 0;

@@ -30,17 +30,17 @@ import {
 } from "../rounds/round-tables.ts";
 import { renderSectionOutcome } from "./outcome.ts";
 
-/** What part of a story to show. */
+/** Selects which parts of a round log to show. */
 export interface RoundSelection {
-  /** First and last round, both included. */
+  /** The first and last round to show, inclusive. */
   readonly rounds?: { readonly from: number; readonly to: number } | undefined;
-  /** Only the rows of these servers. */
+  /** If set, only the rows of these servers are shown. */
   readonly servers?: readonly number[] | undefined;
-  /** Also what follows an election: discovery, synchronization, broadcast. */
+  /** Whether to show the phases after an election: discovery, synchronization and broadcast. */
   readonly phases?: boolean | undefined;
 }
 
-/** The whole story as blocks: title, sections, what it came to. */
+/** Renders a round log as blocks: the title, the tables of each section, and the final result. */
 export function renderMessageTables(
   story: RoundLog,
   selection: RoundSelection,
@@ -90,7 +90,7 @@ export function renderMessageTables(
   if (sections.length > 1) {
     const last = sections.at(-1);
     const states = groupByState(last?.states ?? new Map());
-    // A log may show a leader, and not that a quorum follows it.
+    // Logs may show a leader without showing that a quorum follows it.
     const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
     blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
   }
@@ -117,22 +117,23 @@ function upAtFirst({ cluster }: Header): number[] {
   return [...initialServerStates(cluster)].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
 }
 
-/** Who has run in a section, if only until it crashed. */
+/** Returns the servers that ran during a section, including those that crashed in it. */
 function startedIn({ states, looking, crashed }: Section): number[] {
   const up = [...states].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
   return [...up, ...sidsOf(looking), ...sidsOf(crashed)];
 }
 
-/** Whether a vote is marked as changed. */
+/** Checks whether any vote in the section is marked as changed. */
 function hasMarks({ rounds }: Section): boolean {
   return rounds.some(({ rows }) => rows.some(hasChangedVote));
 }
 
 /**
- * "Election epoch 2 · LOOKING: S1, S2 and S4 (leader lost) · down: S3 and S5 · quorum: 3 of 5"
+ * Builds the status line of a section, such as "Election epoch 2 · LOOKING: S1, S2 and S4 (leader lost) · down: S3 and
+ * S5 · quorum: 3 of 5".
  *
- * @param unstarted servers that have not run yet
- * @param isNamed whether the election epoch's other names have been told
+ * @param unstarted the servers that have not run yet
+ * @param isNamed whether the other names of the election epoch have already been printed
  */
 function lookingText(
   section: Section,
@@ -148,10 +149,10 @@ function lookingText(
     also = "";
     return text;
   };
-  // In one election its number comes first; in several, everybody's own stands behind the name.
+  // A single election epoch is printed first. If there are several, each is printed after its group of servers.
   const own = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
-  // No two lines of a log are from the same moment.
+  // Log lines rarely have equal timestamps, so events from logs are not grouped by time.
   const time = (t: number) => (section.at === undefined ? t : "");
   const said = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(
@@ -186,12 +187,14 @@ function isSelected(round: number, { rounds }: RoundSelection): boolean {
   return !rounds || (round >= rounds.from && round <= rounds.to);
 }
 
-/** Whether all who look find a leader that others follow already. */
+/** Checks whether every decision in the section is a server joining an existing leader. */
 function joinsOnly({ decisions }: Section): boolean {
   return decisions.length > 0 && decisions.every(({ via }) => via === "joined");
 }
 
-/** Of a server that comes later, what it hears is of no round: answers, and votes of the election before. */
+/**
+ * Merges everything that a late server receives into one table. Replies and leftover votes do not belong to any round.
+ */
 function withoutRounds([first, ...rest]: readonly Round[]): Round[] {
   if (!first) return [];
   const [next, ...later] = first.rows.some(isHearing) ? [first, ...rest] : rest;
@@ -205,9 +208,10 @@ function isHearing({ heard, heardCount }: Row): boolean {
 }
 
 /**
- * Tells votes whose senders have a leader by now: connections keep the last message that was not sent yet.
+ * Returns a function that detects stale votes, whose senders have found a leader since. Such votes arrive because each
+ * connection keeps its last unsent message.
  *
- * @param before what every server was when the section began
+ * @param before each server's state at the start of the section
  */
 function oldVotes(
   { looking, decisions }: Section,
@@ -232,7 +236,7 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
   const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
-  // Of a server whose log is missing the first vote that is heard may be for another.
+  // If a server's log is missing, its first known vote may be for another server.
   const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
   const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
   const note = answers

@@ -12,7 +12,9 @@ import { elapsedTimeColumn } from "./discovery.ts";
 import { buildMemberTable, textCell } from "./member-table.ts";
 import { formatZxidRange, mergeRanges } from "./zxids.ts";
 
-/** Broadcast, as logs show it: who serves since when. Simulations say that in a sentence. */
+/**
+ * Renders the table of when each server started serving. It is shown only for logs; simulations use a sentence instead.
+ */
 export function renderServingTable({ leader, members }: LeaderAttempt, context: ZabContext): Block[] {
   const { zab, notation, servers, simulated } = context;
   const serving = members.filter(({ broadcast }) => broadcast);
@@ -35,7 +37,9 @@ export function renderServingTable({ leader, members }: LeaderAttempt, context: 
   ];
 }
 
-/** What was written in this section, who has logged it at its end, and whether it is committed. */
+/**
+ * Renders the table of a section's writes: which servers have logged them by its end, and whether they are committed.
+ */
 export function renderWritesTable(section: Section, context: ZabContext): Block[] {
   const written = alikeInARow(
     section.batches.filter((batch) => isWrittenIn(section, batch)),
@@ -74,7 +78,7 @@ function nameOf(sid: number | undefined): string {
   return sid === undefined ? "" : `S${sid}`;
 }
 
-/** `S1,S2,S4 → 3 of 5 ✔ committed` */
+/** Builds the "logged by" cell, such as `S1,S2,S4 → 3 of 5 ✔ committed`. */
 function loggedCell(batch: Batch, { cluster, messages, zab, signs }: ZabContext): Cell {
   const who = serverCell(votersAmong(cluster, batch.servers));
   const support = supportOf(cluster, batch.servers);
@@ -93,7 +97,10 @@ function loggedCell(batch: Batch, { cluster, messages, zab, signs }: ZabContext)
   }
 }
 
-/** Whether it was proposed, logged or committed by a quorum in this section; not only carried on, dropped or lost. */
+/**
+ * Checks whether a batch was proposed, logged or committed by a quorum in this section. A batch that a new leader
+ * merely inherits, or that is discarded or lost, does not count.
+ */
 function isWrittenIn({ written, commits }: Section, { range: [first, last], proposed, committed }: Batch): boolean {
   if (committed?.type === "commit" && commits.includes(committed)) return true;
   return written.some((event) => {
@@ -107,7 +114,7 @@ function leaderOf({ proposed, committed }: Batch): number | undefined {
   return proposed?.sid ?? committed?.sid;
 }
 
-/** Batches that follow each other and came to the same, as one. */
+/** Merges consecutive batches that have the same leader, outcome and voters. */
 function alikeInARow(batches: readonly Batch[], { cluster }: ZabContext): Batch[] {
   const keyOf = (batch: Batch) => `${leaderOf(batch)} ${batchOutcomeOf(batch)} ${votersAmong(cluster, batch.servers)}`;
   const found: Batch[] = [];

@@ -5,16 +5,16 @@ import type { Section } from "../../rounds/model.ts";
 import type { RoundNotation } from "../common/notation.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 
-/** What the tables of discovery, synchronization and broadcast of a section have in common. */
+/** The context shared by a section's discovery, synchronization and broadcast tables. */
 export interface ZabContext extends SectionContext {
   readonly section: Section;
-  /** A simulation tells where every server stands; from logs only what events say is shown. */
+  /** True for a simulation, in which every server's state is known. For logs, only what the events state is shown. */
   readonly simulated: boolean;
-  /** Only the rows of these servers. */
+  /** If set, only the rows of these servers are shown. */
   readonly servers: readonly number[] | undefined;
 }
 
-/** @param context of the section's other tables */
+/** @param context the context of the section's election tables */
 export function createZabContext(
   section: Section,
   { source }: Header,
@@ -26,7 +26,7 @@ export function createZabContext(
   return { ...context, notation: { ...context.notation, split }, section, simulated, servers };
 }
 
-/** Those that are shown: the zxid with which a server serves only where it is from a log. */
+/** Returns the zxids that a section's phase tables show. The zxid at the start of broadcast is shown only for logs. */
 function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bigint[] {
   const shown = phases.filter(({ phase }) => !simulated || phase !== "broadcast");
   return [
@@ -39,7 +39,7 @@ function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bi
   ];
 }
 
-/** How these zxids are written together. */
+/** Chooses one notation for the zxids of these batches. */
 export function batchNotation(batches: readonly Batch[]): RoundNotation {
   return {
     withEpoch: false,
@@ -49,7 +49,7 @@ export function batchNotation(batches: readonly Batch[]): RoundNotation {
   };
 }
 
-/** Whether it has an epoch in its upper half. */
+/** Checks whether a zxid has a non-zero epoch in its upper 32 bits. */
 function hasEpoch(zxid: bigint): boolean {
   return epochOf(zxid) > 0;
 }

@@ -12,12 +12,12 @@ import { hexZxid } from "../../../zxid.ts";
 import type { Section } from "../../rounds/model.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 
-/** Columns that the events of Zab need beside those of an election. */
+/** The CSV columns that Zab events need in addition to the election columns. */
 export const zabColumns = ["epoch", "was", "mode", "why", "had", "drops", "gets", "count"] as const;
 
 type Record = Readonly<globalThis.Record<string, string | number | undefined>>;
 
-/** A line for each event of discovery, synchronization and broadcast, in the order of time. */
+/** Returns one CSV record per discovery, synchronization and broadcast event, in chronological order. */
 export function buildZabCsvRecords({ phases, epochs, refusals, written, commits }: Section): Record[] {
   return [...phases, ...epochs, ...refusals, ...written, ...commits].sort((a, b) => a.t - b.t).map(recordOf);
 }
@@ -53,7 +53,7 @@ function hex(zxid: bigint | undefined): string | undefined {
   return zxid === undefined ? undefined : hexZxid(zxid);
 }
 
-/** `0x100000009-0x10000000a`, several with a blank between. */
+/** Formats zxid ranges such as `0x100000009-0x10000000a`, separated by spaces. */
 function ranges(list: readonly ZxidRange[] | undefined): string {
   return toValidRanges(list)
     .map(([first, last]) => (first === last ? hexZxid(first) : `${hexZxid(first)}-${hexZxid(last)}`))

@@ -4,7 +4,9 @@ import { formatRoundZxid } from "../common/notation.ts";
 import type { ZabContext } from "./context.ts";
 import { buildMemberTable, type Column, textCell } from "./member-table.ts";
 
-/** Discovery: what each server brings along, the epoch that comes of it, and who is refused. */
+/**
+ * Renders the discovery table: each server's zxid and epochs, the resulting new epoch, and which servers are refused.
+ */
 export function renderDiscovery(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { zab, servers } = context;
   const came = attempt.members.filter(({ discovery, accepted, refused }) => discovery ?? accepted ?? refused);
@@ -26,7 +28,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // No leader ever serves in epoch 0.
+      // A leader never serves in epoch 0, so with an initial leader, 0 means that the scenario gave no epoch.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -38,7 +40,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
   if (!simulated) return zab.under(leader, told[0]);
   if (own) return zab.noEpoch(leader);
   if (told[0] === undefined && section.states.get(leader) !== "LEADING") return zab.notReached(leader);
-  // It may have begun before this section, and come to serve in it.
+  // The leader may have been elected before this section and only start serving in it.
   const begins = section.serving.some(({ sid }) => sid === leader);
   return begins ? zab.under(leader, told[0]) : zab.inOffice(leader, told[0]);
 }
@@ -74,7 +76,7 @@ function columnsOf(attempt: LeaderAttempt, context: ZabContext): Column[] {
   ];
 }
 
-/** In a trace from logs, when something was: no two lines are from the same moment. */
+/** Builds the column with each row's time since the start of the section. It is filled only for traces from logs. */
 export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | undefined, context: ZabContext): Column {
   const { zab, simulated, section } = context;
   return {
@@ -86,7 +88,9 @@ export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | un
   };
 }
 
-/** Whether the epoch was chosen on what it said, or came later to it, or was refused. */
+/**
+ * Builds the cell that shows whether a server was counted when the new epoch was chosen, arrived later, or was refused.
+ */
 function countedCell(
   { sid, accepted, refused }: AttemptMember,
   { leader, members }: LeaderAttempt,

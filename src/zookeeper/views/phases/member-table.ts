@@ -4,22 +4,25 @@ import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/attempts.ts";
 import type { ZabContext } from "./context.ts";
 
-/** A column of a table with a row for each server. */
+/** A column of a table that has one row per server. */
 export interface Column {
   readonly head: string;
   readonly cell: (member: AttemptMember) => Cell;
-  /** Its lines may be broken. */
+  /** Whether the column's text may wrap. */
   readonly flexible?: true;
-  /** Where there is no room for both, its lines go above those of the column with this head, under another head. */
+  /**
+   * If the table is too wide, this column is stacked above the column headed `into`, and the two get the heading
+   * `head`.
+   */
   readonly joins?: { readonly into: string; readonly head: string };
 }
 
-/** Sids of a group that are shown in one line. */
+/** The maximum length of a row label, in characters. If a label is longer, the label column wraps. */
 const maxGroup = 12;
 
 /**
- * A table of these servers; columns in which nothing stands are left out. In a large ensemble servers for which the
- * same is said share a row.
+ * Builds a table with one row per server, leaving out empty columns. In a large ensemble, servers with identical cells
+ * share a row.
  */
 export function buildMemberTable(
   members: readonly AttemptMember[],

@@ -6,7 +6,7 @@ import { renderDiscovery } from "./discovery.ts";
 import { renderSynchronization } from "./synchronization.ts";
 import { describeSettledWrites } from "./write-outcomes.ts";
 
-/** What follows the election of a section: the tables of discovery, synchronization and broadcast. */
+/** Renders the discovery, synchronization and broadcast tables that follow a section's election. */
 export function renderPhases(context: ZabContext): Block[] {
   const { section } = context;
   const blocks = findLeaderAttempts(section).flatMap((attempt) => [

@@ -6,7 +6,10 @@ import { formatRoundZxid } from "../common/notation.ts";
 import type { ZabContext } from "./context.ts";
 import { countTransactions } from "./zxids.ts";
 
-/** "DIFF, lacks 2 transactions"; the end of the mode, where the text may be broken; empty where nothing says so. */
+/**
+ * Describes a learner's sync mode and its reason, such as "DIFF, lacks 2 transactions". The text may wrap at `breakAt`,
+ * after the mode. It is empty if the event has neither a mode nor a reason.
+ */
 export function describeSyncReason({ detail }: PhaseEvent, context: ZabContext): { text: string; breakAt?: number } {
   const { zab } = context;
   const { mode } = detail;
@@ -38,7 +41,7 @@ function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }:
     case "other-epoch":
       return zab.otherEpoch(more);
     case "too-far":
-      // Whoever lacks no transaction stands before all that is kept only where nothing is.
+      // A learner that lacks no transactions can only be "too far" behind if the leader keeps no recent transactions.
       return lacks || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;

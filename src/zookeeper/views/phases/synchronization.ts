@@ -10,7 +10,7 @@ import { buildMemberTable, type Column, textCell } from "./member-table.ts";
 import { describeSyncReason } from "./sync-reason.ts";
 import { formatRangeLines } from "./zxids.ts";
 
-/** Synchronization: how each learner is brought up to date and why so, who acknowledges it, and who then serves. */
+/** Renders how and why each learner is synchronized, which servers acknowledge NEWLEADER, and which then serve. */
 export function renderSynchronization(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { messages, zab, servers } = context;
   const came = attempt.members.filter(({ synchronization, acknowledged }) => synchronization ?? acknowledged);
@@ -72,7 +72,10 @@ function columnsOf({ leader }: LeaderAttempt, context: ZabContext): Column[] {
   ];
 }
 
-/** What stays in its tree is cut off its log all the same. */
+/**
+ * Builds the cell of discarded zxids. For TRUNC, it includes zxids that are removed from the log but stay in the data
+ * tree.
+ */
 function dropsCell({ synchronization }: AttemptMember, context: ZabContext): Cell {
   const { mode, discarded, inTree } = synchronization?.detail ?? {};
   const kept = mode === "TRUNC" ? formatRangeLines(toValidRanges(inTree), context).map(context.zab.logOnly) : [];
@@ -89,7 +92,10 @@ function rangesCell(lines: readonly string[]): Cell {
   return lines.length === 0 ? textCell("") : lines.map((text) => ({ text }));
 }
 
-/** Who has written the new currentEpoch, and who serves in it. From logs, that is the table of the broadcast. */
+/**
+ * Describes which servers wrote the new currentEpoch and which serve in it. For logs, the broadcast table shows this
+ * instead.
+ */
 function endTexts({ leader, members }: LeaderAttempt, { cluster, zab, simulated }: ZabContext): string[] {
   if (!simulated) return [];
   const acknowledged = members.filter((member) => member.acknowledged);

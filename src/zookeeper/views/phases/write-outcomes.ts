@@ -8,7 +8,9 @@ import type { SectionContext } from "../rounds/round-tables.ts";
 import type { ZabContext } from "./context.ts";
 import { countTransactions, formatZxidRanges, mergeRanges } from "./zxids.ts";
 
-/** What a new leader's history has committed in this section, and what is lost since it does not have it. */
+/**
+ * Describes the writes that a new leader commits because it has them, and those that are lost because it lacks them.
+ */
 export function describeSettledWrites({ batches, serving }: Section, context: ZabContext): string[] {
   const { zab } = context;
   const isHere = (event: PhaseEvent) => serving.includes(event);
@@ -36,19 +38,25 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
     ),
   ];
 
-  /** Logs begin in the middle: what was there before may be committed long since. */
+  /**
+   * Checks whether a batch is known to have been uncommitted. Writes from before the start of the logs may have been
+   * committed long ago.
+   */
   function wasOpen({ proposed }: Batch): boolean {
     return context.simulated || proposed !== undefined;
   }
 
-  /** Of what was there before the first event, it is only known what is committed where the trace says so. */
+  /**
+   * Checks whether a batch's commit state is known. For writes from before the first event, the trace header must give
+   * it.
+   */
   function isKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;
     return proposed !== undefined || leader != null || committed !== undefined;
   }
 }
 
-/** Who drops what, or gets a snapshot, while it is brought up to date. */
+/** Describes which servers discard writes or receive a snapshot during synchronization. */
 export function describeSynchronization({ phases }: Section, context: SectionContext): string[] {
   const { zab } = context;
   const told = phases.filter(({ phase, sid, detail }) => phase === "synchronization" && sid !== detail.leader);
@@ -70,7 +78,7 @@ export function describeSynchronization({ phases }: Section, context: SectionCon
   ];
 }
 
-/** What became of everything that was proposed in the trace, once it is over; undefined where nothing was. */
+/** Summarizes the final outcome of all writes proposed in the trace. Returns undefined if none were proposed. */
 export function describeWriteOutcomes(
   { batches }: Pick<RoundLog, "batches">,
   context: SectionContext,

@@ -3,21 +3,21 @@ import { compareZxids } from "../../../zxid.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 
-/** Of more ranges only the first are shown. */
+/** The maximum number of zxid ranges that are listed. */
 const maxRanges = 3;
 
-/** How many transactions these are. */
+/** Counts the transactions in these zxid ranges. */
 export function countTransactions(ranges: readonly ZxidRange[]): number {
   return ranges.reduce((sum, [first, last]) => sum + Number(last - first) + 1, 0);
 }
 
-/** `1:9–1:10`, or `1:9` alone. */
+/** Formats a range as `1:9–1:10`, or as `1:9` if it has only one zxid. */
 export function formatZxidRange([first, last]: ZxidRange, { notation, signs }: SectionContext): string {
   const begin = formatRoundZxid(first, notation);
   return first === last ? begin : `${begin}${signs.to}${formatRoundZxid(last, notation)}`;
 }
 
-/** Ranges in order, those that follow each other as one. */
+/** Sorts zxid ranges and merges those that overlap or are adjacent. */
 export function mergeRanges(ranges: readonly ZxidRange[]): ZxidRange[] {
   const found: [bigint, bigint][] = [];
   for (const [first, last] of [...ranges].sort(([a], [b]) => compareZxids(a, b))) {
@@ -28,21 +28,21 @@ export function mergeRanges(ranges: readonly ZxidRange[]): ZxidRange[] {
   return found;
 }
 
-/** "1:9–1:10 and 2:1" */
+/** Formats zxid ranges for a sentence, such as "1:9–1:10 and 2:1". */
 export function formatZxidRanges(ranges: readonly ZxidRange[], context: SectionContext): string {
   const all = mergeRanges(ranges);
   const shown = all.slice(0, maxRanges).map((range) => formatZxidRange(range, context));
   return context.zab.zxids(shown, all.length - shown.length);
 }
 
-/** The same as the lines of a cell. */
+/** Formats zxid ranges as the lines of a table cell. */
 export function formatRangeLines(ranges: readonly ZxidRange[], context: SectionContext): string[] {
   const all = mergeRanges(ranges);
   const shown = all.slice(0, maxRanges).flatMap((range) => rangeLine(range, context));
   return all.length > maxRanges ? [...shown, "…"] : shown;
 }
 
-/** Two lines, where zxids are long: the columns of a table have little room. */
+/** Formats one zxid range for a table cell, on two lines if it is too long for a narrow column. */
 function rangeLine(range: ZxidRange, context: SectionContext): string[] {
   const text = formatZxidRange(range, context);
   const { to } = context.signs;

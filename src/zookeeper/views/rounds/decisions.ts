@@ -8,10 +8,11 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Section } from "../../rounds/model.ts";
 
 /**
- * What servers become by their decisions, leaders first; where they do not all follow the same, also whom.
+ * Groups servers by the state that their decisions put them in, leaders first. If they chose different leaders, each
+ * group of followers also names its leader.
  *
- * @param decisions each with the leader that the server has decided on
- * @param observers who observes instead
+ * @param decisions each server with the leader that it chose
+ * @param observers the servers that become OBSERVING instead of FOLLOWING
  */
 export function describeDecidedRoles(
   decisions: readonly { readonly sid: number; readonly leader: number }[],
@@ -37,18 +38,18 @@ export function observersOf({ cluster }: Header): ReadonlySet<number> {
   return new Set(cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : [])));
 }
 
-/** The least and the most of some numbers. */
+/** Returns the minimum and the maximum of the numbers. */
 export function spanOf(numbers: readonly number[]): Span {
   return [minOf(numbers), maxOf(numbers)];
 }
 
-/** Elections (logical clocks) that servers of this section began in, lowest first. */
+/** Returns the election epochs in which a section's servers started LOOKING, in ascending order. */
 export function electionEpochsOf({ looking, stillLooking }: Section): number[] {
   const still = stillLooking.filter(({ sid }) => !looking.some((event) => event.sid === sid));
   return sortUnique([...looking, ...still].map(({ electionEpoch }) => electionEpoch));
 }
 
-/** Those of them that count for a quorum: observers log, too, and acknowledge nothing. */
+/** Returns the sids that count towards a quorum. Observers log writes too, but do not acknowledge them. */
 export function votersAmong({ servers }: TraceCluster, sids: readonly number[]): number[] {
   const observers = new Set(servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
   return sids.filter((sid) => !observers.has(sid));

@@ -8,22 +8,22 @@ import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/
 export interface ReceivedVoteText {
   readonly text: string;
   readonly tone: Tone;
-  /** End of the part that says who sent what; what follows may stand on a line of its own. */
+  /** The offset at which the text may wrap: after the sender and its vote. */
   readonly breakAt?: number;
 }
 
-/** What a received vote is told beside. */
+/** The context needed to describe a received vote. */
 export interface ReceivedVoteContext {
   readonly notation: RoundNotation;
   readonly messages: TableMessages;
-  /** Whether its sender has found a leader since it sent it. */
+  /** Returns whether the sender has found a leader since it sent this vote. */
   readonly isOld: (event: ReceiveEvent) => boolean;
 }
 
 /**
- * One received vote: who sent it, what it says, and by which rule it won or lost, with both numbers.
+ * Describes a received vote: its sender, its content, and the comparison by which it won or lost.
  *
- * @param tally what its receiver has counted in the end
+ * @param tally the receiver's tally at the end of the round
  */
 export function describeReceivedVote(
   heard: ReceivedVote,
@@ -45,19 +45,24 @@ export function describeReceivedVote(
   return { text: `${sent} ${isOld(event) ? messages.old(text) : text}`, tone, breakAt: sent.length };
 }
 
-/** Whoever has a quorum waits only for a better vote: another equal one is not counted any more. */
+/**
+ * Checks whether a matching vote arrived too late to be counted. A server with a quorum waits only for a better vote.
+ */
 export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | undefined): boolean {
   return by === "equal" && tally?.quorum === true && !tally.supporters.includes(from);
 }
 
-/** What a server that has decided says of its leader; its epoch, where the votes here have another. */
+/**
+ * Describes a notification from a server that has decided. Its epoch is shown only if it differs from that of the other
+ * votes.
+ */
 function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: TableMessages): ReceivedVoteText {
   const { leader, peerEpoch } = event.vote;
   const otherEpoch = peerEpoch === notation.epoch ? undefined : peerEpoch;
   const reported = (epoch?: number) => `S${event.from} ${messages.reports(event.state, leader, epoch)}`;
   const text = reported(otherEpoch);
   const tone = event.outcome === "joined" ? "won" : event.outcome === "ignored" ? "lost" : "agreed";
-  // The epoch comes last, after a mark, which is another one in other languages.
+  // Wrap before the epoch. It follows a one-character separator, which differs between languages.
   return otherEpoch === undefined ? { text, tone } : { text, tone, breakAt: reported().length + 1 };
 }
 
@@ -94,7 +99,7 @@ function judgement(
   }
 }
 
-/** "wins, zxid 8 > 7": the comparison that decided, with both numbers. */
+/** Formats the deciding comparison of two votes, such as "wins, zxid 8 > 7". */
 function compared(
   rule: "peerEpoch" | "zxid" | "sid",
   won: boolean,

@@ -9,20 +9,20 @@ import type { ReceivedVote, Round, Row } from "../../rounds/model.ts";
 import { formatRoundVote, type RoundNotation } from "../common/notation.ts";
 import { describeReceivedVote, type ReceivedVoteContext } from "./received-votes.ts";
 
-/** What the tables of a section have in common. */
+/** The context shared by all tables of a section. */
 export interface SectionContext {
   readonly cluster: TraceCluster;
   readonly notation: RoundNotation;
   readonly messages: TableMessages;
-  /** What is said of discovery, synchronization and broadcast. */
+  /** The messages for discovery, synchronization and broadcast. */
   readonly zab: PhaseMessages;
   readonly signs: Symbols;
 }
 
-/** What a round is told with. */
+/** The context needed to render the table of one round. */
 export type RoundContext = SectionContext & ReceivedVoteContext;
 
-/** The first round: everybody's vote for itself, with nothing received yet. */
+/** Builds the table for the first round, in which each server votes for itself and has received nothing yet. */
 export function buildInitialVotesTable(round: Round, context: SectionContext): Table {
   const { columns } = context.messages;
   return {
@@ -36,7 +36,10 @@ export function buildInitialVotesTable(round: Round, context: SectionContext): T
   };
 }
 
-/** A round in which votes arrive: what was held, what was received, what is held now, and who supports it. */
+/**
+ * Builds the table for a later round: each server's previous vote, the votes that it received, its new vote and its
+ * tally.
+ */
 export function buildVotesTable(round: Round, context: RoundContext): Table {
   const { columns } = context.messages;
   return {
@@ -53,7 +56,7 @@ export function buildVotesTable(round: Round, context: RoundContext): Table {
   };
 }
 
-/** The same for a large ensemble: servers that did the same share a row. */
+/** Builds the table of a round for a large ensemble. Servers with identical cells share a row. */
 export function buildCondensedTable(round: Round, context: SectionContext): Table {
   const { columns } = context.messages;
   const groups = new Map<string, { rows: Row[]; cells: Cell[] }>();
@@ -96,7 +99,7 @@ function voteOrNothing(vote: Vote | null, { notation, messages }: SectionContext
   return vote ? formatRoundVote(vote, notation, messages.noVote) : "";
 }
 
-/** Whether the server votes for another than before the round. */
+/** Checks whether the server votes for a different leader than before the round. */
 export function hasChangedVote(row: Row): boolean {
   return row.cast !== undefined && row.held !== null && row.cast.vote.leader !== row.held.leader;
 }
@@ -106,7 +109,7 @@ function holdsCell(row: Row, context: SectionContext): Cell {
   return hasChangedVote(row) ? [{ text: `*${text}`, tone: "changed" }] : line(text && ` ${text}`);
 }
 
-/** Whether the answers of servers that have a leader took the place of their votes: none is left to count. */
+/** Checks whether a server's tally is empty because replies from servers that have a leader replaced their votes. */
 function isAnswered({ tally, heard }: Row): boolean {
   return tally?.supporters.length === 0 && heard.some(({ event }) => event.state !== "LOOKING");
 }
@@ -115,7 +118,7 @@ function tallyCell(tally: TallyEvent | undefined, context: SectionContext): Cell
   return amountCell(tally, tally ? serverCell(tally.supporters) : "", context);
 }
 
-/** `3 of 5 ✔ quorum: S1,S2,S4`, or as much of it as fits. */
+/** Builds a tally cell such as `3 of 5 ✔ quorum: S1,S2,S4`, with a shorter form for narrow tables. */
 function amountCell(tally: TallyEvent | undefined, who: string, { cluster, messages, signs }: SectionContext): Cell {
   if (!tally) return line("");
   const amount = messages.amount(supportOf(cluster, tally.supporters));

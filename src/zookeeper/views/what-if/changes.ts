@@ -3,13 +3,13 @@ import type { ChangeText } from "../../locales/en/what-if.ts";
 import type { ChangeFact, StartOrder } from "../../what-if/facts.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 
-/** A change with its values as they are written; `sid` is the server that is spoken of, whose number need not be said. */
+/** Formats the values of a change. `sid` is the server that the sentence is about, which need not be named again. */
 export function describeChange(change: ChangeFact, sid: number | undefined): ChangeText {
   const other = change.field === "start" || change.sid === sid ? undefined : change.sid;
   return { field: change.field, other, value: formatChangedValue(change), was: wasText(change) };
 }
 
-/** The value that a change sets. */
+/** Formats the new value that a change sets. */
 export function formatChangedValue(change: ChangeFact): string {
   switch (change.field) {
     case "start":
@@ -24,7 +24,7 @@ export function formatChangedValue(change: ChangeFact): string {
   }
 }
 
-/** What it was before; null where it had none. */
+/** Formats the value before a change. Returns null if there was none. */
 function wasText(change: ChangeFact): string | null {
   switch (change.field) {
     case "start":
@@ -43,7 +43,7 @@ function splitOf({ value, was }: Extract<ChangeFact, { field: "zxid" }>): { spli
   return { split: epochOf(value) > 0 || epochOf(was) > 0 };
 }
 
-/** "1, 2, 3+5, 4" */
+/** Formats a start order such as "1, 2, 3+5, 4", in which servers joined by "+" start together. */
 function orderText(order: StartOrder): string {
   return order.map((sids) => sids.join("+")).join(", ");
 }

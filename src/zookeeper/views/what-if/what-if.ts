@@ -15,7 +15,7 @@ import { formatComparison } from "../explain-full/context.ts";
 import { describeTransactionFates } from "../explain-full/transactions.ts";
 import type { WhyNotMessages } from "./why-not.ts";
 
-/** Two outcomes side by side, and where they part. */
+/** Renders the outcomes of the original and the changed run side by side, and the point where they first differ. */
 export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   const { before, after, text, parting } = whatIf;
   const { outcome, columns } = words.whatIf;
@@ -37,7 +37,7 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   ];
 }
 
-/** Where the same leads, or nobody does, what else has changed: that is what was asked for. */
+/** Describes the other differences between two runs that have the same leader, or both have none. */
 function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNotMessages): string[] {
   if (finalLeaderOf(before.explanation) !== finalLeaderOf(after.explanation)) return [];
   const { differences } = words.whatIf;
@@ -69,7 +69,7 @@ interface StateChange {
   readonly was: ServerState;
 }
 
-/** Servers that end as something else, those alike together. */
+/** Returns the servers whose final state differs between the two runs, grouped by the pair of states. */
 function stateChanges({ result: before }: ExplainedRun, { result: after }: ExplainedRun): StateChange[] {
   const were = new Map(before.servers.map(({ sid, state }) => [sid, state]));
   const changed = after.servers.flatMap(({ sid, state: is }) => {
@@ -83,14 +83,14 @@ function stateChanges({ result: before }: ExplainedRun, { result: after }: Expla
 }
 
 const none = "-";
-/** A longer text would make the table wider than 80 columns. */
+/** The maximum length of the changes in a column heading. A longer one would make the table wider than 80 columns. */
 const longestHead = 30;
 
 function rowOf(name: string, here: string, there: string): Cell[] {
   return [[{ text: name }], [{ text: here }], [{ text: there, ...(here !== there && { tone: "changed" as const }) }]];
 }
 
-/** What a scenario came to, by the names of the rows. */
+/** Returns the table cells for one run, keyed by row label. */
 function columnOf({ explanation, result }: ExplainedRun, words: WhyNotMessages): Map<string, string> {
   const { rows } = words.whatIf;
   const { answer } = explanation;
@@ -120,7 +120,7 @@ function byText({ answer }: Explanation, { tables, whatIf }: WhyNotMessages): st
   }
 }
 
-/** The votes of the leader, or, where there is none, of the vote that has most. */
+/** Formats the leader's votes or, if there is no leader, the votes of the candidate with the most support. */
 function votesText(answer: Explanation["answer"], { tables }: WhyNotMessages): string {
   if (answer.kind === "elected") {
     const { voters, voted } = findWinnerSupporters(answer);
@@ -131,7 +131,7 @@ function votesText(answer: Explanation["answer"], { tables }: WhyNotMessages): s
   return tables.counted(tables.amount(found.support), serverCell(found.supporters));
 }
 
-/** From the moment the first server of that election began to look, to the leader's decision. */
+/** Formats the election's duration in ms, from the first server becoming LOOKING to the leader's decision. */
 function msText({ answer, parts }: Explanation): string {
   if (answer.kind !== "elected") return none;
   const part = parts.find(({ facts }) =>
@@ -141,7 +141,7 @@ function msText({ answer, parts }: Explanation): string {
   return part ? String(answer.t - Math.min(...began, answer.t)) : none;
 }
 
-/** A row a server; of a large ensemble a row a state. */
+/** Returns one row per server, or one row per state for a large ensemble. */
 function stateRows({ servers }: ExplainedRun["result"], { tables, whatIf }: WhyNotMessages): [string, string][] {
   if (servers.length <= condenseThreshold) return servers.map(({ sid, state }) => [whatIf.rows.server(sid), state]);
   const states = groupByState(new Map(servers.map(({ sid, state }) => [sid, state])));
@@ -176,7 +176,7 @@ function placeOf(
   return { step, afterMs: part && !part.step ? part.start : undefined, round: round ?? undefined };
 }
 
-/** @param other what was done on the other side */
+/** @param other what the same server did in the other run */
 function actionText(
   deed: ServerAction,
   other: ServerAction,

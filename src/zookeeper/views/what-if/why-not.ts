@@ -9,7 +9,7 @@ import { chooseVoteNotation, formatRoundVote } from "../common/notation.ts";
 import { describeAnswer, describeLoss } from "../explain-full/answer.ts";
 import { describeChange, formatChangedValue } from "./changes.ts";
 
-/** The texts that are needed: of tables, of explanations, and of changed scenarios. */
+/** The message catalogues that the `--why-not` and `--what-if` views need. */
 export interface WhyNotMessages {
   readonly tables: TableMessages;
   readonly explain: ExplainMessages;
@@ -17,9 +17,9 @@ export interface WhyNotMessages {
 }
 
 /**
- * Why one server did not win, and the smallest change with which it would have.
+ * Renders why a server did not win, and the smallest change that would have made it win.
  *
- * @param command the command that runs a scenario with changes, as `--what-if` takes them
+ * @param command builds the command line that reruns the scenario with the given `--what-if` changes
  */
 export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => string, words: WhyNotMessages): Block[] {
   const { sid, before, loss, smallest } = whyNot;
@@ -46,7 +46,7 @@ export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => strin
   ];
 }
 
-/** What it would have voted at first, had it voted; undefined where logs do not tell what it had. */
+/** Returns the initial vote that a server would have cast. Returns undefined if the logs do not show its zxid. */
 function configuredVote({ servers }: Explanation, sid: number): Vote | undefined {
   const server = servers.find((other) => other.sid === sid);
   if (server?.inferred?.includes("zxid")) return undefined;
