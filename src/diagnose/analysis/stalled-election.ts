@@ -88,9 +88,11 @@ function hasQuorum({ support }: NoQuorum): boolean {
   return support.have >= support.need;
 }
 
-/** Returns whether the log begins with the server's start, and ends before all servers can be expected to be up. */
-function isNewlyStarted({ start, until, length = Number.POSITIVE_INFINITY }: ServerLog): boolean {
-  return until - (start?.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
+/** Returns whether a log ends so soon after the server's start that the other servers may not be up yet. */
+function isNewlyStarted({ start, until, round, heard, length = Number.POSITIVE_INFINITY }: ServerLog): boolean {
+  // If the start is cut off, the round still shows that this is the first election of the process.
+  if (!start) return (round ?? Math.max(...Array.from(heard.values(), (peer) => peer.round))) === 1;
+  return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
 }
 
 /** Returns whether servers that have only just started would complete the quorum. */

@@ -211,6 +211,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const current = lastLogs(facts.logs).filter(({ sid }) => isKnownSid(sid));
   const leading = current
     .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
+    .filter((log) => !isDeposed(log, current))
     .sort((a, b) => b.until - a.until)[0];
   // A log that ends before this time is about an earlier leader. Clocks may differ.
   const sinceMs = (leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
@@ -224,9 +225,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
       (leading !== undefined || isMissed(sid, current)),
   );
   const byLeader = groupBy(
-    followers.filter(
-      ({ service }) => service.leader !== null && !current.some((log) => isNoLeader(log, service.leader)),
-    ),
+    followers.filter((one) => one.service.leader !== null && !current.some((log) => contradictsFollower(log, one))),
     ({ service }) => String(service.leader),
   );
   const largest = [...byLeader].sort((a, b) => b.length - a.length)[0] ?? [];
@@ -269,7 +268,9 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
       unlogged: away.filter((sid) => !missing.includes(sid)),
     };
   }
-  const missing = sidsOf(current).filter((sid) => sid !== led && !following.includes(sid) && members.has(sid));
+  const missing = sidsOf(current.filter((log) => !hasUnknownState(log, facts))).filter(
+    (sid) => sid !== led && !following.includes(sid) && members.has(sid),
+  );
   return {
     leader: isShown ? led : null,
     elected: isShown ? null : electedOf(current, facts),
@@ -310,9 +311,32 @@ function isMissed(sid: number, current: readonly ServerLog[]): boolean {
   );
 }
 
-/** Returns whether the supposed leader logs that it follows another server. */
-function isNoLeader({ sid, state }: ServerLog, leader: number | null): boolean {
-  return sid === leader && state === "FOLLOWING";
+/** Returns whether a follower's supposed leader logs that it follows another server, or that it has restarted since. */
+function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog, follower: ServerLog): boolean {
+  const startedMs = (isStarting ? until : start?.ms) ?? Number.NEGATIVE_INFINITY;
+  const hasRestarted = state !== "LEADING" && startedMs > follower.until;
+  return sid === follower.service.leader && (state === "FOLLOWING" || hasRestarted);
+}
+
+/**
+ * Returns whether a leader was replaced by a follower that timed out on it. A leader that was paused or cut off keeps
+ * its state until its next tick.
+ */
+export function isDeposed({ sid, foundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
+  return logs.some(({ service: { leaderSilent, terms }, start }) => {
+    const leftMs = (leaderSilent?.leader === sid && leaderSilent.last.ms) || Number.NEGATIVE_INFINITY;
+    // After a restart, the follower may have another server list and lead a second ensemble.
+    return leftMs > Math.max(foundMs, start?.ms ?? foundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
+  });
+}
+
+/** Returns whether a log starts after the server's last election, and nothing shows that the server has failed. */
+function hasUnknownState(
+  { sid, stream, state, start, isStarting, foundMs, longest }: ServerLog,
+  facts: Facts,
+): boolean {
+  const hasFailed = facts.lives.some((one) => one.stream === stream && one.ends.size > 0) || isServerGone(sid, facts);
+  return state === undefined && !start && !isStarting && !Number.isFinite(foundMs) && !longest && !hasFailed;
 }
 
 /** Returns whether the log ends under an earlier leader: the server never joined this one, or this one lost it then. */

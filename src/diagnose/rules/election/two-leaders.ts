@@ -10,6 +10,7 @@ import type { Rule } from "../../engine/rule.ts";
 import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { isDeposed } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";
 import { type FindingOf, ofKind } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";
@@ -69,7 +70,8 @@ interface Leading extends LeaderTerm {
 function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
   const leading = logs.flatMap((log): Leading[] => {
     const term = log.service.terms.at(-1);
-    return term && term.to === undefined && !log.exit && isKnownSid(log.sid) ? [{ ...term, log }] : [];
+    const leads = term && term.to === undefined && !log.exit && !isDeposed(log, logs);
+    return leads && isKnownSid(log.sid) ? [{ ...term, log }] : [];
   });
   const rivals = leading.filter((one) =>
     leading.some((other) => other.log.sid !== one.log.sid && overlaps(one, other) && overlaps(other, one)),

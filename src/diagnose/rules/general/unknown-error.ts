@@ -37,9 +37,9 @@ function findUnknownErrors(facts: Facts, { all, reported }: EarlierFindings): Fi
 const unrelatedErrors =
   /\b(?:clients?(?! port| certificate)|sessions?|session 0x|handshake|selection key|command|purging|[Ii]nterrupted|socket)\b|^Unexpected [Ee]xception:? ?$|^Failed connect to \//;
 
-/** Errors without consequences: about quotas, about closing resources, and about a single server line. */
+/** Errors without consequences: about quotas, about closing resources, about a single server line, and a leader's fallback to a snapshot. */
 const harmlessErrors =
-  /^Missing (?:node|stat|count|quota|limit)|^Failed to set parent cversion|^(?:Error|Exception) while closing|^Error closing|^Dumping request|^not all the |only one server specified/;
+  /^Missing (?:node|stat|count|quota|limit)|^Failed to set parent cversion|^(?:Error|Exception) while closing|^Error closing|^Dumping request|^not all the |^Unhandled scenario for peer|only one server specified/;
 
 /**
  * Errors that are harmless while a server serves: closed connections, stopping threads, JMX, and others that ZooKeeper
@@ -48,7 +48,7 @@ const harmlessErrors =
 const harmlessWhileServing: readonly RegExp[] = [
   /^Exception while (?:sending packets|connecting to quorum learner|submitting quorum connection)|^No queue of incoming messages/,
   /^Unable to (?:access socket|insert )|^Failed to send last message|^BufferUnderflowException|^(?:Got a short|Read only \d+ bytes)/,
-  /^(?:connectToLeader|initLimit) exceeded|^Failed connect to |^Unexpected (?:exception causing shutdown|interruption)|^Next packet was supposed|^Unhandled scenario for peer|^LearnerHandler is too far behind/,
+  /^(?:connectToLeader|initLimit) exceeded|^Failed connect to |^Unexpected (?:exception causing shutdown|interruption)|^Next packet was supposed|^LearnerHandler is too far behind/,
   /^Committed request not found|^Received an UPTODATE|^Attempting to start sending thread|^Oracle is not set|^Somehow session/,
   /^Error (?:sending data|serializing|cancelling)|^IO exception while sending|^IOException : |^FIXMSG|^channelRead\(\)/,
   /^Unexpected (?:null set for )?remote address|^Unexpected exception during unregister|^Problems while registering|dispose\(\) failed/,
@@ -66,7 +66,10 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
   // A standalone server serves without logging that it does.
   if (tallies.of("stand-alone").length > 0) return [];
   const last = logs.flatMap(({ sid, lastErrors, service }) => {
-    const first = service.isDone ? undefined : lastErrors.find(isUnknown);
+    // `cannot-follow` decides whether failed connections to a leader matter.
+    const isCounted = ({ said }: LastError) =>
+      service.failedFollows.size > 0 && said.text.startsWith("Failed connect to ");
+    const first = service.isDone ? undefined : lastErrors.find((error) => isUnknown(error) && !isCounted(error));
     return first ? [{ sid, ...first }] : [];
   });
   return groupBy(last, ({ said, reason }) => `${said.text} ${reason}`).map((group) => {

@@ -18,7 +18,7 @@ export const otherProtocolRule: Rule<"other-protocol"> = {
       when: (effect, cause) => hasOtherAddress(cause.sids, effect.sids, cause),
     },
     {
-      kind: "database",
+      anyOf: ["database", "aborted"],
       because: "The server read the bytes from its own disk.",
       when: (effect, cause) => includesAll(cause.sids, effect.sids),
     },

@@ -181,7 +181,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       // The user picked these lines. Closed connections do not count, because any leader that exits closes them.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
-    ...findOngoingAttempts(log),
+    ...findOngoingAttempts(log, logs),
   ]);
   const reported = failed.filter(
     ({ cause, reason, seen, isSure }) =>
@@ -269,12 +269,14 @@ function leaderAddress(cause: FollowCause, reason: string, tried: string): strin
 const openingMs = 2000;
 
 /** Covers a log that ends before the attempts do, as pasted logs often do. */
-function findOngoingAttempts(log: ServerLog) {
+function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const { refused, leader, isDone } = log.service;
   if (!refused || refused.count < 2) return [];
   const triedMs = (refused.last.ms ?? 0) - (refused.first.ms ?? 0);
   const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isDone && triedMs >= openingMs;
-  if (!isFragment(log) && !(isTrying && log.until - (refused.last.ms ?? 0) < partitionWindowMs)) return [];
+  // Next to long logs, a short one is not a selection of the lines that worried the user.
+  const isChosen = isFragment(log) && (triedMs >= openingMs || logs.every(isFragment));
+  if (!isChosen && !(isTrying && log.until - (refused.last.ms ?? 0) < partitionWindowMs)) return [];
   const { reason, address } = refused;
   const cause = classifyFollowError(reason || "refused");
   const leaders = new Set<number>();

@@ -22,6 +22,8 @@ function findUnfinishedStarts(facts: Facts, reported: ReadonlySet<number>): Find
   const current = lastLogs(facts.logs);
   // If no log gets further, they were all cut at that point.
   if (current.every(({ state, exit }) => state === undefined && !exit)) return [];
+  // If no log covers that long by its own clock, the difference may be one between clocks.
+  if (current.every(({ first, until }) => until - (first.ms ?? until) < goesOnMs)) return [];
   // Logs of equal length were all cut to a number of lines.
   const [length, ...lengths] = new Set(current.map((log) => log.length));
   if (current.length > 1 && length !== undefined && lengths.length === 0) return [];
