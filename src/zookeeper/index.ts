@@ -4,7 +4,10 @@ import { createMeasuredRuns } from "./service/measured-runs.ts";
 import { createTracePrinter } from "./service/tables.ts";
 import { simulate } from "./simulation/simulate.ts";
 
-/** ZooKeeper's own: FastLeaderElection, and Zab after it. What only some commands need is loaded for them. */
+/**
+ * The service for ZooKeeper's own protocol: FastLeaderElection followed by Zab. Code that only some commands need is
+ * loaded on demand.
+ */
 export const zookeeper: ProtocolService = {
   name: "zookeeper",
   questions: ["rounds", "phases", "server", "round", "why-not", "what-if"],

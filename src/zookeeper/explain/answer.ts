@@ -8,7 +8,7 @@ import { findFinalLeader, isFollowedByQuorum, mayHaveQuorum } from "../timeline/
 import { endsMidElection } from "../timeline/unfinished-election.ts";
 import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 
-/** Who leads in the end, and by what; or why nobody does. */
+/** Determines which server leads at the end of the trace and why, or why no server does. */
 export function buildAnswer(ledger: ElectionTracker): Answer {
   const { header, result } = ledger;
   const leader = findFinalLeader(ledger);
@@ -25,7 +25,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
       : { kind: "unseen", leader, events: resultLines };
   }
   const { event, line } = won.decide;
-  // Logs without votes.
+  // The logs contain the decision, but no votes.
   if (event.supporters.length === 0) return { kind: "unseen", leader, events: [line, ...resultLines] };
   const events = [line, ...resultLines];
   const returned = won.returned ?? (event.via === "joined" ? won.decide : undefined);
@@ -47,7 +47,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     by: settledBy(
       field,
       event.supporters.filter((sid) => {
-        // Who was counted, and holds another vote by now, is in the trace, though not in the field.
+        // Skip a supporter that was counted but has since changed its vote: it is in the trace, but not in the field.
         const movedOn = !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
         return !movedOn && servers.some((server) => server.sid === sid && canWin(server));
       }),
@@ -58,12 +58,12 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
   };
 }
 
-/** A server that may lead and may be voted for. */
+/** Checks whether a server can be elected, which means that it is a participant and its weight is not 0. */
 export function canWin({ role, weight }: TraceServer): boolean {
   return role === "participant" && weight !== 0;
 }
 
-/** Whether it led when the trace began, and nobody was elected since. */
+/** Checks whether a server was already the leader when the trace began, with no election since. */
 function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker): boolean {
   const { servers, leader: first } = header.cluster;
   if (leader !== first) return false;
@@ -71,7 +71,7 @@ function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker
   return !hasElected && !servers.some(({ sid, inferred = [] }) => sid === leader && inferred.includes("state"));
 }
 
-/** The initial votes of all who came to hold the winner's vote. */
+/** Compares the initial votes of all servers that ended up with the winner's vote. */
 function fieldOf({ decide, standings }: WonElection, servers: readonly TraceServer[]): Field {
   const { vote, leader, electionEpoch } = decide.event;
   const able = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
@@ -79,7 +79,7 @@ function fieldOf({ decide, standings }: WonElection, servers: readonly TraceServ
     if (sid === leader) return vote;
     if (sameVote(holds?.event.vote ?? null, vote)) return own;
     if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
-    // It may have given up waiting for that leader already, and look anew.
+    // The server may already have stopped waiting for that leader and started a new election.
     const held = before?.vote?.event;
     return held && sameVote(held.vote, vote) && held.electionEpoch === electionEpoch ? ownVote(before.initial) : null;
   };
@@ -103,7 +103,10 @@ function highest<T>(items: readonly T[], number: (item: T) => bigint): T[] {
   return items.filter((item) => number(item) === most);
 }
 
-/** The number that told the winner from the last of the others. */
+/**
+ * Returns the vote field that separated the winner from its closest rival, or null if a supporter's initial vote is
+ * unknown.
+ */
 function settledBy({ sids, highestEpoch, highestZxid }: Field, supporters: readonly number[]) {
   if (!supporters.every((sid) => sids.includes(sid))) return null;
   if (sids.length < 2) return "only";
@@ -119,7 +122,7 @@ function noneOf(ledger: ElectionTracker): Answer {
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
   const best = findBestSupportedVote(ledger);
   const groups = groupSupportOf(header.cluster, up);
-  // Whom servers of a log follow, where it has no election, it may not say.
+  // If logs contain no election, they may not show which leader the servers follow.
   const follows = [...standings.values()].some(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
   const all = [...standings.values()];
   const votes = all.flatMap(({ vote }) => vote?.event.t ?? []);
@@ -149,7 +152,7 @@ function noneOf(ledger: ElectionTracker): Answer {
   };
 }
 
-/** Of the votes that LOOKING servers propose, the one with the most supporters; of several such, the best one. */
+/** Returns the vote with the most supporters among the LOOKING servers. On a tie, it returns the better vote. */
 export function findBestSupportedVote({ standings }: ElectionTracker) {
   let best: { vote: Vote; supporters: readonly number[]; line: number } | null = null;
   for (const { state, tally } of standings.values()) {

@@ -12,8 +12,8 @@ import { EventIndex } from "./trackers/event-index.ts";
 import { TransactionTracker } from "./trackers/transaction-tracker.ts";
 
 /**
- * Turns a trace, event by event, into everything there is to say about it. From the trace alone: a simulated election
- * and a real one are explained alike.
+ * Builds the full explanation of a trace, event by event. It reads only the trace, so simulated and real elections are
+ * explained in the same way.
  */
 export class Explainer {
   readonly #header: Header;
@@ -23,7 +23,7 @@ export class Explainer {
   readonly #account: TransactionTracker;
   readonly #condenses: boolean;
 
-  /** @param condenses whether single notifications of a large ensemble are left out */
+  /** @param condenses whether to leave out individual notifications if the ensemble is large */
   constructor(header: Header, { condenses }: { readonly condenses: boolean }) {
     const { servers, leader = null } = header.cluster;
     this.#header = header;
@@ -34,9 +34,9 @@ export class Explainer {
     this.#notes = new EventIndex(initialServerStates(header.cluster), leader, this.#condenses);
   }
 
-  /** @param line its place in the trace; the header is line 1 */
+  /** @param line the event's line in the trace; the header is line 1 */
   add(event: TraceEvent, line: number): void {
-    // What another process heard is not what this server did.
+    // A claimed notification was received by another process with the same sid.
     if (event.type === "receive" && event.claimed) return;
     this.#notes.add(event, line);
     this.#conclusion.add(event, line);
@@ -45,8 +45,8 @@ export class Explainer {
   }
 
   /**
-   * @param result the last line; undefined when the trace is cut short
-   * @param line the line of the result, or the last one that could be read
+   * @param result undefined if the trace is truncated
+   * @param line the line of the result, or the last line that could be read
    */
   finish(result: ResultEvent | undefined, line: number): Explanation {
     const { answer, others, unknown, expect } = this.#conclusion.finish(result, line);
@@ -79,7 +79,7 @@ export class Explainer {
   }
 }
 
-/** The answer alone: keeps nothing of the events that go by, so that a trace of any length can be told. */
+/** Builds only the answer of an explanation. It does not store the events, so it can handle a trace of any length. */
 export class BriefExplainer {
   readonly #ledger: ElectionTracker;
 

@@ -9,40 +9,41 @@ import type {
   VoteChangedFact,
 } from "../facts/explanation.ts";
 
-/** A server cast a vote. */
+/** A fact in which a server casts a vote. */
 export type CastFact = InitialVoteFact | VoteChangedFact | ElectionJoinedFact;
 
-/** What one server did where two explanations part. */
+/** What one server did at the point where two runs first differ. */
 export type ServerAction =
-  /** It cast this vote. */
+  /** The server cast this vote. */
   | { readonly kind: "voted"; readonly fact: CastFact }
-  /** It settled on a leader. */
+  /** The server chose a leader. */
   | { readonly kind: "settled"; readonly fact: DecidedFact | JoinedFact }
-  /** It did nothing more; `vote` is whom it had voted for, null when it had cast no vote. */
+  /** The server took no further action. `vote` is the server that it had voted for, or null if it had not voted. */
   | { readonly kind: "nothing"; readonly vote: number | null; readonly down: boolean };
 
-/** The first place where one explanation tells something else than another. */
+/** The first point at which two runs differ. */
 export type FirstDivergence =
   | {
       readonly kind: "server";
-      /** Number of the part, in each; null where there is no such part. */
+      /** The number of the part in each run; null if that run has no such part. */
       readonly parts: readonly [number | null, number | null];
-      /** Round of the vote that differs; null when the votes are the same and the decisions differ. */
+      /** The round of the differing vote; null if the votes are the same but the decisions differ. */
       readonly round: number | null;
       readonly sid: number;
       readonly deeds: readonly [ServerAction, ServerAction];
     }
-  /** Every server did the same, and yet another leads, or nobody does. */
+  /** All servers acted the same way, but the runs end with different leaders, or only one has a leader. */
   | { readonly kind: "leader"; readonly leaders: readonly [number | null, number | null] };
 
-/** Who leads in the end; null when nobody does. */
+/** Returns the leader at the end of the run, or null if there is none. */
 export function finalLeaderOf({ answer }: Explanation): number | null {
   return answer.kind === "none" ? null : answer.leader;
 }
 
 /**
- * Where two explanations part, in time and then in sid order: the first vote for another leader, or the first other
- * decision. Where there is neither, the first vote that another rule decided, else the first with other numbers.
+ * Finds where two runs first differ, ordered by time and then by sid. It looks for a vote or a decision for a different
+ * leader. If there is none, it looks for a vote decided by a different rule, and then for a vote with different
+ * numbers.
  */
 export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
   const votes = [castsOf(observersOf(one)), castsOf(observersOf(other))] as const;
@@ -68,11 +69,11 @@ function observersOf({ servers }: Explanation): ReadonlySet<number> {
 
 interface Pair {
   readonly parts: readonly [Part | undefined, Part | undefined];
-  /** Who is down on each side when they end. */
+  /** For each run, the servers that are down when its part ends. */
   readonly down: readonly [readonly number[], readonly number[]];
 }
 
-/** Parts that tell of the same step, in order; one that only one side has stands alone. */
+/** Pairs the parts of two runs that describe the same step. A part without a counterpart is paired with undefined. */
 function pairsOf(ones: readonly Part[], others: readonly Part[]): Pair[] {
   const pairs: Pair[] = [];
   let [a, b] = [0, 0];
@@ -91,7 +92,7 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
   return (part ?? before)?.down ?? [];
 }
 
-/** Which of two unlike parts has no counterpart: the one after which the other side's comes. */
+/** Given two parts that do not match, returns which run has the extra part. It looks one part ahead in each run. */
 function standsAlone(
   [one, nextOne]: readonly Part[],
   [other, nextOther]: readonly Part[],
@@ -102,7 +103,7 @@ function standsAlone(
   return isOne ? "one" : "other";
 }
 
-/** Whether two parts begin with a step of one kind which names a server, or none, in common. */
+/** Checks whether two parts start with the same kind of step. Steps that list servers must also share a server. */
 function isSame(one: Part, other: Part): boolean {
   if (!one.step || !other.step) return one.step === other.step;
   const [kind = "", value] = Object.entries(one.step.action)[0] ?? [];
@@ -112,7 +113,7 @@ function isSame(one: Part, other: Part): boolean {
   return kind === "partition" || value.some((sid) => against.includes(sid));
 }
 
-/** Something that a server did, and for whom. */
+/** A vote or decision by a server, with the leader that it chose. */
 interface Act {
   readonly t: number;
   readonly round: number | null;
@@ -120,12 +121,12 @@ interface Act {
   readonly deed: ServerAction;
 }
 
-/** In what two acts are compared. */
+/** Extracts the value by which two actions are compared. */
 type Aspect = (act: Act) => string | number | null;
 
 const forWhom: Aspect = ({ leader }) => leader;
 
-/** What decided a vote for another than before. */
+/** Returns the rule that made a server change its vote, or null for any other action. */
 const ruleOf: Aspect = ({ deed }) =>
   deed.kind === "voted" && deed.fact.kind !== "initial-vote" ? (deed.fact.comparison?.rule ?? null) : null;
 
@@ -138,13 +139,13 @@ const numbersOf: Aspect = ({ deed }) => {
 type Acts = ReadonlyMap<number, readonly Act[]>;
 type ActsOf = (part: Part) => Acts;
 
-/** Each server's votes in a part; of those in one round only the last, which it held when the round was over. */
+/** Returns a function that lists each server's votes in a part. It keeps only the last vote of each round. */
 function castsOf(observers: ReadonlySet<number>): ActsOf {
   return ({ facts }) => {
     const acts = new Map<number, Act[]>();
     for (const fact of facts) {
       if (fact.kind !== "initial-vote" && fact.kind !== "vote-changed" && fact.kind !== "election-joined") continue;
-      // What an observer proposes is no vote.
+      // An observer's proposal does not count as a vote.
       if (fact.vote?.leader == null || observers.has(fact.sid)) continue;
       const { sid, t, round, vote } = fact;
       const list = acts.get(sid) ?? [];
@@ -155,7 +156,7 @@ function castsOf(observers: ReadonlySet<number>): ActsOf {
   };
 }
 
-/** What each server settled on in a part. */
+/** Lists each server's decisions in a part. */
 function settledOf({ facts }: Part): Acts {
   const acts = new Map<number, Act[]>();
   for (const fact of facts) {
@@ -167,11 +168,11 @@ function settledOf({ facts }: Part): Acts {
 }
 
 /**
- * The first of the things done in a pair of parts that was done otherwise, or not at all, on the other side.
+ * Finds the earliest action in a pair of parts that is different or missing in the other run.
  *
- * @param actsOf the things that are compared, for each side
- * @param votes what they had voted, for who did nothing more
- * @param aspect in what they are compared
+ * @param actsOf lists the actions to compare, for each run
+ * @param votes lists each run's votes, used to describe a server that took no action
+ * @param aspect extracts the value to compare
  */
 function divergenceIn(
   pair: Pair,
@@ -189,7 +190,7 @@ function divergenceIn(
   }
   if (!first) return undefined;
   const { sid, act, acts } = first;
-  // What a server did only in a later round, it had not done yet.
+  // An action from a later round had not happened yet at this point.
   const deed = (side: 0 | 1): ServerAction => {
     const own = acts[side];
     return own && own.round === act.round ? own.deed : nothing(sid, act.t, pair, side, votes[side]);
@@ -219,7 +220,7 @@ function earlier(one: Act | undefined, other: Act | undefined): Act | undefined 
   return (other.round ?? 0) < (one.round ?? 0) ? other : one;
 }
 
-/** What a server did that did nothing more on a side when something was done on the other. */
+/** Describes a server that took no action in one run at time `t`, when it acted in the other run. */
 function nothing(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
   const part = parts[side];
   const cast =

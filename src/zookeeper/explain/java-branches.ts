@@ -1,6 +1,6 @@
 import type { Fact } from "../facts/explanation.ts";
 
-/** What one turn of the loop in FastLeaderElection.lookForLeader can do, in the order in which it stands there. */
+/** The branches of the loop in FastLeaderElection.lookForLeader, in source order. */
 export const javaBranches = [
   "begin",
   "timeout",
@@ -31,7 +31,7 @@ const branchOf: Partial<Record<Fact["kind"], JavaBranch>> = {
   joined: "report",
 };
 
-/** Which of them ran, and at whom, in the order of the source. */
+/** Returns the branches of lookForLeader that ran, in source order, each with the servers that ran it. */
 export function findExecutedBranches(
   facts: readonly Fact[],
 ): { readonly branch: JavaBranch; readonly sids: readonly number[] }[] {

@@ -2,11 +2,11 @@ import type { Support } from "../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { Fact } from "../facts/explanation.ts";
 
-/** Stands for the class that says whether a set of servers is a quorum. */
+/** A placeholder that is replaced by the quorum check of the ensemble's own verifier class. */
 const verifier = "QuorumVerifier.containsQuorum";
 const verifiers = { votes: "QuorumMaj.containsQuorum", groups: "QuorumHierarchical.containsQuorum" };
 
-/** What makes a server leave its leader, or its leadership: that comes before it looks for another. */
+/** For each reason to become LOOKING, the Java methods in which a server first stops following or leading. */
 const leaving: Partial<Record<StateReason, readonly string[]>> = {
   "leader-lost": ["Learner.readPacket", "Follower.followLeader"],
   "leader-silent": ["Learner.readPacket", "Follower.followLeader"],
@@ -18,9 +18,9 @@ const leaving: Partial<Record<StateReason, readonly string[]>> = {
 };
 
 /**
- * The classes and methods of ZooKeeper 3.8 that do what a fact tells, in the order in which they do it.
+ * Returns the ZooKeeper 3.8 methods that carry out a fact, in execution order.
  *
- * @param unit in which this ensemble counts quorums
+ * @param unit whether this ensemble counts quorums in votes or in groups
  */
 export function javaReferencesOf(fact: Fact, unit: Support["unit"]): string[] {
   const methods = [...before(fact), ...methodsOf[fact.kind]];
@@ -39,7 +39,7 @@ function before(fact: Fact): readonly string[] {
 }
 
 const methodsOf: Record<Fact["kind"], readonly string[]> = {
-  // Of a crash the others notice this first: it only ends their election connection.
+  // The other servers first notice a crash here, when their election connection closes.
   crashed: ["QuorumCnxManager.RecvWorker.run"],
   looking: ["QuorumPeer.run", "FastLeaderElection.lookForLeader"],
   "still-looking": ["FastLeaderElection.lookForLeader"],

@@ -7,11 +7,11 @@ import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 import { findBestSupportedVote } from "./answer.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 
-/** For every configured server but the leader, the first criterion on which it lost. */
+/** Returns, for each configured server except the leader, the first criterion on which it lost. */
 export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
   const leader = answer.kind === "none" ? undefined : answer.leader;
   const won = leader === undefined ? undefined : ledger.electionOf(leader);
-  // Whoever was removed since was a member then.
+  // Use the members at the time of the election, including any that were removed later.
   const { servers } = won?.cluster ?? ledger.header.cluster;
   const others = servers.filter(({ sid }) => sid !== leader);
   return others
@@ -26,15 +26,21 @@ export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
     .sort((a, b) => a.sid - b.sid);
 }
 
-/** Whether a server of a log looks for a leader in the end: whoever asks why it does not lead sees it up. */
+/**
+ * Checks whether a server is LOOKING at the end of the logs. The user then sees it running, so it should not be called
+ * down.
+ */
 function isBack({ sid }: TraceServer, { header, standings }: ElectionTracker): boolean {
   return header.source === "log" && standings.get(sid)?.state === "LOOKING";
 }
 
-/** A loss without its criterion: whose vote is held against which. */
+/** A loss without its criterion: only the two votes that are compared. */
 type Against = Omit<Loss, "criterion">;
 
-/** What is the same for all: a server that was down or may not win has lost by that, whatever its vote. */
+/**
+ * Returns the loss of a server that could not win with any vote: a non-member, an observer, or a server that is down or
+ * has weight 0.
+ */
 function unfit(
   { role, weight, member }: TraceServer,
   standing: VoteTracker | undefined,
@@ -48,7 +54,7 @@ function unfit(
   return weight === 0 ? ({ ...against, criterion: "weight", events: [] } as const) : undefined;
 }
 
-/** Against the vote that was elected: by its numbers, or because it was not heard in time. */
+/** Explains why a server lost to the elected leader: its vote was worse, or did not arrive in time. */
 function lossTo(
   server: TraceServer,
   { decide, standings, later, reach }: WonElection,
@@ -59,9 +65,9 @@ function lossTo(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // Who had crashed by then was down, whatever it votes later; who started only afterwards came late.
+  // A server that had crashed counts as down, even if it votes later. One that first starts afterwards counts as late.
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isBack && later.has(sid));
-  // A vote of a search that ended in another election never stood against the winner's.
+  // A vote from a different election was never compared with the winner's vote.
   const { electionEpoch } = decide.event;
   const last = (decision ?? standing?.vote)?.event;
   const isOfIt = decision?.event.leader === leader || last?.electionEpoch === electionEpoch;
@@ -76,7 +82,7 @@ function lossTo(
   const isCompared =
     !cut || supporters.includes(sid) || wasHeard(sid, cut, initial?.line ?? 0, { leader, standings, reach });
   if (own && !isBetterVote(own, winner) && isCompared) return { ...against, criterion: lostBy(own, winner) };
-  // Who voted for the winner, or follows it, was heard, also where the trace does not show what it voted before.
+  // A server that voted for the winner or follows it was not cut off, even if the trace lacks its initial vote.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
     return { ...against, criterion: "unknown" };
   if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: ascending(...events, cut.line) };
@@ -102,13 +108,13 @@ function lostBy(own: Vote, winner: Vote): Criterion {
 
 interface Cut {
   readonly how: NonNullable<Loss["how"]>;
-  /** Where the trace says so. */
+  /** The trace line that shows the server being cut off. */
   readonly line: number;
 }
 
 /**
- * Whether a vote was held against others all the same: it was cast before its server was cut off, or reached somebody whom
- * the leader hears.
+ * Checks whether a cut-off server's vote was still compared with others: it was cast before the cut, or it reached a
+ * server that can reach the leader.
  */
 function wasHeard(
   sid: number,
@@ -117,7 +123,7 @@ function wasHeard(
   { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
 ): boolean {
   if (how === "loss" || cast < line) return true;
-  // Who followed another leader then, or led itself, votes only since.
+  // A server that was following or leading at the time has voted only since then.
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
     const isUp = other.state !== "DOWN" && !reach.paused.has(other.sid);
@@ -133,7 +139,7 @@ function isOnOneSide(groups: NetworkReach["groups"], a: number, b: number): bool
   return a === b || !groups || groups.some((group) => group.includes(a) && group.includes(b));
 }
 
-/** How a server that was up was kept from being heard by the leader; undefined when it was not. */
+/** Returns how a running server was prevented from reaching the leader, or undefined if it was not. */
 function cutOff(
   standing: VoteTracker,
   leader: number,
@@ -154,19 +160,20 @@ function cutOff(
   return lostTo === undefined ? undefined : { how: "loss", line: lost.get(lostTo) ?? 0 };
 }
 
-/** Nobody was elected in this trace, or nobody leads in the end. */
+/** Explains a server's loss if the trace shows no election of the final leader, or ends without a leader. */
 function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer: Answer): Loss {
   const { sid } = server;
   const standing = ledger.standings.get(sid);
   const best = answer.kind === "none" ? findBestSupportedVote(ledger) : null;
-  // In a log, who follows a leader still, though there is none, has not voted since it found that one.
+  // In logs, a server that still follows a vanished leader has not voted in this election.
   const isVoting = standing?.state === "LOOKING" || ledger.header.source !== "log";
   const own = (isVoting && standing?.own) || null;
   const winner = best?.vote ?? null;
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const against = { sid, own, winner, comparison: comparisonOf(own, winner), events: ascending(...lines) };
   const isLed = ledger.header.source === "log" && answer.kind !== "none";
-  // A log's part may end with what comes after the last server has found that leader.
+  // The selected part of the logs may continue after the last decision. A server that stops then was not down for the
+  // election.
   const hasGone = isLed && (standing?.changed?.line ?? 0) > ledger.lastDecision && ledger.lastDecision > 0;
   const unable = unfit(server, standing, standing?.state === "DOWN" && !hasGone, against);
   if (unable) return unable;
@@ -177,14 +184,17 @@ function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer:
   if (answer.kind !== "none") return { ...against, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...against, criterion: "short" };
   const cut = standing && cutOff(standing, winner.leader ?? sid, best?.supporters ?? [], ledger.reach);
-  // Across a split network nothing was compared.
+  // Votes were never compared across a partition or a cut link.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...against, criterion: lostBy(own, winner) };
   if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: ascending(...lines, cut.line) };
   return { ...against, criterion: own ? "short" : "unknown" };
 }
 
-/** A server that looked, and found a leader whose election no log has: its vote against the one that is reported to it. */
+/**
+ * Explains the loss of a server that joined a leader whose election is not in the logs. Its vote is compared with the
+ * vote that the other servers reported.
+ */
 function joinedLate(standing: VoteTracker | undefined, leader: number): Loss | undefined {
   const { sid, own, initial, decision } = standing ?? {};
   if (sid === undefined || !own || !initial || decision?.event.via !== "joined") return undefined;
@@ -195,7 +205,7 @@ function joinedLate(standing: VoteTracker | undefined, leader: number): Loss | u
   return { ...against, criterion: "late", began: initial.event.t };
 }
 
-/** Lines in order; 0 stands for none. */
+/** Sorts and deduplicates line numbers. It drops 0, which means "no line". */
 function ascending(...lines: number[]): number[] {
   return [...new Set(lines)].filter((line) => line > 0).sort((a, b) => a - b);
 }

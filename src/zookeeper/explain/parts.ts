@@ -14,7 +14,7 @@ import type { EventIndex } from "./trackers/event-index.ts";
 import { countBeforeLine, lastBeforeLine } from "./trackers/search-by-line.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
 
-/** A whole trace: what its sections are made from. */
+/** The data about a whole trace that is needed to build each part of its explanation. */
 export interface PartContext {
   readonly header: Header;
   readonly notes: EventIndex;
@@ -25,7 +25,7 @@ export interface PartContext {
   readonly elections: ElectionTracker;
 }
 
-/** One section as facts: what started it, the rounds, the decisions, what came of it. */
+/** Converts one section of the round log into facts: its cause, its rounds, its decisions and their results. */
 export function buildPart(section: Section, index: number, whole: PartContext): Part {
   const header = { ...whole.header, cluster: section.cluster };
   const context = { ...whole, header };
@@ -60,7 +60,7 @@ export function buildPart(section: Section, index: number, whole: PartContext): 
   };
 }
 
-/** The line of the event with which a section begins. */
+/** Returns the trace line of a section's first event. */
 function beginOf({ step, looking }: Section, notes: EventIndex): number {
   const first = step ?? looking[0];
   return first ? notes.lineOf(first) : 0;
@@ -71,7 +71,7 @@ function startFacts(section: Section, begins: number, notes: EventIndex): Fact[]
     const { sid, t, from } = event;
     return { kind: "crashed", sid, t, from, events: [notes.lineOf(event)] };
   });
-  // What the step itself ends looks no more.
+  // Servers that the step itself stops are no longer LOOKING.
   const gone = new Set(section.crashed.filter(({ t }) => t === section.start).map(({ sid }) => sid));
   const still = section.stillLooking.filter(({ sid }) => !gone.has(sid));
   const stillLooking = still.map(({ sid, electionEpoch, vote }): Fact => {
@@ -113,13 +113,13 @@ function decisionFacts(section: Section, context: PartContext): Fact[] {
   });
 }
 
-/** What the chosen leader is: it may have crashed before it could lead. */
+/** Returns the state of the leader that a server chose. That leader may have crashed before it could lead. */
 function leaderState(event: DecideEvent, section: Section, { notes, seen, elections }: PartContext): ServerState {
   const { leader, electionEpoch } = event;
   const decides = section.decisions.some(
     (other) => other.sid === leader && other.leader === leader && other.electionEpoch === electionEpoch,
   );
-  // Of a leader that the trace tells nothing of, nothing speaks against what others decided.
+  // If the trace does not show the leader, nothing contradicts the other servers' decision.
   const isUnknown = !seen.has(leader) || elections.isUnknownAt(leader, notes.lineOf(event));
   return decides || isUnknown ? "LEADING" : notes.leaderStateAt(event);
 }
@@ -139,7 +139,7 @@ function joinedFact(event: DecideEvent, { header, notes }: PartContext): JoinedF
   };
 }
 
-/** Epochs that began, and what was written. */
+/** Returns the facts about established epochs and committed writes. */
 function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
   const begun = section.phases.filter(({ phase }) => phase === "broadcast");
   const established = groupBy(begun, ({ detail }) => `${detail.leader} ${detail.epoch}`).flatMap((phases): Fact[] => {
@@ -147,7 +147,8 @@ function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
     const { leader, epoch } = detail;
     if (epoch === undefined) return [];
     const sids = sidsOf(phases);
-    // Without the leader among them these have only joined, unless nothing of the leader is in the trace.
+    // If the leader is not among these servers, they only joined an existing epoch, unless the trace has no events of
+    // the leader.
     if (!sids.includes(leader) && seen.has(leader)) return [];
     return [{ kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => notes.lineOf(phase)) }];
   });
@@ -158,7 +159,10 @@ function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
   return [...established, ...committed];
 }
 
-/** How far the votes came that are left without a leader, and whether anything could have come of them. */
+/**
+ * Returns the facts about servers that end a section without a leader: the support for each vote, and whether a quorum
+ * was possible.
+ */
 function shortFacts(
   { proposals, end, states }: Section,
   ends: number,
@@ -199,7 +203,7 @@ function shortFact(
   ];
 }
 
-/** Participants that are up, where they cannot be a quorum whatever they vote. */
+/** Returns a `too-few` fact if the running participants cannot form a quorum, however they vote. */
 function tooFew(states: ReadonlyMap<number, ServerState>, { cluster }: Header): Fact[] {
   const voters = cluster.servers.filter(({ role }) => role === "participant").map(({ sid }) => sid);
   const up = voters.filter((sid) => states.get(sid) !== "DOWN");

@@ -6,7 +6,10 @@ import type { Section } from "../rounds/model.ts";
 import { rangeOf } from "../rounds/zxid-set.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
 
-/** What a section has of discovery and synchronization: the new epoch, how learners are brought up to date, who serves. */
+/**
+ * Builds a section's discovery and synchronization facts: the new epoch, how each learner is synchronized, and the
+ * acknowledgements.
+ */
 export function buildPhaseFacts(
   section: Section,
   header: Header,
@@ -47,7 +50,7 @@ function synchronized(event: PhaseEvent, { epochs, phases }: Section, notes: Eve
   if (phase !== "synchronization" || sid === leader || mode === undefined) return [];
   const line = notes.lineOf(event);
   const wrote = epochs.find((other) => isOf(other, leader) && other.sid === sid && notes.lineOf(other) > line);
-  // A log shows only later what the snapshot that is read again has.
+  // Logs show only later, at the start of broadcast, which truncated writes the reloaded snapshot still contains.
   const serves = phases.find(
     (other) => other.sid === sid && other.phase === "broadcast" && notes.lineOf(other) > line && other.detail.inTree,
   );
@@ -90,7 +93,7 @@ function isOf({ leader, file }: EpochEvent, of: number): boolean {
   return leader === of && file === "currentEpoch";
 }
 
-/** What was proposed in a section and is not committed when it ends. */
+/** Builds the facts about writes that were proposed in a section and are still uncommitted at its end. */
 export function buildLoggedFacts({ batches, written }: Section, header: Header, notes: EventIndex): LoggedFact[] {
   return batches.flatMap(({ range, proposed, servers, committed }): LoggedFact[] => {
     if (!proposed || committed || !written.includes(proposed)) return [];

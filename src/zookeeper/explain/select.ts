@@ -1,16 +1,16 @@
 import type { Explanation, Fact, Part } from "../facts/explanation.ts";
 
-/** What of an explanation is asked for; all where it is not said. */
+/** Selects facts from an explanation. A field that is not set selects everything. */
 export interface FactFilter {
-  /** The story as these servers saw it. */
+  /** Only the facts about these servers. */
   readonly server?: readonly number[] | undefined;
-  /** Only these rounds, both included. */
+  /** Only the rounds in this inclusive range. */
   readonly round?: { readonly from: number; readonly to: number } | undefined;
-  /** Only this step, and the elections up to the next one; the first is 1. */
+  /** Only this step, with the elections before the next step. The first step is 1. */
   readonly step?: number | undefined;
 }
 
-/** The number of the step to which each part belongs; 0 before the first. */
+/** Returns the number of the step that each part belongs to, or 0 for a part before the first step. */
 export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
   let number = 0;
   return parts.map(({ step }) => {
@@ -19,7 +19,10 @@ export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
   });
 }
 
-/** The facts of some servers, of some rounds, or both; what is not of any server or round is left out with them. */
+/**
+ * Returns an explanation with only the selected facts. A server or round filter also drops facts that have no server or
+ * round.
+ */
 export function filterExplanation(whole: Explanation, choice: FactFilter): Explanation {
   const { server, round, step } = choice;
   const numbers = stepNumbers(whole.parts);
@@ -35,7 +38,7 @@ export function filterExplanation(whole: Explanation, choice: FactFilter): Expla
   };
 }
 
-/** Whether one of these servers is asked for. */
+/** Checks whether the filter selects at least one of these servers. */
 export function includesSelectedServer(sids: readonly number[], { server }: FactFilter): boolean {
   return server === undefined || server.some((sid) => sids.includes(sid));
 }
@@ -44,7 +47,7 @@ export function isInRounds(round: number | undefined, { round: asked }: FactFilt
   return asked === undefined || (round !== undefined && round >= asked.from && round <= asked.to);
 }
 
-/** Whether a fact is of a server that is asked for. */
+/** Checks whether a fact is about a server that the filter selects. */
 export function isAboutSelectedServer(fact: Fact, { server }: FactFilter): boolean {
   return server === undefined || server.some((sid) => isOf(fact, sid));
 }
@@ -57,7 +60,9 @@ function isOf(fact: Fact, server: number): boolean {
   return concerns.includes(fact.kind) && "sids" in fact && fact.sids.includes(server);
 }
 
-/** The round of the story that a fact belongs to; a decision belongs to none, its round is that of the vote. */
+/**
+ * Returns the round that a fact belongs to. A decision belongs to no round: its `round` field is the round of its vote.
+ */
 export function roundOf(fact: Fact): number | undefined {
   return "round" in fact && fact.kind !== "decided" ? fact.round : undefined;
 }

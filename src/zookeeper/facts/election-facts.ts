@@ -1,13 +1,16 @@
-/** The facts of a trace by their kind: what servers did, heard, decided, and lacked. */
+/** The types of the facts about an election: what servers did, received and decided, and why they lacked a quorum. */
 
 import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
 import type { PeerState, Reason, Rule, ServerState, StateReason, Vote } from "../../trace/format/events.ts";
 import type { OfServer, Proven } from "./evidence.ts";
 import type { ZabFact } from "./zab-facts.ts";
 
-/** Two votes held against each other: first the one that was received, then the one it was held against. */
+/**
+ * A comparison of two votes. Each pair has the value from the received vote first, then the value that it was compared
+ * with.
+ */
 export interface Comparison {
-  /** Which of the numbers decided. */
+  /** The rule that decided the comparison. */
   readonly rule: Rule;
   readonly peerEpoch: readonly [number, number];
   readonly zxid: readonly [bigint, bigint];
@@ -15,37 +18,37 @@ export interface Comparison {
   readonly sid: readonly [number, number];
 }
 
-/** A server began to look for a leader: what started the election. */
+/** A server became LOOKING, which starts an election. */
 export interface LookingFact extends OfServer {
   readonly kind: "looking";
   readonly t: number;
   readonly from: ServerState;
   readonly reason: StateReason;
-  /** The leader that it lost; null where it had none or the trace does not say which. */
+  /** The leader that the server lost; null if it had none, or if the trace does not show which. */
   readonly lost: number | null;
   readonly electionEpoch: number;
-  /** The reason in the words of a log, where the trace has no name for it. */
+  /** The reason as written in the log, if the trace format has no name for it. */
   readonly detail?: string;
 }
 
-/** It had no leader when this part began, and still looks for one. */
+/** The server was already LOOKING when this part began. */
 export interface StillLookingFact extends OfServer {
   readonly kind: "still-looking";
   readonly electionEpoch: number;
-  /** What it proposes. */
+  /** The server's current vote. */
   readonly vote: Vote | null;
 }
 
 export interface CrashedFact extends OfServer {
   readonly kind: "crashed";
   readonly t: number;
-  /** What it was. */
+  /** The server's state before the crash. */
   readonly from: ServerState;
 }
 
 interface InRound extends OfServer {
   readonly t: number;
-  /** The round of the tables that it stands in: see `rounds/model.ts`. */
+  /** The round in which the `--messages` tables show this fact. */
   readonly round: number;
 }
 
@@ -58,33 +61,36 @@ export interface InitialVoteFact extends InRound {
 /** A notification made the server change its vote. */
 export interface VoteChangedFact extends InRound {
   readonly kind: "vote-changed";
-  /** Who sent it; null where the trace does not show it. */
+  /** The sender of the notification; null if the trace does not show it. */
   readonly from: number | null;
-  /** Its new vote, and the one before. */
+  /** The server's new vote. `was` is its previous vote. */
   readonly vote: Vote;
   readonly was: Vote | null;
-  /** The new vote against the one before; undefined where it had none. */
+  /** The comparison of the new vote with the previous one; absent if there was no previous vote. */
   readonly comparison: Comparison | undefined;
 }
 
 /**
- * A notification of a newer election: the server moves to that election, forgets what it had counted, and takes the
- * better of the vote that came and its own initial one.
+ * The server received a vote from a newer election. It joins that election, discards the votes that it had counted, and
+ * adopts the better of the received vote and its own initial vote.
  */
 export interface ElectionJoinedFact extends InRound {
   readonly kind: "election-joined";
   readonly from: number;
-  /** The election that it is in now. */
+  /** The election epoch that the server joined. */
   readonly electionEpoch: number;
-  /** The vote that came. */
+  /** The received vote. */
   readonly received: Vote;
-  /** The vote that it cast; null where the trace does not show it. */
+  /** The vote that the server cast; null if the trace does not show it. */
   readonly vote: Vote | null;
-  /** The vote that came against its initial one; undefined where the trace does not say which that was. */
+  /**
+   * The comparison of the received vote with the server's initial vote; absent if the trace does not show the initial
+   * vote.
+   */
   readonly comparison: Comparison | undefined;
 }
 
-/** A vote that lost against the receiver's own. */
+/** A received vote lost against the receiver's own vote. */
 export interface VoteLostFact extends InRound {
   readonly kind: "vote-lost";
   readonly from: number;
@@ -93,47 +99,53 @@ export interface VoteLostFact extends InRound {
   readonly comparison: Comparison | undefined;
 }
 
-/** A vote equal to the receiver's own: counted, and nothing to compare. */
+/** A received vote was equal to the receiver's own vote, and was counted. */
 export interface AgreedFact extends InRound {
   readonly kind: "agreed";
   readonly from: number;
   readonly vote: Vote;
 }
 
-/** A vote of an older election: not counted, and answered with the receiver's own. */
+/** A vote from an older election was received and not counted. */
 export interface OlderElectionFact extends InRound {
   readonly kind: "older-election";
   readonly from: number;
   readonly vote: Vote;
-  /** The sender's election. */
+  /** The sender's election epoch. */
   readonly electionEpoch: number;
-  /** Whether it was answered with the receiver's own vote. */
+  /** Whether the receiver replied with its own vote. */
   readonly answered: boolean;
 }
 
-/** A notification that counts for nothing: an observer's, one of no voting member, or one without a known zxid. */
+/**
+ * A notification was not counted, because it came from an observer, involved a non-voting server, or had an unknown
+ * zxid.
+ */
 export interface NotCountedFact extends InRound {
   readonly kind: "not-counted";
   readonly from: number;
   readonly reason: "observer" | "member" | "zxid-unknown";
-  /** Whether it was answered (an observer is). */
+  /** Whether the receiver replied. It does so for an observer. */
   readonly answered: boolean;
 }
 
-/** A server that has decided says whom it follows, or that it leads. */
+/** A server that has decided reported which leader it follows, or that it is the leader. */
 export interface ReportedFact extends InRound {
   readonly kind: "reported";
   readonly from: number;
   readonly state: PeerState;
   readonly leader: number | null;
   readonly peerEpoch: number;
-  /** Whether with this report the receiver had enough to join. */
+  /** Whether this report completed the quorum that the receiver needed to join the leader. */
   readonly joined: boolean;
-  /** Why not yet: `quorum`, too few report that leader; `leader`, the leader itself has not; or as the trace has it. */
+  /**
+   * Why the receiver has not joined yet. `quorum`: too few servers report this leader. `leader`: the leader itself has
+   * not reported. Other values are copied from the trace.
+   */
   readonly reason: Reason;
 }
 
-/** Its tally of the vote it holds became a quorum. */
+/** The server counted a quorum for its current vote. */
 export interface QuorumReachedFact extends InRound {
   readonly kind: "quorum-reached";
   readonly vote: Vote;
@@ -141,65 +153,68 @@ export interface QuorumReachedFact extends InRound {
   readonly support: Support;
 }
 
-/** It had a quorum, but before finalizeWait was over a better vote came: what the wait is there for. */
+/** The server had a quorum, but a better vote arrived before finalizeWait ended. */
 export interface WaitBrokenFact extends InRound {
   readonly kind: "wait-broken";
-  /** Who sent it; null where the trace does not show it. */
+  /** The sender of the better vote; null if the trace does not show it. */
   readonly from: number | null;
-  /** The vote that had a quorum, and the better one. */
+  /** The vote that had a quorum. `better` is the vote that replaced it. */
   readonly vote: Vote;
   readonly better: Vote;
-  /** How long it had waited, in ms. */
+  /** How long the server had waited, in ms. */
   readonly waited: number;
 }
 
-/** It decided by a quorum of votes, after finalizeWait without a better one. */
+/** The server chose a leader because it had a quorum of votes, and no better vote arrived during finalizeWait. */
 export interface DecidedFact extends OfServer {
   readonly kind: "decided";
   readonly t: number;
   readonly electionEpoch: number;
-  /** Causal depth of the vote. */
+  /** The round in which the server cast the deciding vote. */
   readonly round: number;
   readonly leader: number;
   readonly vote: Vote;
-  /** Whom it had counted by then; others may vote so, too. */
+  /** The servers whose votes it had counted. Other servers may have cast the same vote. */
   readonly supporters: readonly number[];
   readonly support: Support;
-  /** finalizeWait: from the quorum (or the last vote heard since) to the decision, in ms; undefined if not shown. */
+  /**
+   * The time from the quorum, or from the last vote received after it, to the decision, in ms. Absent if the trace does
+   * not show it.
+   */
   readonly waited: number | undefined;
-  /** Whether the leader it decided on is there to lead, or was gone by then. */
+  /** The state of the chosen leader. It is LEADING unless that server was unable to lead by then. */
   readonly leaderState: ServerState;
 }
 
-/** It joined a leader that is established: enough servers reported it, the leader itself among them. */
+/** The server joined an established leader, after a quorum that includes the leader had reported it. */
 export interface JoinedFact extends OfServer {
   readonly kind: "joined";
   readonly t: number;
   readonly electionEpoch: number;
   readonly leader: number;
-  /** Who reported that leader. */
+  /** The servers that reported the leader. */
   readonly told: readonly number[];
-  /** Its own vote for itself, which decided nothing; null for an observer, or when the trace does not show it. */
+  /** The server's initial vote, which had no effect. It is null for an observer, or if the trace does not show it. */
   readonly own: Vote | null;
-  /** The vote with which the leader was elected; null where the trace does not show it. */
+  /** The vote with which the leader was elected; null if the trace does not show it. */
   readonly elected: Vote | null;
-  /** Whether its own vote would have won against that; undefined where one of them is unknown. */
+  /** Whether the server's initial vote would have beaten the leader's; absent if either vote is unknown. */
   readonly wouldHaveWon: boolean | undefined;
 }
 
-/** Nothing new came for as long as it waited: it sent its vote again and doubled the wait. */
+/** The server's wait for a notification timed out, so it resent its vote and doubled the wait. */
 export interface WaitedFact extends OfServer {
   readonly kind: "waited";
-  /** How long each time, in ms. */
+  /** The length of each wait, in ms. */
   readonly waits: readonly number[];
 }
 
-/** A quorum follows: the epoch is established. */
+/** A quorum follows the leader, so its epoch is established. */
 export interface EstablishedFact extends OfServer {
   readonly kind: "established";
   readonly t: number;
   readonly epoch: number;
-  /** Who serves in that epoch, the leader among them. */
+  /** The servers that serve in this epoch, including the leader. */
   readonly sids: readonly number[];
 }
 
@@ -211,24 +226,24 @@ export interface CommittedFact extends OfServer {
   readonly sids: readonly number[];
 }
 
-/** Why servers are left without a leader at the end of a part: how far the vote came that they propose. */
+/** Servers are still without a leader at the end of a part. This fact gives the support for their vote. */
 export interface ShortFact extends Proven {
   readonly kind: "short";
-  /** Who proposes it and is LOOKING. */
+  /** The LOOKING servers that hold this vote. */
   readonly sids: readonly number[];
   readonly vote: Vote;
-  /** The supporters that the best informed of them has counted. */
+  /** The supporters in the largest tally among these servers. */
   readonly supporters: readonly number[];
   readonly support: Support;
-  /** Hierarchical quorums: each group's weight behind it, and what the group would need. */
+  /** For hierarchical quorums: the weight that supports the vote in each group, and the weight that the group needs. */
   readonly groups?: readonly GroupSupport[];
-  /** They are a quorum: only finalizeWait was not over when the part ended. */
+  /** True if the supporters are a quorum, but finalizeWait had not ended when the part ended. */
   readonly pending: boolean;
-  /** How long the first of them has looked, in ms. */
+  /** How long the earliest of these servers has been LOOKING, in ms. */
   readonly ms: number;
 }
 
-/** Too few participants are up for any quorum. */
+/** Too few participants are up to form a quorum. */
 export interface TooFewFact extends Proven {
   readonly kind: "too-few";
   /** The participants that are up. */

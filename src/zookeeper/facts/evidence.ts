@@ -1,8 +1,8 @@
-/** What every fact has. */
+/** The evidence that every fact carries. */
 export interface Proven {
   /**
-   * The events that prove it: their lines in the trace, ascending; the header is line 1 (`sed -n 12p trace.ndjson`).
-   * Empty where the header alone proves it.
+   * The trace lines of the events that prove the fact, in ascending order. The header is line 1, so `sed -n 12p
+   * trace.ndjson` prints line 12. Empty if the header is the only proof.
    */
   readonly events: readonly number[];
 }

@@ -1,6 +1,6 @@
 /**
- * What there is to say about a trace: typed facts, each with the events that prove it. Sentences are made of them in
- * `zookeeper/locales/en/explain-full.ts`, and `--json` hands them out as they are, so that others can phrase them.
+ * The explanation of a trace as typed facts, each with the events that prove it. `zookeeper/locales/en/explain-full.ts`
+ * turns them into sentences, and `--json` prints them unchanged.
  */
 
 import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
@@ -13,39 +13,41 @@ export type * from "./election-facts.ts";
 export type * from "./evidence.ts";
 export type * from "./zab-facts.ts";
 
-/** A stretch of the trace that is told together: a step, and the election that it brings about, if it does. */
+/** A section of the trace that is explained as a unit: a step, and the election that it causes, if any. */
 export interface Part {
-  /** 1-based. */
+  /** The number of the part, starting at 1. */
   readonly number: number;
-  /** The step that begins it; null when servers began to look by themselves. */
+  /** The step that starts the part; null if servers became LOOKING without a step. */
   readonly step: { readonly index: number; readonly action: StepAction; readonly events: readonly number[] } | null;
-  /** ms since the first event. */
+  /** The start time, in ms since the first event. */
   readonly start: number;
   readonly end: number;
-  /** In a trace from logs: the timestamp of its first line. */
+  /** The timestamp of the part's first line. Present only in a trace from logs. */
   readonly at?: string;
-  /** It comes to no end: the same happens again every so many ms. */
+  /** Present if the part never ends: the interval at which the same events repeat, in ms. */
   readonly repeats?: number;
-  /** Who is DOWN when it ends, in sid order. */
+  /** The servers that are DOWN at the end of the part, in sid order. */
   readonly down: readonly number[];
-  /** In the order of the story: what started it, the rounds, the decisions, what came of it. */
+  /** The facts in narrative order: the cause, the rounds, the decisions, and their results. */
   readonly facts: readonly Fact[];
 }
 
-/** By which number the winner's vote was the best of those that elected it. */
+/** The servers that elected the winner, and how their initial votes compare. */
 export interface Field {
-  /** Who ended with the winner's vote, in sid order, and whose initial votes are compared here. */
+  /** The servers that ended with the winner's vote, in sid order. Their initial votes are the ones compared. */
   readonly sids: readonly number[];
-  /** Those whose vote had the highest peerEpoch; and of these, those with the highest zxid. */
+  /**
+   * The servers whose initial votes had the highest peerEpoch. `highestZxid` lists those of them with the highest zxid.
+   */
   readonly highestEpoch: readonly number[];
   readonly highestZxid: readonly number[];
-  /** Whether they are all the servers that could have won and were up. */
+  /** Whether `sids` includes every running server that could have won. */
   readonly everybody: boolean;
-  /** Who was up and could not have won whatever its numbers: observers, and servers of weight 0. */
+  /** The running servers that cannot be elected: observers, and servers with weight 0. */
   readonly unable: readonly number[];
 }
 
-/** The leader in the end, or that there is none. */
+/** The leader at the end of the trace, or the fact that there is none. */
 export type Answer =
   | (Proven & {
       readonly kind: "elected";
@@ -53,33 +55,39 @@ export type Answer =
       readonly electionEpoch: number;
       readonly t: number;
       readonly vote: Vote;
-      /** Whose votes it had counted when it decided; everybody who voted so is in `field.sids`. */
+      /**
+       * The servers whose votes the leader had counted when it decided. `field.sids` lists all servers that voted for
+       * it.
+       */
       readonly supporters: readonly number[];
-      /** What these amount to. */
+      /** How the supporters compare with the quorum. */
       readonly support: Support;
-      /** The number that settled it; `only`, nobody else could be voted for; null where votes are not in the trace. */
+      /**
+       * The vote field that decided. `only` means that there was no other candidate, and null that votes are missing
+       * from the trace.
+       */
       readonly by: "peerEpoch" | "zxid" | "sid" | "only" | null;
       readonly field: Field;
-      /** Whether a quorum follows it. */
+      /** Whether a quorum follows the leader. */
       readonly inOffice: boolean;
     })
   | (Proven & {
-      /** It came back and heard that it still leads. */
+      /** The leader came back and learned from its followers that it still leads. */
       readonly kind: "reported";
       readonly leader: number;
       readonly told: readonly number[];
     })
   | (Proven & {
-      /** Led before the trace began, and nobody was elected since. */
+      /** The server was the leader before the trace began, and there has been no election since. */
       readonly kind: "in-office";
       readonly leader: number;
-      /** A log's: how it came to lead, and whether a quorum follows it, is of before. */
+      /** True for logs, which do not show how the server was elected or whether a quorum follows it. */
       readonly ofLog?: boolean;
     })
   | (Proven & {
-      /** It leads, and the trace does not show how it came to. */
+      /** The server leads, but the trace does not show how it became the leader. */
       readonly kind: "unseen";
-      /** Nobody elected it: the members changed, and the one before left it the office. */
+      /** True if the server was not elected, but took over from the previous leader in a reconfiguration. */
       readonly tookOver?: true;
       readonly leader: number;
     })
@@ -87,90 +95,92 @@ export type Answer =
       readonly kind: "none";
       /** The logs do not show whether there is a leader, or which server it is. */
       readonly unseen?: boolean;
-      /** Logs that end in the middle of the election. */
+      /** True if the logs end in the middle of the election. */
       readonly open?: true;
-      /** Who is LOOKING in the end. */
+      /** The servers that are LOOKING at the end. */
       readonly looking: readonly number[];
-      /** Participants that are up in the end, and what they amount to. */
+      /** The participants that are up at the end. `support` compares them with the quorum. */
       readonly up: readonly number[];
       readonly support: Support;
       readonly groups?: readonly GroupSupport[];
-      /** The vote with the most supporters among those LOOKING, and what it came to. */
+      /** The vote with the most supporters among the LOOKING servers. */
       readonly best: { readonly vote: Vote; readonly supporters: readonly number[]; readonly support: Support } | null;
     });
 
-/** The first thing, in this order, that kept a server from winning. */
+/** The first reason, in this order, that kept a server from winning. */
 export type Criterion =
   | "down"
   | "observer"
-  /** In a log: it was on no list of members. */
+  /** In logs: the server was not on any member list. */
   | "member"
   | "weight"
   | "peerEpoch"
   | "zxid"
   | "sid"
-  /** Its vote was better, but came after the decision, or it started after it. */
+  /** The server's vote was better, but it arrived after the decision, or the server started after it. */
   | "late"
-  /** Its vote was better, or would have been, but it could not be heard: partitioned, paused, or its votes lost. */
+  /** The server's vote did not reach the others, because of a partition, a pause or lost messages. */
   | "cut-off"
-  /** Nobody won: its own vote was the best, or there was none to lose to, but it had no quorum. */
+  /** No server won. This server had the best vote, or there was no vote to compare with, but it lacked a quorum. */
   | "short"
-  /** Nobody was elected in this trace, and there was nothing to lose. */
+  /** There was no election in this trace. */
   | "no-election"
-  /** The trace does not show what it voted. */
+  /** The trace does not show the server's vote. */
   | "unknown";
 
 /** Why one configured server did not win. */
 export interface Loss extends OfServer {
   readonly criterion: Criterion;
-  /** Its own vote for itself, where it has cast one and the trace shows it. */
+  /** The server's initial vote; null if it did not vote, or if the trace does not show the vote. */
   readonly own: Vote | null;
-  /** The vote it is held against: the winner's, or, where nobody won, the best supported one. */
+  /** The vote that it is compared with: the winner's or, if no server won, the vote with the most support. */
   readonly winner: Vote | null;
-  /** Both, where both are known. */
+  /** The comparison of `own` with `winner`; absent if either is unknown. */
   readonly comparison: Comparison | undefined;
-  /** With `late`: when it began to look, in ms, and when the leader had decided. */
+  /** With `late`: when the server became LOOKING, in ms. `decided` is when the leader decided. */
   readonly began?: number;
   readonly decided?: number;
   /**
-   * With `late`, where it began to look before the one that was elected: when that one did, in ms. What it had sent by then
-   * went to servers that still had a leader, which do not count votes, and it sends a vote again only after a wait.
+   * With `late`, if the server became LOOKING before the winner: when the winner did, in ms. Until then, the server's
+   * vote went to servers that still had a leader and ignored it. The server resends its vote only after a timeout.
    */
   readonly leaderBegan?: number;
-  /** With `late`, where the link to the leader has a latency of its own: how long its vote took, in ms. */
+  /** With `late`, if the link to the leader has its own latency: how long the vote took to arrive, in ms. */
   readonly latency?: readonly [min: number, max: number];
-  /** With `cut-off`: how. */
+  /** With `cut-off`: how the server was cut off. */
   readonly how?: "partition" | "link" | "pause" | "loss" | "away";
 }
 
-/** What cannot be said, because the trace does not show it. */
+/** Something that cannot be explained, because the trace does not show it. */
 export type Unknown =
-  /** The trace stops in the middle, after this line. */
+  /** The trace is truncated after this line. */
   | { readonly kind: "cut"; readonly line: number }
-  /** No event of these servers: their logs are missing. */
+  /** The trace has no events of these servers, because their logs are missing. */
   | { readonly kind: "silent"; readonly sids: readonly number[] }
-  /** What was sent is not in it, so what was lost cannot be told. */
+  /** The trace does not show sent votes, so lost votes cannot be detected. */
   | { readonly kind: "no-sends" }
-  /** Large ensembles are summed up: single notifications are not told. */
+  /** The ensemble is large, so individual notifications are left out. */
   | { readonly kind: "condensed"; readonly servers: number };
 
-/** Everything there is to say about a trace. */
+/** The full explanation of a trace. */
 export interface Explanation {
   readonly title?: LocalizedText;
   readonly source: "simulation" | "log";
   /** The configured servers, in sid order. */
   readonly servers: readonly TraceServer[];
-  /** What a quorum of this ensemble needs; `have` is 0. */
+  /** The size of a quorum in this ensemble; `have` is always 0. */
   readonly quorum: Support;
-  /** Who led when the trace began. */
+  /** The leader at the start of the trace; null if there was none. */
   readonly leader: number | null;
   readonly answer: Answer;
   readonly parts: readonly Part[];
-  /** Every configured server but the leader, in sid order. */
+  /** Why each configured server except the leader did not win, in sid order. */
   readonly others: readonly Loss[];
-  /** What became of transactions, where that is not simply that they were committed. */
+  /** The outcome of transactions that were not simply committed. */
   readonly transactions: readonly Fate[];
   readonly unknown: readonly Unknown[];
-  /** The leader that the scenario expects, and whether it came out so; absent where it expects nothing. */
+  /**
+   * The leader that the scenario expects, and whether the result matches. Absent if the scenario has no expectation.
+   */
   readonly expect?: { readonly leader: number | null; readonly met: boolean };
 }

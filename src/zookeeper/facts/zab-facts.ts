@@ -1,125 +1,149 @@
-/** The facts of what happens after the vote, by their kind: discovery, synchronization, broadcast, and what they come to. */
+/**
+ * The types of the facts about the phases after an election (discovery, synchronization and broadcast) and their effect
+ * on writes.
+ */
 
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { SyncReason, ZxidRange } from "../../trace/format/events.ts";
 import type { PossibleConfirmation } from "../rounds/initial-history.ts";
 import type { OfServer } from "./evidence.ts";
 
-/** Discovery: a leader proposes the epoch after the highest that a quorum has accepted. */
+/** Discovery: the leader proposes a new epoch, one higher than the highest that a quorum has accepted. */
 export interface DiscoveredFact extends OfServer {
   readonly kind: "discovered";
   readonly t: number;
   readonly epoch: number;
-  /** Whose acceptedEpoch it heard until it had a quorum, its own among them. */
+  /** The acceptedEpoch of each server that the leader heard from until it had a quorum, including its own. */
   readonly heard: readonly { readonly sid: number; readonly epoch: number }[];
-  /** Those of them that had accepted the highest epoch. */
+  /** The servers in `heard` that had accepted the highest epoch. */
   readonly highest: readonly number[];
-  /** Who else has accepted the new epoch by the end of this part, in sid order. */
+  /** The other servers that have accepted the new epoch by the end of this part, in sid order. */
   readonly accepted: readonly number[];
-  /** Whether a quorum's answers have reached the leader by then. */
+  /** Whether the leader has received a quorum of replies by the end of this part. */
   readonly answered: boolean;
 }
 
-/** Discovery: a leader turns a follower away that is ahead of it. */
+/** Discovery: the leader rejects a follower whose data is newer than its own. */
 export interface RefusedFact extends OfServer {
   readonly kind: "refused";
   readonly t: number;
   readonly from: number;
-  /** Of the follower. */
+  /** The follower's currentEpoch. `zxid` is the follower's last zxid. */
   readonly currentEpoch: number;
   readonly zxid: bigint;
-  /** Of the leader, as it was elected; undefined where the trace does not show that. */
+  /** The leader's epoch and zxid when it was elected; absent if the trace does not show them. */
   readonly own: { readonly currentEpoch: number; readonly zxid: bigint } | undefined;
 }
 
-/** Synchronization: how a leader brings one learner up to date. Logs say less of it than simulations do. */
+/** Synchronization: how the leader brings one learner up to date. Logs give fewer details than simulations. */
 export interface SynchronizedFact extends OfServer {
   readonly kind: "synchronized";
   readonly t: number;
   readonly leader: number;
   readonly mode: "DIFF" | "TRUNC" | "SNAP";
   readonly why: SyncReason | undefined;
-  /** Its last zxid before and after. */
+  /** The learner's last zxid before synchronization. `zxid` is its last zxid afterwards. */
   readonly from: bigint | undefined;
   readonly zxid: bigint | undefined;
-  /** What it had that is dropped, and what it gets. */
+  /** The transactions that the learner discards. */
   readonly discarded: readonly ZxidRange[];
-  /** What it cuts off its log, and keeps in its tree; absent where there is none. */
+  /** The transactions that the learner removes from its log but keeps in its data tree; absent if there are none. */
   readonly inTree?: readonly ZxidRange[];
   readonly received: readonly ZxidRange[];
-  /** Whether it has written that and its currentEpoch by the end of this part, and so acknowledged NEWLEADER. */
+  /**
+   * Whether the learner has written the data and its currentEpoch, and so acknowledged NEWLEADER, by the end of this
+   * part.
+   */
   readonly written: boolean;
 }
 
-/** Synchronization: who has written the new epoch and acknowledged NEWLEADER; a quorum establishes it. */
+/**
+ * Synchronization: the servers that have written the new epoch and acknowledged NEWLEADER. A quorum of them establishes
+ * the epoch.
+ */
 export interface AcknowledgedFact extends OfServer {
   readonly kind: "acknowledged";
   readonly epoch: number;
-  /** In sid order, the leader among them: until it began to serve, or else by the end of this part. */
+  /**
+   * The servers that acknowledged before the leader started serving, or else by the end of this part. In sid order,
+   * including the leader.
+   */
   readonly sids: readonly number[];
   readonly support: Support;
-  /** Whether the leader has heard so from a quorum by then, and serves. */
+  /** Whether the leader has received a quorum of acknowledgements and is serving. */
   readonly established: boolean;
 }
 
-/** Broadcast: transactions that were proposed in this part, and are not committed at its end. */
+/** Broadcast: transactions that were proposed in this part, and are still uncommitted at its end. */
 export interface LoggedFact extends OfServer {
   readonly kind: "logged";
   readonly t: number;
   readonly range: ZxidRange;
-  /** Who has them then, in sid order. */
+  /** The servers that have logged the transactions by the end of the part, in sid order. */
   readonly sids: readonly number[];
   readonly support: Support;
 }
 
-/** What an election comes to for transactions: who had them when the leader decided, and who elected it. */
+/**
+ * The fields shared by facts about an election's effect on transactions: which servers had them, and which elected the
+ * leader.
+ */
 interface Settled extends OfServer {
-  /** When the leader began to serve. */
+  /** When the leader started serving, in ms. */
   readonly t: number;
-  /** In sid order. */
+  /** The servers that had the transactions, in sid order. */
   readonly sids: readonly number[];
   readonly voters: readonly number[];
-  /** Who is in both. */
+  /** The servers that both had the transactions and voted for the leader. */
   readonly both: readonly number[];
 }
 
-/** Not committed before; a new leader has them, and commits them as it begins to serve. */
+/** Uncommitted transactions that the new leader has, and commits when it starts serving. */
 export interface SurvivedFact extends Settled {
   readonly kind: "survived";
   readonly range: ZxidRange;
 }
 
-/** Not known to be committed, and never to be: a new leader begins to serve without them. */
+/** Transactions that were not known to be committed, and are lost because the new leader does not have them. */
 export interface LostFact extends Settled {
   readonly kind: "lost";
   readonly range: ZxidRange;
-  /** Why clients may have been told that they succeeded; absent where none was. */
+  /** Why clients may have been told that these writes succeeded; absent if no client was. */
   readonly mayBeConfirmed?: PossibleConfirmation;
 }
 
-/** Committed, and lost all the same: a new leader, or who elected it, claims a newer epoch than it has the history of. */
+/**
+ * Committed transactions that are lost, because the new leader or one of its voters claims a newer epoch than its
+ * history covers.
+ */
 export interface UndoneFact extends Settled {
   readonly kind: "undone";
   readonly range: ZxidRange;
 }
 
-/** What was committed is kept: a quorum has logged it (`sids`), and some of that have elected the new leader. */
+/**
+ * The committed transactions are kept: a quorum (`sids`) has logged them, and some of its servers elected the new
+ * leader.
+ */
 export interface KeptFact extends Settled {
   readonly kind: "kept";
-  /** Everything up to this zxid. */
+  /** All transactions up to this zxid are kept. */
   readonly zxid: bigint;
 }
 
-/** What was committed is lost: the new leader begins to serve without it. */
+/** Committed transactions that are lost, because the new leader starts serving without them. */
 export interface CommittedLostFact extends OfServer {
   readonly kind: "committed-lost";
   readonly t: number;
   readonly range: ZxidRange;
-  /** Who had it on a disk that was replaced by an empty one, in sid order. */
+  /** The servers that had the transactions on a disk that was replaced by an empty one, in sid order. */
   readonly wiped: readonly number[];
 }
 
-/** A server votes with the zxid of a snapshot that a leader sent it, taken when the epoch began: no transaction. */
+/**
+ * A server votes with the zxid of a snapshot that a leader sent it. That zxid marks the start of an epoch and is not a
+ * transaction.
+ */
 export interface SnapshotVoteFact extends OfServer {
   readonly kind: "snapshot-vote";
   readonly leader: number;
@@ -139,27 +163,30 @@ export type ZabFact =
   | CommittedLostFact
   | SnapshotVoteFact;
 
-/** What became of transactions in the end, where that is not simply that they were committed. */
+/** The final outcome of a range of transactions that were not simply committed. */
 export type Fate = Readonly<{
   /**
-   * `kept`: committed, and leaders changed since; `undone`: committed, and lost all the same; `committed-lost`: the same, since
-   * disks were replaced by empty ones.
+   * `kept`: committed, and still present after a change of leader. `undone`: committed, but lost. `committed-lost`:
+   * committed, but lost because disks were replaced by empty ones.
    */
   kind: "survived" | "lost" | "undone" | "open" | "kept" | "committed-lost";
-  /** Their zxids; of those kept, all up to the second. */
+  /** The first and last zxid. For `kept`, it covers all transactions up to the last zxid. */
   range: ZxidRange;
-  /** The leader that began to serve with them, or without; of those open, who proposed them. */
+  /** The leader that started serving with or without the transactions. For `open`, the leader that proposed them. */
   leader: number;
-  /** Who had them when it was elected; of those open, who has them; of what was committed and lost, whose disk was wiped. */
+  /**
+   * The servers that had the transactions when the leader was elected. For `open`, the servers that have them now. For
+   * `committed-lost`, the servers whose disks were wiped.
+   */
   sids: readonly number[];
-  /** Who has dropped them since, and who has them still, of those lost. */
+  /** For lost transactions: the servers that have discarded them. `left` lists the servers that still have them. */
   dropped: readonly number[];
   left: readonly number[];
-  /** Of those lost: everybody who ever had them, in sid order. */
+  /** For `lost`: every server that ever had the transactions, in sid order. */
   had?: readonly number[];
-  /** Of those lost: why clients may have been told that they succeeded; absent where none was. */
+  /** For `lost`: why clients may have been told that the writes succeeded; absent if no client was. */
   mayBeConfirmed?: PossibleConfirmation;
-  /** Who has them in its tree for good, though not in its log any more; absent where nobody does. */
+  /** The servers that keep the transactions in their data tree, although not in their log; absent if there are none. */
   inTree?: readonly number[];
   events: readonly number[];
 }>;

@@ -7,7 +7,7 @@ import { animationMessagesOf } from "../locales/messages.ts";
 import { buildElectionAnimation } from "../views/animation/election-animation.ts";
 import { collectView } from "./collect-view.ts";
 
-/** Films for the page that plays, one in every language. They show who has received what. */
+/** Creates a printer that turns a trace into JSON for the HTML page, with one animation per language. */
 export function createAnimationPrinter(): TracePrinter {
   return collectView(
     (type) => type !== "send" && type !== "timeout",

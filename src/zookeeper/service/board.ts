@@ -7,7 +7,7 @@ import { type Style, symbolsFor } from "../../render/style.ts";
 import { renderElectionBoard } from "../views/board/index.ts";
 import { collectView } from "./collect-view.ts";
 
-/** The board of a trace. Of the notifications only what came of them is kept. */
+/** Creates a printer that renders a trace as a board. It does not store `send`, `receive` or `timeout` events. */
 export function createBoardPrinter(
   options: TableOptions,
   format: Exclude<TableOptions["format"], "csv" | "film">,

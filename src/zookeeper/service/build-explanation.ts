@@ -1,4 +1,4 @@
-/** What is said of a source: a cluster that is simulated, or a trace. */
+/** Builds explanations from a source, which is either a cluster to simulate or a trace. */
 
 import { type Path, pathToLocation } from "../../errors/path.ts";
 import { addFileToError, TraceError } from "../../errors/trace-error.ts";
@@ -15,7 +15,7 @@ import type { Explanation } from "../facts/explanation.ts";
 import { simulate } from "../simulation/simulate.ts";
 import type { ExplainedRun } from "../what-if/facts.ts";
 
-/** Everything there is to say about a source. */
+/** Builds the full explanation of a source. */
 export async function buildExplanation(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {
   let explainer: Explainer | undefined;
   const end = await feed(source, (header) => {
@@ -51,17 +51,17 @@ export async function buildConclusionWithView(
   return { conclusion: tracker.finish(result, line), view: new TraceView({ header, events, result }, lines) };
 }
 
-/** A cluster simulated and explained, with its result. */
+/** Simulates a cluster, and returns its result and its explanation. */
 export function simulateAndExplain(cluster: Cluster): ExplainedRun {
-  // Single notifications of a large ensemble tell nothing that two outcomes could be compared by.
+  // The individual notifications of a large ensemble are not needed to compare two runs.
   const explainer = new Explainer(traceHeader(cluster), { condenses: true });
   const { result, line } = feedCluster(cluster, explainer);
   return { explanation: explainer.finish(result, line), result };
 }
 
 /**
- * The cluster of a scenario or of a simulation's trace, to be run again; of a trace of real servers, which cannot be,
- * what there is to say about it.
+ * Returns the cluster of a scenario or of a simulated trace, so that it can be rerun. A trace from logs cannot be
+ * rerun, so its explanation is returned instead.
  */
 export async function clusterOf(
   source: Source,
@@ -83,10 +83,10 @@ export async function clusterOf(
   return normalize({ data: cluster, faults: [], place });
 }
 
-/** The answer alone, and whether it is one of a trace that is cut short. */
+/** The answer of an explanation, with a note if the trace is truncated. */
 export type BriefExplanation = Pick<Explanation, "answer" | "unknown"> & { readonly expect: ResultEvent["expect"] };
 
-/** The same in brief: nothing is kept of what goes by. */
+/** Builds only the answer for a source, without storing its events. */
 export async function buildBriefExplanation(source: Source): Promise<BriefExplanation> {
   let explainer: BriefExplainer | undefined;
   const start = (header: Header) => {
@@ -103,13 +103,13 @@ interface EventSink {
 }
 
 interface End {
-  /** Undefined when the trace is cut short. */
+  /** Undefined if the trace is truncated. */
   readonly result: ResultEvent | undefined;
-  /** Its line, or the last one. */
+  /** The line of the result, or else the last line that could be read. */
   readonly line: number;
 }
 
-/** Hands every event over, with its line. */
+/** Passes every event of a source, with its line number, to the sink that `start` creates. */
 async function feed(source: Source, start: (header: Header) => EventSink): Promise<End> {
   if (source.kind === "trace") return feedTrace(source, start);
   return feedCluster(source.cluster, start(traceHeader(source.cluster)));
@@ -142,9 +142,9 @@ async function feedTrace(
       }
     }
   } catch (error) {
-    // Up to where it is cut it can be told.
+    // A truncated trace can still be explained up to the cut.
     if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
-    // Half a line is named itself; without one, the last that is whole.
+    // For a partial line, the error names that line. Otherwise it names the last complete line.
     last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }
   return { result, line: last };

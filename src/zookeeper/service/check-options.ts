@@ -2,7 +2,11 @@ import { InputError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote.ts";
 import { maxOf } from "../../trace/cluster/extremes.ts";
 
-/** @throws InputError for servers that are not configured */
+/**
+ * Checks the servers given with `--server`.
+ *
+ * @throws InputError if one of them is not configured
+ */
 export function checkServers(asked: readonly number[], servers: readonly { readonly sid: number }[]): void {
   const known = servers.map(({ sid }) => sid);
   const unknown = asked.filter((sid) => !known.includes(sid));
@@ -11,10 +15,10 @@ export function checkServers(asked: readonly number[], servers: readonly { reado
 }
 
 /**
- * Of several rounds, those that there are suffice.
+ * Checks that at least one round in the requested range exists.
  *
- * @param rounds that there are, in any order
- * @throws InputError where there is none of them
+ * @param rounds the existing rounds, in any order
+ * @throws InputError if none of the requested rounds exists
  */
 export function checkRounds(
   asked: { readonly from: number; readonly to: number } | undefined,

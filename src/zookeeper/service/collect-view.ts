@@ -3,14 +3,14 @@ import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts
 import { TraceView } from "../../trace/view/trace-view.ts";
 import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 
-/** The events that are shown, and where they stand. */
+/** The events collected so far, with their line numbers in the trace. */
 interface Gathered {
   readonly header: Header;
   readonly events: TraceEvent[];
   readonly lines: number[];
 }
 
-/** Prints a trace when its last line has come. */
+/** Creates a printer that collects the events selected by `isShown`, and prints them when the result line arrives. */
 export function collectView(
   isShown: (type: TraceEvent["type"]) => boolean,
   print: (view: ZooKeeperView) => string,

@@ -6,20 +6,23 @@ import { OutageTracker } from "../../trace/trackers/outages.ts";
 import { type Batch, batchOutcomeOf } from "../rounds/batch.ts";
 import { HistoryTracker } from "../rounds/history-tracker.ts";
 
-/** What ZooKeeper's own trace says beside what every trace does; of its events only the history they make is kept. */
+/**
+ * Collects the ZooKeeper-specific measurements for `compare`: rounds, the outcome of writes, and the time without
+ * service.
+ */
 export class ZooKeeperSummary {
   readonly #history: HistoryTracker;
   readonly #rounds = new RoundCounter();
   readonly #outages: OutageTracker;
   readonly #isServed: boolean;
-  /** Whether it is known of what was there before the first event if it is committed. */
+  /** Whether the header shows which writes from before the first event are committed. */
   readonly #knownBefore: boolean;
   #lostLeader = false;
 
   constructor(header: Header) {
     this.#history = new HistoryTracker(header);
     this.#outages = new OutageTracker(header.cluster, initialServerStates(header.cluster));
-    // Of elections that are followed to the decisions alone nobody comes to serve.
+    // If the simulation stops at the decision, no server ever starts serving.
     this.#isServed = header.cluster["until"] !== "elected";
     const { leader, committed } = header.cluster;
     this.#knownBefore = leader != null || committed !== undefined;
@@ -34,7 +37,7 @@ export class ZooKeeperSummary {
 
   finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
-      // When every vote arrives, exactly one server can win: the one that is best by epoch, zxid and sid.
+      // If every vote arrives, exactly one server can win: the one that is best by epoch, zxid and sid.
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },
@@ -54,7 +57,7 @@ export class ZooKeeperSummary {
   }
 
   #write(leader: number | null): Summary["write"] {
-    // What a server has too many, and drops for the leader that is there, no leader's loss has put in question.
+    // If no leader was lost, writes that a joining server discards do not count as lost in a failover.
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knownBefore);
@@ -68,26 +71,26 @@ export class ZooKeeperSummary {
   }
 }
 
-/** A later leader had it, and committed it by beginning to serve. */
+/** Checks whether a later leader had this batch, and committed it when it started serving. */
 function carriedOn({ committed }: Batch): boolean {
   return committed?.type === "phase";
 }
 
-/** A server that looks for a leader. */
+/** One period in which a server is LOOKING. */
 interface Search {
-  /** How many leaders had been elected when it began. */
+  /** The number of leaders that had been elected before this period began. */
   readonly after: number;
-  /** The highest round in which it has voted. */
+  /** The highest round in which the server has voted. */
   round: number;
 }
 
 /**
- * Counts the rounds of votes of a whole run: of each election those of whoever needed most of them, also where it ends
- * without a leader. Who only joins a leader that is there already has elected nobody.
+ * Counts the voting rounds of a whole run. Each election counts with the most rounds that any server needed, even if it
+ * ends without a leader. A server that only joins an existing leader is not counted.
  */
 class RoundCounter {
   readonly #searches = new Map<number, Search>();
-  /** Rounds of each election, by how many leaders there had been before. */
+  /** The rounds of each election, keyed by the number of leaders elected before it. */
   readonly #needed = new Map<number, number>();
   #elected = 0;
 

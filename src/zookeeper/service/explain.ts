@@ -13,9 +13,9 @@ import { checkRounds, checkServers } from "./check-options.ts";
 import { renderExplanationJson } from "./explanation-json.ts";
 import { explainWithChanges } from "./what-if.ts";
 
-/** Says why an election ended as it did. */
+/** Runs `explain` for a ZooKeeper source, and returns the text in the requested format. */
 export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
-  // Its own shape is the one that all have.
+  // ZooKeeper's JSON already has the document format that all protocols share.
   const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
   if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
   if (options.brief) return brief(source, options, tools);
@@ -28,7 +28,7 @@ export async function explain(source: Source, asked: ExplainOptions, tools: Expl
   return { text: await print(explanation, options, tools), met: explanation.expect?.met !== false };
 }
 
-/** Whether the story is told once through, not what single servers did and heard. */
+/** Checks whether the options ask for the short explanation, rather than the details of each server. */
 function isShort({ format, full, server, round, source }: ExplainOptions): boolean {
   return format !== "json" && !full && server === undefined && round === undefined && !source;
 }
@@ -53,7 +53,7 @@ async function short(source: Source, options: ExplainOptions, { style }: Explain
   };
 }
 
-/** The answer alone: one line, and nothing kept of what goes by. */
+/** Renders the one-line answer for `--brief`, without storing the events. */
 async function brief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
   const { answer, unknown, expect } = await buildBriefExplanation(source);
   const met = expect !== "failed";

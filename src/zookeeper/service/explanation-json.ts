@@ -5,15 +5,15 @@ import { type FactFilter, filterExplanation } from "../explain/select.ts";
 import type { Explanation, Fact, Part } from "../facts/explanation.ts";
 import type { WhatIfData, WhyNotData } from "../what-if/json.ts";
 
-/** What of an explanation is asked for. */
+/** Selects the facts to print, and whether to add their Java methods. */
 interface Asked extends FactFilter {
   readonly source?: boolean;
 }
 
-/** The answer alone. */
+/** The fields of an explanation that `--brief` prints. */
 type Brief = Pick<Explanation, "answer" | "unknown">;
 
-/** What is answered beside it. */
+/** The results of `--why-not` and `--what-if`, which are added to the explanation. */
 interface Answered {
   readonly whyNot?: WhyNotData;
   readonly whatIf?: WhatIfData;
@@ -22,14 +22,14 @@ interface Answered {
 interface Envelope {
   readonly type: "explanation";
   readonly version: 1;
-  /** Whose election it is, as `--protocol` names it. */
+  /** The protocol, as named by `--protocol`. */
   readonly protocol: "zookeeper";
 }
 
 interface SourcedPart extends Omit<Part, "facts"> {
-  /** In the order of the story: what started it, the rounds, the decisions, what came of it. */
+  /** The facts in narrative order: the cause, the rounds, the decisions, and their results. */
   readonly facts: readonly (Fact & {
-    /** With `--source`: the methods of ZooKeeper that did it. */
+    /** With `--source`: the ZooKeeper methods that carry out this fact. */
     readonly source?: readonly string[];
   })[];
 }
@@ -38,13 +38,13 @@ interface WholeDocument extends Envelope, Omit<Explanation, "parts">, Answered {
   readonly parts: readonly SourcedPart[];
 }
 
-/** With `--brief`. */
+/** The short document that `--brief` prints. */
 interface BriefDocument extends Envelope, Brief {}
 
-/** Why an election of ZooKeeper ended as it did. */
+/** Explains why a ZooKeeper election ended as it did. */
 export type ExplanationDocument = WholeDocument | BriefDocument;
 
-/** The facts, or some of them alone, as one JSON document; zxids as `"0x…"`. */
+/** Renders an explanation, or its selected facts, as one JSON document. Zxids are written as `"0x…"`. */
 export function renderExplanationJson(
   explanation: Explanation | Brief,
   asked: Asked = {},

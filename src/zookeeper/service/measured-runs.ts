@@ -6,7 +6,7 @@ import { traceHeader } from "../../simulation/header.ts";
 import { simulate } from "../simulation/simulate.ts";
 import { ZooKeeperSummary } from "./compare-summary.ts";
 
-/** Runs one cluster again and again, for comparisons. */
+/** Creates the runner with which `compare` simulates and measures one cluster for each seed. */
 export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
   const header = traceHeader(cluster);
   const { latency, loss } = cluster.network;
@@ -18,7 +18,7 @@ export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
         measuring.add(event);
         summary.add(event);
       });
-      // FastLeaderElection draws nothing; only the network may.
+      // FastLeaderElection uses no randomness, so only the network can make runs differ.
       return { run: measuring.finish(result, summary.finish(result)), drawn: latency.min < latency.max || loss > 0 };
     },
   };

@@ -7,7 +7,7 @@ import { roundLogToCsv } from "../views/message-tables/csv.ts";
 import { type RoundSelection, renderMessageTables } from "../views/message-tables/sections.ts";
 import { checkRounds, checkServers } from "./check-options.ts";
 
-/** Every vote that was sent, round after round. */
+/** Creates a printer that renders every vote of a trace, round by round, as tables or CSV. */
 export function createRoundsPrinter(
   { format, rounds, server, phases }: TableOptions,
   style: () => Style,

@@ -3,7 +3,7 @@ import { isPicture } from "../../render/picture/picture.ts";
 import type { Style } from "../../render/style.ts";
 import { createBoardPrinter } from "./board.ts";
 
-/** The board of a trace; or, where messages are asked for, round after round of votes. */
+/** Creates the printer that the options ask for: the board, the animation, or the round-by-round tables. */
 export async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
   const { format } = options;
   if (format === "film") return (await import("./animation.ts")).createAnimationPrinter();
@@ -12,7 +12,7 @@ export async function createTracePrinter(options: TableOptions, style: () => Sty
   return (await import("./rounds.ts")).createRoundsPrinter(options, style);
 }
 
-/** Whether every message is asked for, or some of them. */
+/** Checks whether any option asks for the round-by-round tables instead of the board. */
 function showsMessages({ messages, rounds, server, phases }: TableOptions): boolean {
   return messages === true || rounds !== undefined || server !== undefined || phases === true;
 }

@@ -15,7 +15,7 @@ import { runWhyNot } from "../what-if/why-not.ts";
 import { clusterOf, simulateAndExplain } from "./build-explanation.ts";
 import { renderExplanationJson } from "./explanation-json.ts";
 
-/** Answers `--why-not` and `--what-if`: the scenario is run again with changes. */
+/** Answers `--why-not` and `--what-if` by rerunning the scenario with changes. */
 export async function explainWithChanges(
   source: Source,
   options: ExplainOptions,
@@ -67,7 +67,10 @@ function runnerOf({ applyChanges }: ExplainTools): Runner {
   return { change: applyChanges, run: simulateAndExplain };
 }
 
-/** One question at a time: the other options narrow the whole story, which is not told here. */
+/**
+ * Rejects `--why-not` together with `--what-if`, and either of them with options that apply only to the normal
+ * explanation.
+ */
 function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {
   const asked = whyNot === undefined ? "--what-if" : "--why-not";
   const others = { "--what-if": whyNot === undefined ? undefined : whatIf, "--server": server, "--round": round };

@@ -13,45 +13,48 @@ import { NetworkSplit } from "../../trace/trackers/network-split.ts";
 import { hasGuessedState, wasAlreadyRunning } from "./unknown-stretches.ts";
 import { type EventAtLine, VoteTracker } from "./vote-tracker.ts";
 
-/** An election that was won: who stood where when the leader decided, and who came too late for it. */
+/** A won election: each server's state when the leader decided, and the votes that came too late. */
 export interface WonElection {
-  /** The ensemble with those who were its members. */
+  /** The ensemble, with the members that it had at the time. */
   readonly cluster: TraceCluster;
   readonly decide: EventAtLine<DecideEvent>;
   readonly standings: ReadonlyMap<number, VoteTracker>;
   readonly reach: NetworkReach;
-  /** First votes that servers cast for themselves after it. */
+  /** By sid: the first initial vote that the server cast after the decision. */
   readonly later: ReadonlyMap<number, EventAtLine<VoteEvent>>;
-  /** The leader was gone since, came back, and heard that it still leads. */
+  /** Set if the leader later went away, came back, and learned that it still leads. */
   readonly returned?: EventAtLine<DecideEvent>;
 }
 
-/** Who can reach whom, as far as the scenario's steps say. */
+/** Which servers can reach each other, according to the scenario's steps. */
 export interface NetworkReach {
-  /** Groups of a partition in effect; null when there is none. */
+  /** The groups of the current partition; null if there is none. */
   readonly groups: readonly (readonly number[])[] | null;
   readonly partitioned: number;
-  /** Single links that are cut, and the line of the step that cut the last of them; 0: they were from the beginning. */
+  /**
+   * The individual links that are cut. `linksCut` is the line of the last step that cut one, or 0 if they were cut from
+   * the start.
+   */
   readonly links: NetworkSplit;
   readonly linksCut: number;
-  /** Paused servers, and the line of the step that paused them. */
+  /** By sid of a paused server: the line of the step that paused it. */
   readonly paused: ReadonlyMap<number, number>;
 }
 
 interface Election extends WonElection {
   readonly later: Map<number, EventAtLine<VoteEvent>>;
-  /** Whether the leader itself has decided. */
+  /** Whether the leader itself has decided, rather than only its followers. */
   readonly certain: boolean;
 }
 
 /**
- * Follows a trace and keeps what the answer needs: what each server is now, and each present leader's election. It
- * grows with the number of servers, not with the length of the trace.
+ * Reads a trace and keeps each server's current state and each current leader's election. Its memory grows with the
+ * number of servers, not with the length of the trace.
  */
 export class ElectionTracker {
   #header: Header;
   readonly #standings = new Map<number, VoteTracker>();
-  /** By leader: the election of its present term, and that of the one before. */
+  /** By leader: the election of its current term. `#former` holds the election of its previous term. */
   readonly #elections = new Map<number, Election>();
   readonly #former = new Map<number, Election>();
   /** By sid: the line from which logs show the server's state, if they do not show it from the start. */
@@ -74,7 +77,7 @@ export class ElectionTracker {
       this.#knownFrom.set(sid, Number.POSITIVE_INFINITY);
   }
 
-  /** With those who are members now. */
+  /** The trace header, updated with the current members. */
   get header(): Header {
     return this.#header;
   }
@@ -91,12 +94,12 @@ export class ElectionTracker {
     return this.#result;
   }
 
-  /** Whether anybody decided by a quorum of votes. */
+  /** Whether any server has decided by a quorum of votes. */
   get hasElected(): boolean {
     return this.#hasElected;
   }
 
-  /** Whether anybody voted for a server: an observer's vote is for nobody. */
+  /** Whether any server has voted for a candidate. An observer's empty vote does not count. */
   get hasVotes(): boolean {
     return this.#hasVotes;
   }
@@ -105,7 +108,7 @@ export class ElectionTracker {
     return this.#hasChangedMembers;
   }
 
-  /** The line on which a server decided on a leader last; 0 where none did. */
+  /** The line of the most recent decision by any server, or 0 if there was none. */
   get lastDecision(): number {
     return this.#lastDecision;
   }
@@ -153,14 +156,17 @@ export class ElectionTracker {
     for (const { later } of this.#elections.values()) if (!later.has(event.sid)) later.set(event.sid, { event, line });
   }
 
-  /** A leader's own decision is what counts; another's only where that is not in the trace, or not yet. */
+  /**
+   * Records a decision. The leader's own decision takes precedence; a follower's is used only until then, or if it is
+   * missing.
+   */
   #decided(decide: EventAtLine<DecideEvent>): void {
     const { sid, leader, via, electionEpoch } = decide.event;
     this.#lastDecision = decide.line;
     if (via === "quorum") this.#hasElected = true;
     const known = this.#elections.get(leader);
     if (sid !== leader) {
-      // Who leads all the time is not elected by servers that have lost sight of it.
+      // A server that has led all along is not elected again by servers that only lost contact with it.
       const leads = known?.certain === true || this.#leadsSince(leader, electionEpoch);
       const isNew = !leads && known?.decide.event.electionEpoch !== electionEpoch;
       if (via === "quorum" && isNew) this.#won(decide, false);
@@ -168,18 +174,18 @@ export class ElectionTracker {
     }
     const former = this.#former.get(leader);
     if (via === "quorum") this.#won(decide, true);
-    // A leader may hear from a follower that it leads before its own wait is over: that follower's vote elected it.
+    // A leader may learn from a follower that it leads before its own wait ends. That follower's decision elected it.
     else if (known?.decide.event.electionEpoch === electionEpoch)
       this.#elections.set(leader, { ...known, certain: true });
     else if (former) this.#elections.set(leader, { ...former, returned: decide });
     else this.#won(decide, true);
   }
 
-  /** Whether a server leads by another election than this one. */
+  /** Checks whether a server is already LEADING because of a different election. */
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // In logs its own decision may be missing, and others' come after it is heard to lead.
+    // Logs may lack the leader's own decision, and show its followers' decisions after it is first seen leading.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

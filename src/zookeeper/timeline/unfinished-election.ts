@@ -1,25 +1,28 @@
-/** Logs that end in the middle of an election: nobody has lost it yet. */
+/** Detects logs that end in the middle of an election, so that no server has won or lost yet. */
 
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, ServerState, TraceServer } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 
-/** Votes for one leader settle in less, and servers that agree decide 200 ms later: an election without news for longer is stuck. */
+/**
+ * An election without a vote change for this long, in ms, is stuck. Normally votes settle sooner, and servers decide
+ * 200 ms later.
+ */
 const stuckMs = 2000;
 
 interface End {
   /** When the trace ends, in ms. */
   readonly t: number;
-  /** When a vote changed last. */
+  /** The time of the last vote, in ms. */
   readonly lastVote: number | undefined;
-  /** What each has changed to; nothing of servers that are as they were at first. */
+  /** By sid: the server's last state. Servers whose state never changed are left out. */
   readonly states: ReadonlyMap<number, ServerState>;
 }
 
 export function endsMidElection({ source, cluster }: Header, { t, lastVote, states }: End): boolean {
   if (source !== "log" || lastVote === undefined || t - lastVote > stuckMs) return false;
   if (![...states.values()].includes("LOOKING")) return false;
-  // Of a server that no log has seen it is not known whether it is down.
+  // A server that appears in no log is not known to be down.
   const isDown = ({ sid, state, inferred = [] }: TraceServer) =>
     (states.get(sid) ?? (inferred.includes("zxid") ? undefined : state)) === "DOWN";
   const others = cluster.servers.filter((server) => !isDown(server)).map(({ sid }) => sid);
@@ -27,7 +30,7 @@ export function endsMidElection({ source, cluster }: Header, { t, lastVote, stat
   return guessed !== undefined || have >= need;
 }
 
-/** The same of a whole trace, where nobody leads in the end. */
+/** Checks whether a trace from logs ends without a leader while an election is still in progress. */
 export function isElectionUnfinished(view: ZooKeeperView): boolean {
   const { header, result, events } = view.trace;
   if (header.source !== "log" || !result || view.leadersAt(events.length).length > 0) return false;

@@ -14,29 +14,32 @@ export interface EventAtLine<Event> {
   readonly line: number;
 }
 
-/** A server's vote for itself; null for an observer's, which is none. */
+/** Returns a server's initial vote, or null if it has none or is an observer. */
 export function ownVote(initial: EventAtLine<VoteEvent> | undefined): Vote | null {
   return initial && initial.event.vote.leader !== null ? initial.event.vote : null;
 }
 
-/** What one server has come to while the events go by: of each kind only the last one, so it never grows. */
+/** Tracks one server's state and votes. It keeps only the latest event of each kind, so its memory stays constant. */
 export class VoteTracker {
   readonly sid: number;
   state: ServerState;
-  /** The event that made it what it is; undefined for what it was from the beginning. */
+  /** The server's last state change; undefined if it is still in its initial state. */
   changed: EventAtLine<StateEvent> | undefined;
-  /** In its present search for a leader: its vote for itself, its vote now, how far that is supported. */
+  /**
+   * The server's initial vote in its current election. `vote` and `tally` are its latest vote and tally in that
+   * election.
+   */
   initial: EventAtLine<VoteEvent> | undefined;
   vote: EventAtLine<VoteEvent> | undefined;
   tally: EventAtLine<TallyEvent> | undefined;
   decision: EventAtLine<DecideEvent> | undefined;
   /** It has entered the broadcast phase in its current state, or a log first shows it in that state. */
   hasServed = false;
-  /** Of its search before this one: its vote for itself, and its last vote. */
+  /** The server's initial vote and last vote in its previous election. */
   before:
     | { readonly initial: EventAtLine<VoteEvent> | undefined; readonly vote: EventAtLine<VoteEvent> | undefined }
     | undefined;
-  /** To whom a vote of its present search was lost, and where the trace says so first. */
+  /** By recipient: the line of the first vote that was lost on the way to it in the current election. */
   lost: ReadonlyMap<number, number> = new Map();
 
   constructor(sid: number, state: ServerState) {
@@ -44,7 +47,7 @@ export class VoteTracker {
     this.state = state;
   }
 
-  /** Its own vote for itself in its present search; null where it has none. */
+  /** The server's initial vote in its current election; null if it has none. */
   get own(): Vote | null {
     return ownVote(this.initial);
   }
@@ -77,7 +80,7 @@ export class VoteTracker {
     }
   }
 
-  /** As it is now, whatever happens to it later. */
+  /** Returns a snapshot that later events do not change. */
   copy(): VoteTracker {
     return Object.assign(new VoteTracker(this.sid, this.state), this);
   }

@@ -8,45 +8,48 @@ import type {
   VoteEvent,
 } from "../../../trace/format/events.ts";
 
-/** A moment of one server: how long it had waited in vain, or when it began to look. */
+/**
+ * A timeout of one server, with the length of its wait in `ms`. Also used for the time at which a server became
+ * LOOKING.
+ */
 export interface WaitState {
   readonly sid: number;
   readonly ms: number;
   readonly line: number;
 }
 
-/** A vote for which a server had a quorum and which it gave up before it decided. */
+/** A quorum that a server had counted, but abandoned for a better vote before it decided. */
 export interface AbandonedQuorum {
   readonly tally: TallyEvent;
   readonly by: ReceiveEvent | undefined;
 }
 
 /**
- * What the story does not keep but facts need: the line of each event, which notification a vote was cast on, and
- * for how long nothing came before a decision.
+ * Records details that facts need and the round log does not keep: the line of each event, the notification that caused
+ * each vote, and the quiet time before each decision.
  */
 export class EventIndex {
   readonly waits: WaitState[] = [];
-  /** By server: when it began to look, in ms. */
+  /** By sid: each time at which the server became LOOKING, in ms. */
   readonly looked = new Map<number, WaitState[]>();
-  /** By server: its votes. */
+  /** By sid: the lines of the server's votes. */
   readonly votes = new Map<number, { readonly line: number }[]>();
   readonly #lines: Map<object, number> | WeakMap<object, number>;
   readonly #broken = new WeakMap<VoteEvent, AbandonedQuorum>();
-  /** By leader: the vote with which it was elected last. */
+  /** By leader: the vote with which it was last elected. */
   readonly #elected = new Map<number, Vote>();
   readonly #electedAt = new WeakMap<object, Vote>();
   readonly #castOn: Map<ReceiveEvent, VoteEvent> | WeakMap<ReceiveEvent, VoteEvent>;
   readonly #lastReceived = new Map<number, ReceiveEvent>();
-  /** By server: its vote for itself in its present search. */
+  /** By sid: the server's initial vote in its current election. */
   readonly #initial = new Map<number, VoteEvent>();
   readonly #ownAt = new WeakMap<object, VoteEvent>();
-  /** By server: the tally with which the vote that it holds has a quorum. */
+  /** By sid: the first tally in which the server's current vote had a quorum. */
   readonly #reached = new Map<number, TallyEvent>();
-  /** By server: when it last handled a notification or counted, in ms. */
+  /** By sid: when the server last handled a notification or counted votes, in ms. */
   readonly #lastNews = new Map<number, number>();
   readonly #quietBefore = new WeakMap<object, number>();
-  /** By server: the leader that it follows, or that it is. */
+  /** By sid: the leader that the server follows, or its own sid if it leads. */
   readonly #leaders = new Map<number, number>();
   readonly #lostLeader = new WeakMap<object, number>();
   readonly #states: Map<number, ServerState>;
@@ -56,9 +59,9 @@ export class EventIndex {
   readonly #condensed: boolean;
 
   /**
-   * @param states of each server when the trace begins
-   * @param leader whom those that are up follow then
-   * @param condensed whether the explanation cites only those notifications that changed a vote
+   * @param states each server's state at the start of the trace
+   * @param leader the leader at the start of the trace
+   * @param condensed whether the explanation cites only the notifications that changed a vote
    */
   constructor(states: ReadonlyMap<number, ServerState>, leader: number | null, condensed: boolean) {
     this.#condensed = condensed;
@@ -69,42 +72,45 @@ export class EventIndex {
     for (const [sid, state] of states) if (leader !== null && state !== "DOWN") this.#leaders.set(sid, leader);
   }
 
-  /** The line of an event that was added; 0 for one that was not. */
+  /** Returns the trace line of an event, or 0 if the event was not added. */
   lineOf(event: object): number {
     return this.#lines.get(event) ?? 0;
   }
 
-  /** The vote that was cast because of a notification. */
+  /** Returns the vote that a notification caused, if any. */
   castOn(event: ReceiveEvent): VoteEvent | undefined {
     return this.#castOn.get(event);
   }
 
-  /** For how long the server had handled nothing when it decided, in ms; undefined where nothing is known of before. */
+  /**
+   * Returns the time between a server's last notification or tally and its decision, in ms. Undefined if there was
+   * none.
+   */
   quietBefore(decision: object): number | undefined {
     return this.#quietBefore.get(decision);
   }
 
-  /** The vote for itself with which the search began that a decision ended. */
+  /** Returns the server's initial vote in the election that this decision ended. */
   ownAt(decision: object): VoteEvent | undefined {
     return this.#ownAt.get(decision);
   }
 
-  /** What a vote broke off: a wait for which there was a quorum already. */
+  /** Returns the quorum that a server abandoned by casting this vote, if any. */
   brokenBy(cast: VoteEvent): AbandonedQuorum | undefined {
     return this.#broken.get(cast);
   }
 
-  /** The vote with which a leader that is joined was elected last. */
+  /** Returns the vote with which the leader of this decision had last been elected. */
   electedVote(decision: object): Vote | undefined {
     return this.#electedAt.get(decision);
   }
 
-  /** What the chosen leader was when a server decided. */
+  /** Returns the state of the chosen leader at the time of a decision. */
   leaderStateAt(decision: object): ServerState {
     return this.#leaderStates.get(decision) ?? "DOWN";
   }
 
-  /** Whom the server followed when it began to look; undefined when it followed nobody. */
+  /** Returns the leader that a server was following before this change to LOOKING, if any. */
   lostLeader(looking: object): number | undefined {
     return this.#lostLeader.get(looking);
   }
@@ -131,7 +137,7 @@ export class EventIndex {
     switch (event.type) {
       case "receive":
         this.#lastReceived.set(sid, event);
-        // The receiving thread answers an observer by itself: lookForLeader never hears of it.
+        // WorkerReceiver replies to an observer by itself, so lookForLeader never sees the notification.
         if (event.by !== "observer") this.#lastNews.set(sid, event.t);
         break;
       case "vote":
@@ -176,7 +182,7 @@ export class EventIndex {
     const received = event.by !== "initial" && last && casts(last, event) ? last : undefined;
     if (received) this.#castOn.set(received, event);
     const tally = this.#reached.get(sid);
-    // A newer election may have brought it back to its own vote, which nobody sent.
+    // A newer election may have reset the server to its own initial vote, which no other server sent.
     const by = received && sameVote(received.vote, event.vote) ? received : undefined;
     if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
     this.#reached.delete(sid);
@@ -195,7 +201,10 @@ function mayChangeVote({ outcome, rule }: ReceiveEvent): boolean {
   return outcome === "adopted" || outcome === "joined" || rule !== undefined;
 }
 
-/** Whether a vote can have been cast on a notification: where events are missing, the last one may not be its cause. */
+/**
+ * Checks whether a notification can have caused a vote. If events are missing, the latest notification may not be the
+ * cause.
+ */
 function casts({ outcome, rule, vote }: ReceiveEvent, cast: VoteEvent): boolean {
   return rule === undefined ? outcome === "adopted" && sameVote(vote, cast.vote) : cast.by === "electionEpoch";
 }

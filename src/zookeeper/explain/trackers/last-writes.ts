@@ -6,8 +6,8 @@ interface LastWrite {
 }
 
 /**
- * The last transaction that each server has, at any moment. A zxid whose counter is 0 begins an epoch and is no
- * transaction: who got it with a snapshot has what the leader had.
+ * Tracks each server's last transaction through a trace. A zxid with counter 0 marks the start of an epoch and is not a
+ * transaction, so a server that receives it in a snapshot gets the leader's last transaction.
  */
 export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));

@@ -1,9 +1,9 @@
-/** Something that stands on a line of the trace. */
+/** An item that belongs to a line of the trace. */
 interface OrderedFact {
   readonly line: number;
 }
 
-/** How many of these, which are in the order of their lines, stand before a line. */
+/** Counts the items before a line, using binary search. The items must be sorted by line. */
 export function countBeforeLine(items: readonly OrderedFact[], line: number): number {
   let low = 0;
   let high = items.length;
@@ -15,7 +15,7 @@ export function countBeforeLine(items: readonly OrderedFact[], line: number): nu
   return low;
 }
 
-/** The last of these before a line. */
+/** Returns the last item before a line. The items must be sorted by line. */
 export function lastBeforeLine<Item extends OrderedFact>(
   items: readonly Item[] | undefined,
   line: number,

@@ -16,16 +16,16 @@ import { buildInitialDisks, findPossibleConfirmation, findServersWithRange } fro
 import type { ZxidSet } from "../../rounds/zxid-set.ts";
 import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 
-/** What was not settled when a leader was elected, and what was committed last. */
+/** The uncommitted writes and the last commit at the moment when a leader was elected. */
 interface Term {
   readonly decide: EventAtLine<DecideEvent>;
   readonly open: readonly Batch[];
-  /** Those of them that were proposed in the trace, or that servers have got from a leader that was before. */
+  /** The ranges in `open` that were proposed in the trace, or that a server received from an earlier leader. */
   readonly passedOn: readonly ZxidRange[];
   readonly committed: Quorum | undefined;
 }
 
-/** The last transaction that was committed, and a quorum that has logged it. */
+/** The last committed transaction, and a quorum that has logged it. */
 interface Quorum {
   readonly zxid: bigint;
   readonly sids: readonly number[];
@@ -33,23 +33,23 @@ interface Quorum {
 }
 
 /**
- * Follows what elections come to for transactions: which a new leader commits, which it begins without, and why that
- * loses nothing that was committed. Only simulations tell of transactions.
+ * Tracks how elections affect transactions: which ones a new leader commits, which ones it lacks, and why no committed
+ * write is lost. Only traces of simulations contain transactions.
  */
 export class TransactionTracker {
-  /** In the order of the lines in which they come about. */
+  /** The facts found so far, ordered by the trace line at which each became true. */
   readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
   readonly #history: HistoryTracker;
   readonly #cluster: Header["cluster"];
   readonly #atFirst: ReadonlyMap<number, ZxidSet>;
   readonly #tells: boolean;
-  /** By leader: its last election. */
+  /** By leader: the state of the writes at its latest election. */
   readonly #terms = new Map<number, Term>();
-  /** By server: how it was last brought up to date; by leader and epoch: who has written that. */
+  /** By sid: the event in which the server was last synchronized. */
   readonly #brought = new Map<number, EventAtLine<PhaseEvent>>();
   readonly #written = new Map<string, Quorum>();
   readonly #proposed = new WeakMap<object, number>();
-  /** What servers have got in synchronizations. */
+  /** The zxid ranges that servers have received during synchronization. */
   readonly #received: ZxidRange[] = [];
   #committed: Quorum | undefined = undefined;
 
@@ -95,7 +95,7 @@ export class TransactionTracker {
     }
   }
 
-  /** What became of transactions in the end. */
+  /** Returns the final outcome of each range of transactions that was not simply committed. */
   fates(): Fate[] {
     const batches = this.#history.batches();
     const settled = this.facts.flatMap(({ fact }): Fate[] => {
@@ -204,13 +204,16 @@ export class TransactionTracker {
     this.#settleOpen(term, event, line);
   }
 
-  /** What was not committed when the leader was elected: is it, or is it lost, now that it serves? */
+  /**
+   * Determines, when a leader starts serving, whether each write that was uncommitted at its election survives or is
+   * lost.
+   */
   #settleOpen({ decide, open, passedOn }: Term, event: PhaseEvent, line: number): void {
     const now = this.#history.batches().filter(({ committed, lost }) => committed === event || lost === event);
     for (const { range, servers } of open) {
       const fate = now.find(({ range: [first, last] }) => first <= range[0] && last >= range[0]);
       if (!fate) continue;
-      // What all along nobody has called into question is no news.
+      // Do not report a surviving write that was never in doubt.
       const isNews = fate.lost !== undefined || passedOn.includes(range);
       const kind = fate.lost ? "lost" : "survived";
       const doubt = fate.lost && !fate.proposed && findPossibleConfirmation(this.#cluster, this.#hadAtFirst(range));

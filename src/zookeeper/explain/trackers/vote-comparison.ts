@@ -3,9 +3,9 @@ import type { Rule, Vote } from "../../../trace/format/events.ts";
 import type { Comparison } from "../../facts/explanation.ts";
 
 /**
- * Two votes with what decided between them; undefined where one of them is none.
+ * Compares two votes field by field. Returns undefined if either is missing or is an observer's empty vote.
  *
- * @param rule as the trace has it; without it, the first number in which they differ
+ * @param rule the deciding rule from the trace; defaults to the first field in which the votes differ
  */
 export function comparisonOf(vote: Vote | null, against: Vote | null, rule?: Rule): Comparison | undefined {
   if (vote?.leader == null || against?.leader == null) return undefined;

@@ -17,22 +17,25 @@ import type { Rule, ServerState, StateReason } from "../../../trace/format/event
 import type { Criterion, Field, Loss, ReportedFact } from "../../facts/explanation.ts";
 import { zab } from "./explain-phases.ts";
 
-/** A vote, and the comparison that it won or lost, as "zxid 8 > 7"; without one where the numbers are not known. */
+/**
+ * A formatted vote with the comparison that it won or lost. `sign` is a text such as "zxid 8 > 7", or empty if the
+ * numbers are unknown.
+ */
 export interface ComparedVote {
   readonly vote: string;
   readonly by: Rule | undefined;
   readonly sign: string;
-  /** The vote that it lost to, where that is not the one that the sentence is about. */
+  /** The vote that it lost to, if that is not the vote that the sentence is about. */
   readonly to?: string | undefined;
 }
 
 /** The numbers that a sentence about the winner needs. */
 export interface WinnerNumbers {
   readonly leader: number;
-  /** What the leader had counted when it decided. */
+  /** The support that the leader had counted when it decided. */
   readonly support: Support;
   readonly supporters: readonly number[];
-  /** Everybody who votes for it in the end, counted or not. */
+  /** All servers that ended up voting for the leader, whether it counted them or not. */
   readonly voters: readonly number[];
   readonly voted: Support;
   readonly field: Field;
@@ -40,17 +43,17 @@ export interface WinnerNumbers {
   readonly zxid: string;
 }
 
-/** One server's loss, with its numbers as they are written: "7 < 8". */
+/** Why one server lost, with its numbers formatted for a sentence. */
 export interface LossNumbers {
   readonly loss: Loss;
-  /** The two numbers that decided, or would have: own first. */
+  /** The two deciding numbers, such as "7 < 8". The losing server's number comes first. */
   readonly sign: string;
-  /** A number after the one that decided, in which it was ahead. */
+  /** A field in which the server was higher, but which is compared after the field that decided. */
   readonly ahead: "zxid" | "sid" | undefined;
   readonly votes: Support | undefined;
-  /** Of one that was down when the leader was elected: that it has restarted since, or that it had never started. */
+  /** For a server that was down during the election: whether it has restarted since, or was never started. */
   readonly since: "restarted" | "unstarted" | undefined;
-  /** Whether its vote is the better one of the two that `sign` compares. */
+  /** Whether the server's vote is the better of the two that `sign` compares. */
   readonly better: boolean;
 }
 
@@ -102,7 +105,9 @@ function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" 
   }
 }
 
-/** "S1, S2 and S4 vote for it, 3 of 5", "all five vote for it; 3 were enough" */
+/**
+ * Describes the winner's voters, such as "S1, S2 and S4 vote for it, 3 of 5" or "all five vote for it; 3 were enough".
+ */
 function votedText({ voters, voted, support: { need } }: WinnerNumbers): string {
   if (voted.guessed) return `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for it`;
   const enough = voted.unit === "votes" && voted.have > need ? `; ${need} were enough` : "";
@@ -190,7 +195,7 @@ function lateText({ began = 0, decided, latency }: Loss): string {
     : `it began to look only at ${began} ms, and before its vote came the leader had decided, at ${decided} ms`;
 }
 
-/** A server of a log decided, though its supporters are no quorum of the members that are known. */
+/** Describes a decision in logs whose supporters are not a quorum of the known members. */
 function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
   const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} for ${vote}`;
   if (supporters.length === 0) return `${decides}; the trace does not show whose votes made a quorum.`;
@@ -198,7 +203,7 @@ function countedShort(sids: readonly number[], vote: string, support: Support, s
   return support.guessed ? `${takes}.` : `${takes}; by the members known here it is none.`;
 }
 
-/** Every sentence of an explanation, in English. The other languages have the same keys. */
+/** The messages of the full explanation, in English. */
 export const en = {
   headings: {
     happened: frame.happened,
@@ -229,7 +234,7 @@ export const en = {
   },
   leadsAgain: (leader: number, told: readonly number[]) =>
     `S${leader} leads: it restarted, and ${servers(told)} still ${pluralForm(told, "follows", "follow")} it.`,
-  /** @param ofLog what was before the trace is not known */
+  /** @param ofLog whether the trace is from logs, which do not show what happened before them */
   inOffice: (leader: number, ofLog: boolean) =>
     ofLog
       ? `S${leader} is LEADING since before this trace begins; nobody is elected in it.`
@@ -244,10 +249,10 @@ export const en = {
     support.unit === "votes"
       ? `Nobody leads: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
       : `Nobody leads: the servers up (${servers(up)}) make ${formatSupport(support)}, and ${support.need} are needed${groupsText(groups)}.`,
-  /** @param tied all that have so many, where they are known */
+  /** @param tied all votes that have this much support, as far as they are known */
   nobodyShort: (tied: readonly string[], support: Support) =>
     `Nobody leads: ${list(tied)} ${pluralForm(tied, "has", "each have")} ${votes(support)}, and ${support.need} are needed.`,
-  /** Of logs that do not tell how many servers there are. */
+  /** The answer for logs that do not show the size of the ensemble. */
   nobodyKnown: (votesFor: readonly string[], support: Support) =>
     `Nobody leads: ${list(votesFor)} ${pluralForm(votesFor, "has", "each have")} ${votes(support)}; how many are needed the logs do not say.`,
   nobodyYet: (vote: string, support: Support) =>
@@ -263,15 +268,18 @@ export const en = {
       ? `Leader S${leader} fails.`
       : `Leader S${leader} fails, and ${servers(others)} with it.`;
   },
-  /** QuorumPeer.loadDataBase. */
+  /** States that servers fail the epoch check in QuorumPeer.loadDataBase, so they cannot start. */
   unable: (sids: readonly number[]) =>
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid, and a server that finds that ends at once.`,
   crashedLater: (sids: readonly number[], afterMs: Span) =>
     `${servers(sids)} ${pluralForm(sids, "fails", "fail")} ${span(afterMs)} ms after the decision.`,
-  /** Parts of a log that say the same as the one before. */
+  /** Summarizes the parts of a log that repeat the previous part. */
   repeated: (times: number, until: string) =>
     times === 1 ? `The same once more, at ${until}.` : `The same ${times} times more, until ${until}.`,
-  /** The heading has said why. `epoch`: "election epoch 2", with its other names where it is mentioned first. */
+  /**
+   * Used if the heading already gives the reason. `epoch` is a text such as "election epoch 2", with its other names on
+   * first mention.
+   */
   goesLooking: (sids: readonly number[], epoch: string) =>
     `${servers(sids)} ${pluralForm(sids, "goes", "go")} LOOKING: ${epoch}.`,
   looking: (
@@ -290,7 +298,7 @@ export const en = {
   },
   stillLooking: (sids: readonly number[], vote: string | undefined, epoch: number) =>
     `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, for ${vote}`}.`,
-  /** @param paused how many are paused, beside those that are up */
+  /** @param paused the number of paused servers, which are not included in `up` */
   needed: ({ need, of, unit, guessed }: Support, up: number, paused: number) => {
     if (guessed) return explainUnknownQuorum(of, guessed);
     if (unit === "groups") return `A quorum is ${need} of ${of} groups, each by more than half of its weight.`;
@@ -402,10 +410,10 @@ export const en = {
     const whose = support.unit === "groups" ? "by the votes" : pluralForm(supporters, "that", "those");
     return `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, ${whose} of ${servers(supporters)}: a quorum.`;
   },
-  /** More voted so than each of them has counted. */
+  /** Lists all voters, if there are more than any one server has counted. */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
     `${servers(voters)} vote ${vote}: ${formatSupport(voted)}${voted.guessed ? "" : `; ${voted.need} were enough`}.`,
-  /** Who stopped at which votes, since they are a quorum. */
+  /** States at which votes each server stopped counting because it had a quorum. */
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
     const [first, ...rest] = counts.map(({ sids, supporters }) => ({ sids, at: servers(supporters) }));
     if (!first) return "";
@@ -414,10 +422,10 @@ export const en = {
   },
   countedEach: (sids: readonly number[], vote: string, least: Support) =>
     `${servers(sids)} each count at least ${votes(least)} for ${vote}: a quorum.`,
-  /** After what an observer has counted. */
+  /** A note that follows the votes that an observer has counted. */
   toldObserver:
     "An observer is answered with the current vote, not with the one that a server proposes while it looks.",
-  /** What is said of one of several elections. */
+  /** Prefixes a text with its election epoch, for a part that has several elections. */
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
   waitsOut: (sids: readonly number[], ms: Span) =>
     `${pluralForm(sids, "It", "Each")} waits ${span(ms)} ms in case a better vote is still on its way; none comes.`,
@@ -453,7 +461,7 @@ export const en = {
     condensed: (servers: number) => `With ${servers} servers, single notifications are left out. Use --json for all.`,
   },
 
-  /** Steps of a notification from the vote to the count, with the Java names as they are. */
+  /** The stages that a notification passes from sender to receiver, each with its untranslated Java name. */
   way: [
     ["FastLeaderElection.sendNotifications", "puts a ToSend for each voting member into sendqueue"],
     [
@@ -474,5 +482,5 @@ export const en = {
   ] as readonly (readonly [string, string])[],
 };
 
-/** What a language must provide to explain. */
+/** The messages of the full explanation that each language must provide. */
 export type ExplainMessages = typeof en;

@@ -6,10 +6,10 @@ function quorum({ have, need, of, unit }: Support): string {
   return have >= need ? `${have} of ${of}${groups}, a quorum` : `${have} of ${of}${groups}, and ${need} are needed`;
 }
 
-/** Transactions as a sentence names them: their zxids, or, where they are many, how many there are from which to which. */
+/** A set of transactions, formatted for a sentence. */
 export interface ZxidListText {
   readonly count: number;
-  /** At most two of them; of more, the first and the last. */
+  /** One or two zxids. If there are more transactions, these are the first and the last. */
   readonly zxids: readonly string[];
 }
 
@@ -17,7 +17,7 @@ function zxidsText({ count, zxids }: ZxidListText): string {
   return count <= 2 ? zxids.join(" and ") : `${zxids[0]} to ${zxids.at(-1)}`;
 }
 
-/** "Transactions 1:9 and 1:10", "Transactions 1:9 to 1:508 (500)" */
+/** Names transactions, such as "transactions 1:9 and 1:10" or "transactions 1:9 to 1:508 (500)". */
 function transactions(what: ZxidListText): string {
   const many = what.count > 2 ? ` (${what.count})` : "";
   return `${pluralForm(what.count, "transaction", "transactions")} ${zxidsText(what)}${many}`;
@@ -27,20 +27,22 @@ const Transactions = (what: ZxidListText) => `T${transactions(what).slice(1)}`;
 const it = ({ count }: ZxidListText) => pluralForm(count, "it", "them");
 const was = ({ count }: ZxidListText) => pluralForm(count, "was", "were");
 
-/** How learners are brought up to date, in the words that the sentences need. */
+/** How a group of learners is synchronized, with the zxids formatted for a sentence. */
 export interface SyncDescription {
   readonly sids: readonly number[];
   readonly leader: number;
-  /** Their last zxid before and after; undefined where a log does not say. */
+  /** The learners' last zxid before synchronization, and `to` afterwards. Undefined if the logs do not show it. */
   readonly from: string | undefined;
   readonly to: string | undefined;
   readonly discarded: ZxidListText | undefined;
-  /** What a TRUNC leaves in their trees, or a SNAP brings out of such a tree. */
+  /** The transactions that TRUNC leaves in the learners' data trees, or that SNAP copies from such a tree. */
   readonly inTree: ZxidListText | undefined;
   readonly received: ZxidListText | undefined;
 }
 
-/** Who elected a leader, and who of them had something. */
+/**
+ * The servers that had some transactions (`sids`), those that elected the leader (`voters`), and those in both groups.
+ */
 export interface Electors {
   readonly leader: number;
   readonly sids: readonly number[];
@@ -48,9 +50,9 @@ export interface Electors {
   readonly both: readonly number[];
 }
 
-/** What happens after the vote, in English. */
+/** The full explanation's messages about the phases after an election, in English. */
 export const zab = {
-  /** Only where the highest accepted epoch is not the one of the votes. */
+  /** Used only if the highest accepted epoch is higher than the epoch in the winning vote. */
   epochSkipped: (epoch: number, highest: readonly number[], most: number) =>
     `The new epoch is ${epoch}: ${servers(highest)} had accepted epoch ${most} already, and no epoch is proposed twice.`,
   epochRaised: (epoch: number, heard: readonly number[], most: number) =>
@@ -68,12 +70,12 @@ export const zab = {
   epochSign: (epoch: number) => `epoch ${epoch}`,
   zxidSign: (zxid: string) => `zxid ${zxid}`,
 
-  /** DIFF with transactions that were missing. */
+  /** Describes a DIFF that sends missing transactions. Returns "" if none were missing. */
   lacked: ({ sids, leader, received }: SyncDescription) =>
     received
       ? `${servers(sids)} ${pluralForm(sids, "lacks", "lack")} ${transactions(received)} and ${pluralForm(sids, "gets", "get")} ${it(received)} from S${leader} (DIFF).`
       : "",
-  /** TRUNC; then perhaps a DIFF. */
+  /** Describes a TRUNC, and the transactions that are sent after it, if any. */
   truncated: ({ sids, leader, discarded, inTree, received, to }: SyncDescription) => {
     const end = to === undefined ? "" : ` back to ${to}`;
     const cuts = `${pluralForm(sids, "cuts its log", "cut their logs")}${end} (TRUNC)`;
@@ -85,7 +87,7 @@ export const zab = {
       ? `${servers(sids)} ${pluralForm(sids, "has", "have")} ${transactions(discarded)}, which leader S${leader} never had, and ${cuts}${gets}.${keeps}`
       : `${servers(sids)} ${cuts}${gets}, to where leader S${leader} agrees.${keeps}`;
   },
-  /** SNAP, and why not what takes less. */
+  /** Describes a SNAP, and why a DIFF or TRUNC was not possible. */
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
     const ends = from === undefined ? "" : ` with zxid ${from}`;
     const reasons: Record<string, string> = {
@@ -125,12 +127,12 @@ export const zab = {
   },
   survived: (what: ZxidListText, { leader, sids, voters, both }: Electors) =>
     `${Transactions(what)} ${was(what)} not committed, but ${servers(sids)} had ${it(what)}, and of those who elected S${leader} (${servers(voters)}) ${servers(both)} did. The highest zxid wins, so S${leader} has ${it(what)} too, and commits ${it(what)} as it begins to serve.`,
-  /** @param doubt whether they may have been committed before the first event */
+  /** @param doubt whether the transactions may have been committed before the first event */
   lost: (what: ZxidListText, { leader, sids, voters, both }: Electors, doubt: boolean) =>
     both.length === 0
       ? `${Transactions(what)} ${was(what)} on ${servers(sids)} alone, and not on any of those who elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(what.count, "It", "They")} may have been committed all the same, before the trace begins.` : `${pluralForm(what.count, "It was", "They were")} not committed: nothing that was is lost.`}`
       : `${Transactions(what)} ${was(what)} on ${servers(sids)}, but the votes of ${servers(both)} lost all the same: the epoch decides before the zxid. S${leader} begins without ${it(what)}.`,
-  /** @param wiped who had it on a disk that was replaced by an empty one */
+  /** @param wiped the servers that had the transactions on a disk that was replaced by an empty one */
   committedLost: (what: ZxidListText, leader: number, wiped: readonly number[]) =>
     `${Transactions(what)} ${was(what)} committed, and ${pluralForm(what.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(what)}, were replaced by empty ones, and S${leader} begins without ${it(what)}. What is committed lasts as long as a majority keeps its disks.`,
   kept: (zxid: string, { leader, sids, voters, both }: Electors) =>
@@ -150,7 +152,7 @@ export const zab = {
       dropped: readonly number[],
       left: readonly number[],
       inTree: readonly number[],
-      /** Whether they may have been committed before the first event. */
+      /** Whether the transactions may have been committed before the first event. */
       doubt: boolean,
     ) => {
       const is = what.count === 1 ? "is" : "are";
@@ -177,5 +179,5 @@ export const zab = {
   },
 };
 
-/** What a language must provide to tell what happens after the vote. */
+/** The messages about the phases after an election that each language must provide. */
 export type ExplainPhasesMessages = typeof zab;

@@ -53,7 +53,7 @@ function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" 
   }
 }
 
-/** 「5 台都投给它，3 票即过半」 */
+/** Describes the winner's voters, such as 「5 台都投给它，3 票即过半」. */
 function votedText({ voters, voted, support: { need } }: WinnerNumbers): string {
   if (voted.guessed) return `${servers(voters)} 投给它`;
   if (voted.unit === "groups") return `${servers(voters)} 投给它，${votes(voted)}`;
@@ -64,7 +64,7 @@ function votedText({ voters, voted, support: { need } }: WinnerNumbers): string 
 }
 
 const pausedText = (paused: number) => (paused === 0 ? "" : `，另有 ${paused} 台暂停`);
-/** Why a larger number made no difference. */
+/** Explains why a higher zxid or sid did not decide the comparison. */
 const undecisive = {
   zxid: "zxid 虽更大，但 epoch 已分出高下，不再比较 zxid",
   sid: "sid 虽更大，但前面已分出高下，不再比较 sid",
@@ -137,14 +137,14 @@ function lateText({ began = 0, decided, latency }: Loss): string {
     : `它在 ${began} ms 才开始寻找 Leader，选票送到之前，Leader 已在 ${decided} ms 选定`;
 }
 
-/** A server of a log decided, though its supporters are no quorum of the members that are known. */
+/** Describes a decision in logs whose supporters are not a quorum of the known members. */
 function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
   if (supporters.length === 0) return `${servers(sids)} 选定 ${vote}，但 trace 中看不出是谁的选票凑成过半。`;
   const takes = `${servers(sids)} 把 ${servers(supporters)} 投给 ${vote} 的 ${formatSupport(support)} 当作过半`;
   return support.guessed ? `${takes}。` : `${takes}；按这里已知的成员，尚未过半。`;
 }
 
-/** Every sentence of an explanation, in simplified Chinese. */
+/** The messages of the full explanation, in simplified Chinese. */
 export const zhCN: ExplainMessages = {
   headings: {
     happened: frame.happened,

@@ -14,12 +14,12 @@ function transactions({ count, zxids }: ZxidListText): string {
 
 const it = ({ count }: ZxidListText) => (count === 1 ? "它" : "它们");
 
-/** Before a word: a blank follows a number. */
+/** Names transactions before a Chinese word, and adds a space if the name ends in a number. */
 function spaced(what: ZxidListText): string {
   return what.count <= 2 ? `${transactions(what)} ` : transactions(what);
 }
 
-/** What happens after the vote, in simplified Chinese. */
+/** The full explanation's messages about the phases after an election, in simplified Chinese. */
 export const zab: ExplainPhasesMessages = {
   epochSkipped: (epoch, highest, most) =>
     `新的 epoch 是 ${epoch}：${servers(highest)} 已经接受过 epoch ${most}，而同一个 epoch 不会提出两次。`,

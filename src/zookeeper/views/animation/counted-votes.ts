@@ -5,14 +5,15 @@ import type { Frame } from "../board/frames.ts";
 import { formatBoardVote } from "../common/notation.ts";
 import type { SceneContext } from "./scene.ts";
 
-/** Of more servers nobody reads who knows what. */
+/** The largest ensemble for which each server's counted votes are shown. With more servers, they are unreadable. */
 const mostServers = 9;
 
 /**
- * What each server has counted by the end of a frame: its own vote, and the last that it received from each of the others in
- * this election (recvset). A frame of votes that changed comes of the notifications of rounds before it.
+ * Returns the votes that each server has counted by the end of a frame (its recvset): its own vote, and the latest vote
+ * from each other server in this election. For a frame of changed votes, only notifications from earlier rounds count.
  *
- * @param now what all hold in the scene; who has not yet come to what it holds in the frame knows its own vote alone
+ * @param now each server's state in the scene; a server that has not yet reached its state in the frame has only its
+ * own vote
  */
 export function findCountedVotes(
   frame: Frame,

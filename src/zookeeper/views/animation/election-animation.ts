@@ -1,4 +1,4 @@
-/** ZooKeeper's election as a film, made from the frames of its board. */
+/** Builds the animation of a ZooKeeper election from the frames of its board. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import { dropShortOnlyRows } from "../../../render/board/columns.ts";
@@ -93,8 +93,8 @@ function buildInitialScene(frame: Frame, row: number, stage: SceneContext, write
 }
 
 /**
- * Who lacks the last write that the leader has, and who has later ones. A zxid with counter 0 begins an epoch and is no
- * write: what else such a server has is not known.
+ * Finds the servers that lack the leader's last write, and those that have later writes. A zxid with counter 0 marks
+ * the start of an epoch, so it does not show which writes a server has.
  */
 function comparedWith(leader: number, writes: Writes) {
   const own = writes.get(leader)?.zxid ?? 0n;

@@ -176,7 +176,7 @@ function buildElectedScenes(
   return [majority, { ...held, statement, source: sceneSourceCode.wait }, leading];
 }
 
-/** The fields of two votes in the order of totalOrderPredicate, from the receiver's side: the other's number first. */
+/** Compares two votes field by field, in the order of totalOrderPredicate. The received vote's value comes first. */
 function comparedIn({ was, vote }: Pick<VoteChange, "was" | "vote">, { context, film }: SceneContext): ComparedField[] {
   const fields = [
     [film.fields.epoch, BigInt(vote.peerEpoch), BigInt(was.peerEpoch)],

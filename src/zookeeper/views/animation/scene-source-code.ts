@@ -1,4 +1,4 @@
-/** What runs in FastLeaderElection.lookForLeader (3.8.0) while a scene is shown. */
+/** For each kind of scene, the matching code in FastLeaderElection.lookForLeader (3.8.0). */
 export const sceneSourceCode = {
   looking: "logicalclock.incrementAndGet(), updateProposal(getInitId(), …)",
   sent: "sendNotifications()",

@@ -6,7 +6,7 @@ import type { CellState } from "../board/cell-state.ts";
 import type { Frame } from "../board/frames.ts";
 import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../board/rows.ts";
 
-/** What the scenes of a step have in common. */
+/** The context shared by all scenes of a step. */
 export interface SceneContext {
   readonly view: ZooKeeperView;
   readonly context: RowContext;
@@ -29,7 +29,7 @@ export function buildLabelScene(frame: Frame, row: number, stage: SceneContext):
   return { label, ...buildScene(frame.holdings, row, stage), ...(isStep && { begins: label }) };
 }
 
-/** Everything of a scene but its caption: what all are, and the rows up to this one. */
+/** Builds a scene without its caption: each server's cell, and the board's rows up to `row`. */
 export function buildScene(
   holdings: ReadonlyMap<number, CellState>,
   row: number,

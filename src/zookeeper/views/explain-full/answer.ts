@@ -8,9 +8,9 @@ import { chooseVoteNotation, formatRoundVote, formatRoundZxid } from "../common/
 import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparison } from "./context.ts";
 
 /**
- * The answer in one sentence or two.
+ * Describes in one or two sentences which server leads and why, or why none does.
  *
- * @param parts of the story, where it is known: without them a tie is told by one of its votes
+ * @param parts the parts of the explanation; without them, only one of several tied votes is named
  */
 export function describeAnswer(
   answer: Answer,
@@ -36,7 +36,10 @@ export function describeAnswer(
   }
 }
 
-/** Everybody who votes for the winner in the end: who has a quorum stops counting, and others may vote so, too. */
+/**
+ * Returns all servers that ended up voting for the winner. The winner's own tally may have fewer, because it stops
+ * counting at a quorum.
+ */
 export function findWinnerSupporters({ support, supporters, field }: Extract<Answer, { kind: "elected" }>): {
   voters: number[];
   voted: Support;
@@ -69,7 +72,7 @@ function nobodyText(
   return pending ? words.nobodyYet(texts[0] ?? "", best.support) : words.nobodyShort(texts, best.support);
 }
 
-/** Why one server did not win. */
+/** Describes why one server did not win. */
 export function describeLoss(
   loss: Loss,
   explanation: Pick<Explanation, "answer" | "servers"> & Partial<Pick<Explanation, "parts" | "source">>,
@@ -80,18 +83,18 @@ export function describeLoss(
   const { answer, servers } = explanation;
   const notation = chooseVoteNotation([own, winner]);
   const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
-  // In a large ensemble many stand on one line: their own sids before it, the winner's in it.
+  // In a large ensemble, many servers share a line. Its label has their sids, so the text gives only the winner's.
   const many = servers.length > condenseThreshold && criterion === "sid";
   const numbers = comparison && (many ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
   const sign = (isRule ? numbers : formatComparison(comparison, { notation, messages })) ?? "";
-  // Uncompared are the numbers of the vote that came second: here the winner's came first.
+  // findUncomparedField examines the second vote, so swap the votes to put the loser's second.
   const ahead = comparison && isRule ? findUncomparedField(turned(comparison)) : undefined;
   const best = answer.kind === "none" ? answer.best?.support : undefined;
   const since = criterion === "down" ? sinceOf(loss.sid, explanation) : undefined;
   return words.loss({ loss, sign, ahead, votes: best, since, better: comparison !== undefined && isAhead(comparison) });
 }
 
-/** What has become of a server that was down when the leader was elected, where it did not just stay so. */
+/** For a server that was down during the election, returns whether it has restarted since or was never started. */
 function sinceOf(
   sid: number,
   { parts = [], source }: Partial<Pick<Explanation, "parts" | "source">>,
@@ -104,7 +107,7 @@ function sinceOf(
   return last && source === "simulation" && !parts.some(hasRun) ? "unstarted" : undefined;
 }
 
-/** Whether the first of two votes wins. */
+/** Checks whether the first vote of a comparison wins. */
 function isAhead(comparison: Comparison): boolean {
   const { rule } = comparison;
   if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return false;

@@ -6,13 +6,13 @@ import type { Comparison, Explanation, Fact } from "../../facts/explanation.ts";
 import type { ComparedVote, ExplainMessages } from "../../locales/en/explain-full.ts";
 import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/notation.ts";
 
-/** Which part of an explanation is told. */
+/** Selects what the full explanation shows. */
 export interface ExplanationSelection extends FactFilter {
-  /** With the Java class and method that does each step. */
+  /** Whether to name the Java class and method behind each sentence. */
   readonly source: boolean;
 }
 
-/** What the sentences of a part have in common. */
+/** The context shared by all sentences of a part. */
 export interface ExplainContext {
   readonly explanation: Explanation;
   readonly selection: ExplanationSelection;
@@ -26,7 +26,7 @@ export function formatVote(vote: Vote, { notation, messages }: Pick<ExplainConte
   return formatRoundVote(vote, notation, messages.noVote);
 }
 
-/** "zxid 8 > 7": the number that decided in both votes, the received one first. */
+/** Formats the deciding field of a comparison, such as "zxid 8 > 7". The received vote comes first. */
 export function formatComparison(
   comparison: Comparison | undefined,
   context: Pick<ExplainContext, "notation" | "messages">,
@@ -37,7 +37,7 @@ export function formatComparison(
   return `${context.messages.rule[rule]} ${formatComparedNumbers(comparison, context)}`;
 }
 
-/** "8 > 7" */
+/** Formats the two deciding numbers of a comparison, such as "8 > 7". */
 export function formatComparedNumbers(comparison: Comparison, { notation }: Pick<ExplainContext, "notation">): string {
   const { rule } = comparison;
   if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return "";
@@ -51,13 +51,15 @@ export function toComparedVote(vote: Vote, comparison: Comparison | undefined, c
   return { vote: formatVote(vote, context), by: comparison?.rule, sign: formatComparison(comparison, context) };
 }
 
-/** The number after the one that decided in which the second vote was ahead all the same: it was never compared. */
+/**
+ * Returns a field in which the second vote was higher, but which was never compared because an earlier field decided.
+ */
 export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
   if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";
   return (rule === "peerEpoch" || rule === "zxid") && sid[1] > sid[0] ? "sid" : undefined;
 }
 
-/** Facts of one kind. */
+/** Returns the facts of one kind. */
 export function factsOfKind<Kind extends Fact["kind"]>(
   facts: readonly Fact[],
   kind: Kind,

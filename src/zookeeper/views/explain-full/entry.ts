@@ -1,6 +1,6 @@
 import type { Fact } from "../../facts/explanation.ts";
 
-/** Sentences that stand together, and the facts that they tell. */
+/** A paragraph of the explanation, with the kinds of fact that it describes. */
 export interface ExplanationEntry {
   readonly text: string;
   readonly kinds: readonly Fact["kind"][];

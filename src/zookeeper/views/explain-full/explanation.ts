@@ -16,7 +16,7 @@ import { renderPart } from "./part.ts";
 import { groupRepeatedParts } from "./repeated.ts";
 import { describeTransactionFates } from "./transactions.ts";
 
-/** An explanation as blocks: the answer, the story part by part, and why the others did not win. */
+/** Renders the full explanation: the answer, each part in turn, and why the other servers did not win. */
 export function renderFullExplanation(
   explanation: Explanation,
   selection: ExplanationSelection,
@@ -39,7 +39,7 @@ export function renderFullExplanation(
   ];
 }
 
-/** The methods behind a sentence are named where such a sentence stands first. */
+/** Keeps each note about Java methods only on the first entry that has it. */
 function eachNoteOnce(blocks: readonly Block[]): Block[] {
   const seen = new Set<string>();
   return blocks.map((block) => {
@@ -51,7 +51,7 @@ function eachNoteOnce(blocks: readonly Block[]): Block[] {
   });
 }
 
-/** The answer; of a trace that breaks off before anybody leads, that it does. */
+/** Renders the answer. If the trace ends before any server leads, it says so instead. */
 export function renderHeadline(
   { answer, unknown, parts }: Pick<Explanation, "answer" | "unknown"> & Partial<Pick<Explanation, "parts">>,
   messages: TableMessages,
@@ -95,7 +95,7 @@ function fateBlocks(explanation: Explanation, words: ExplainMessages): Block[] {
   return text === "" ? [] : [{ kind: "line", text }];
 }
 
-/** Only what did not come out as expected is worth a line. */
+/** Returns a line about the scenario's expectation, but only if it was not met. */
 function expectedBlocks({ expect, answer }: Explanation, messages: TableMessages): Block[] {
   if (!expect || expect.met) return [];
   const found = answer.kind === "none" ? null : answer.leader;
@@ -112,13 +112,13 @@ function otherBlocks(
   messages: TableMessages,
   words: ExplainMessages,
 ): Block[] {
-  // Where the trace breaks off, nobody has lost yet.
+  // If the trace does not show the end of the election, no server has lost yet.
   if (
     explanation.answer.kind === "none" &&
     (isCut(explanation) || explanation.answer.unseen || explanation.answer.open)
   )
     return [];
-  // Where logs have no election, nobody lost.
+  // If the logs contain no election, no server lost.
   const hasElection = explanation.parts.length > 0 && explanation.answer.kind !== "in-office";
   if (explanation.source === "log" && !hasElection) return [];
   const others = explanation.others.filter(({ sid }) => includesSelectedServer([sid], selection));
@@ -126,7 +126,7 @@ function otherBlocks(
   const { answer, parts, servers } = explanation;
   const kind = parts.length > 1 ? "heading" : "subheading";
   const texts = others.map((loss) => ({ sid: loss.sid, text: describeLoss(loss, explanation, messages, words) }));
-  // In a large ensemble a line for each server would bury the reasons.
+  // In a large ensemble, one line per server would bury the reasons.
   const groups = groupBy(texts, ({ sid, text }) => (servers.length > condenseThreshold ? text : String(sid)));
   const entries = groups.map((group): Block => {
     return { kind: "entry", label: formatServerRanges(sidsOf(group), "-").join(", "), text: group[0].text };
@@ -141,7 +141,7 @@ function unknownBlocks(unknown: readonly Unknown[], words: ExplainMessages): Blo
   return [{ kind: "subheading", text: words.headings.unknown }, ...entries];
 }
 
-/** What cannot be said. */
+/** Describes one thing that the trace does not show. */
 export function describeUnknown(what: Unknown, { unknown }: ExplainMessages): string {
   switch (what.kind) {
     case "cut":

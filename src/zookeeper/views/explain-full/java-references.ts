@@ -4,9 +4,10 @@ import { javaReferencesOf } from "../../explain/java-references.ts";
 import type { Fact } from "../../facts/explanation.ts";
 
 /**
- * "FastLeaderElection: lookForLeader, totalOrderPredicate": the Java behind one sentence, each method once.
+ * Formats the Java methods behind a sentence, each once, such as "FastLeaderElection: lookForLeader,
+ * totalOrderPredicate".
  *
- * @param kinds of the facts that the sentence tells, out of `facts`
+ * @param kinds the kinds of fact in `facts` that the sentence describes
  */
 export function formatJavaReferences(
   kinds: readonly Fact["kind"][],

@@ -15,7 +15,7 @@ import { isJoinOnlyRound, renderRounds } from "./round.ts";
 import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "./start.ts";
 import { describeSnapshotVotes, describeTransactions } from "./transactions.ts";
 
-/** One part of the story: what started it, its rounds, and what came of them. */
+/** Renders one part of the explanation: its cause, its rounds and their result. */
 export function renderPart(part: Part, before: readonly Part[], shared: Omit<ExplainContext, "notation">): Block[] {
   const { selection, words, messages } = shared;
   const all = part.facts;
@@ -46,7 +46,9 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
   ];
 }
 
-/** Rounds that are told together: whoever comes to a leader hears answers and older votes, of no round of its own. */
+/**
+ * Groups the rounds that are shown together. Replies and leftover votes that a joining server receives form one group.
+ */
 function told(rounds: readonly number[], part: Part): number[][] {
   if (!isJoinOnlyRound(part)) return rounds.map((round) => [round]);
   const own = rounds.filter((round) =>
@@ -71,13 +73,13 @@ function entries(items: readonly ExplanationEntry[], part: Part, { selection, ex
     });
 }
 
-/** How the part before wrote its votes: said once, it holds until it changes. */
+/** Returns the vote legend of the most recent earlier part. A legend is printed again only if it changes. */
 function legendOf(before: readonly Part[], messages: ExplainContext["messages"]): string | undefined {
   const last = before.findLast(({ facts }) => votesOf(facts).length > 0);
   return last && describeNotation(chooseVoteNotation(votesOf(last.facts)), messages);
 }
 
-/** The votes that are written out: not those of servers that have decided, nor of older elections. */
+/** Returns the votes that the text shows, leaving out reports from decided servers and votes from older elections. */
 function votesOf(facts: readonly Fact[]) {
   return facts.flatMap((fact) => {
     if (fact.kind === "older-election" || !("vote" in fact)) return [];
@@ -87,7 +89,9 @@ function votesOf(facts: readonly Fact[]) {
   });
 }
 
-/** Waits, decisions, who joined, what followed the vote, and who is left without a leader. */
+/**
+ * Renders the end of a part: timeouts, decisions, joins, the later phases, and servers that remain without a leader.
+ */
 function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Part[], context: ExplainContext): Block[] {
   const { words } = context;
   const decided = factsOfKind(facts, "decided");
@@ -117,7 +121,7 @@ function waits(facts: readonly Fact[], { words }: ExplainContext): ExplanationEn
   });
 }
 
-/** Who counted what, the wait, who became what, and the epoch that began; each of several elections by itself. */
+/** Describes the tallies, the wait, the resulting roles and the new epoch, in one entry per election. */
 function decisionTexts(decided: readonly DecidedFact[], part: Part, context: ExplainContext): ExplanationEntry[] {
   const { words } = context;
   const elections = groupBy(decided, ({ electionEpoch }) => String(electionEpoch));
@@ -132,7 +136,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   const { words, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
-    // No two waits that a log tells of are quite the same.
+    // Waits in logs always differ slightly, so they are not grouped by length.
     (fact) => (part.at === undefined ? String(fact.waited) : ""),
   );
   const there = decided.filter(({ leaderState }) => leaderState === "LEADING");
@@ -154,7 +158,9 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   ];
 }
 
-/** Whether an epoch is of these decisions on its leader, and not of later ones in another election. */
+/**
+ * Checks whether an established epoch results from these decisions, and not from a later election of the same leader.
+ */
 function follows({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
   const last = events.at(-1) ?? 0;
   const before = factsOfKind(part.facts, "decided").filter(
@@ -163,10 +169,10 @@ function follows({ sid, events }: EstablishedFact, decided: readonly DecidedFact
   return before.length === 0 || before.at(-1)?.electionEpoch === decided[0]?.electionEpoch;
 }
 
-/** More than that many servers that have counted different votes are told together. */
+/** If servers have more different tallies than this, one sentence summarizes them. */
 const maxCounted = 4;
 
-/** Who has a quorum for which vote: those of the same votes together, in a large ensemble all. */
+/** Describes which servers counted a quorum for which vote. Servers with the same tally share a sentence. */
 function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
   const { words, explanation } = context;
   const observers = explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid);
@@ -176,7 +182,7 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
-    // Each stops at a quorum, and more may vote so.
+    // Each server stops counting at a quorum, so more servers may have cast this vote.
     const isMore = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
     if (isMore && groups.length <= maxCounted && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));
@@ -212,7 +218,7 @@ function joins(joined: readonly JoinedFact[], context: ExplainContext): Explanat
   });
 }
 
-/** In a log: who was gone once there was a decision. */
+/** Describes the servers that, according to the logs, crashed after the first decision. */
 function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
   const gone = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));
   if (gone.length === 0) return [];

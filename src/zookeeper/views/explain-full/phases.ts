@@ -8,7 +8,7 @@ import { type ExplainContext, factsOfKind } from "./context.ts";
 import type { ExplanationEntry } from "./entry.ts";
 import { describeZxidRanges, formatZxidInContext } from "./zxids.ts";
 
-/** Discovery and synchronization, where they did more than to establish the next epoch. */
+/** Describes discovery and synchronization, if they did more than establish the next epoch. */
 export function describePhases(
   part: Part,
   facts: readonly Fact[],
@@ -52,7 +52,9 @@ function refused(
   return { text: say(sid, from, texts), kinds: ["refused"] };
 }
 
-/** How learners are brought up to date, those alike together; who has all already is not worth a word. */
+/**
+ * Describes how learners are synchronized, grouping identical cases. Learners that are already up to date are left out.
+ */
 function synchronized(facts: readonly SynchronizedFact[], context: ExplainContext): ExplanationEntry[] {
   const same = ({ leader, mode, why, from, zxid, discarded, inTree, received, written }: SynchronizedFact) =>
     [leader, mode, why, from, zxid, discarded, inTree, received, written].join(" ");
@@ -66,7 +68,7 @@ function broughtText(group: readonly [SynchronizedFact, ...SynchronizedFact[]], 
   const { words, notation } = context;
   const [{ leader, mode, why, from, zxid, discarded, inTree = [], received, written }] = group;
   const sids = sidsOf(group);
-  // What stays in its tree it had as well; with a snapshot such a thing comes.
+  // With TRUNC, the learner also had the writes that stay in its tree. With SNAP, those come with the snapshot.
   const had = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
   const brought: SyncDescription = {
     ...{ sids, leader },
@@ -83,7 +85,7 @@ function broughtText(group: readonly [SynchronizedFact, ...SynchronizedFact[]], 
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Logs do not say when it is written.
+  // Logs do not show when the data is written, so this is stated only if the sync reason is known.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }
@@ -98,7 +100,7 @@ function modeText(
   return mode === "TRUNC" ? zab.truncated(brought) : zab.snapshot(brought, why);
 }
 
-/** NEWLEADER: a quorum that is missing, or that comes in a later part than the vote. */
+/** Describes a NEWLEADER quorum that is still missing, or that is reached in a later part than the election. */
 function acknowledged(part: Part, facts: readonly Fact[], { words, selection }: ExplainContext): ExplanationEntry[] {
   const short = factsOfKind(facts, "acknowledged").flatMap(
     ({ sid, epoch, sids, support, established }): ExplanationEntry[] => {

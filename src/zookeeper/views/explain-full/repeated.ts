@@ -1,8 +1,8 @@
 import type { Fact, Part } from "../../facts/explanation.ts";
 
 /**
- * The parts of a log that tell the same as the one before, gathered with it: a server that finds a leader and gives it
- * up goes on so for hours. In a simulation each step stands for itself.
+ * Groups consecutive parts of a log that have the same content. A server can find and abandon a leader for hours. Parts
+ * of a simulation are never grouped.
  */
 export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...Part[]])[] {
   const runs: { readonly key: string; readonly parts: [Part, ...Part[]] }[] = [];
@@ -15,7 +15,10 @@ export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...
   return runs.map((run) => run.parts);
 }
 
-/** What a part tells but for its times and numbers, whatever the order of what was heard; empty for one with a step. */
+/**
+ * Returns a key for a part's content that ignores times, counters and the order of facts. It is empty for a part of a
+ * simulation.
+ */
 function keyOf({ step, at, facts, down }: Part): string {
   if (step || at === undefined) return "";
   return JSON.stringify([down, facts.map(withoutTimes).sort()]);
@@ -24,7 +27,7 @@ function keyOf({ step, at, facts, down }: Part): string {
 const timed: readonly string[] = ["t", "events", "ms", "waits", "waited", "electionEpoch", "round"];
 
 function withoutTimes(fact: Fact): string {
-  // Which of the reports came last makes no difference to what they come to.
+  // The order of the reports does not affect the result, so ignore which one completed the quorum.
   if (fact.kind === "reported") return `${fact.sid} hears ${fact.from}: ${fact.state} ${fact.leader}`;
   return JSON.stringify(fact, (key, value) => {
     if (timed.includes(key)) return undefined;

@@ -11,16 +11,17 @@ import type { ComparedVote } from "../../locales/en/explain-full.ts";
 import { type ExplainContext, factsOfKind, findUncomparedField, formatVote, toComparedVote } from "./context.ts";
 import { formatJavaReferences } from "./java-references.ts";
 
-/** Whether all who look find a leader that others follow already. */
+/** Checks whether every decision in a part is a server joining an existing leader. */
 export function isJoinOnlyRound({ facts }: Part): boolean {
   return factsOfKind(facts, "joined").length > 0 && factsOfKind(facts, "decided").length === 0;
 }
 
 /**
- * A round as blocks: what each server did, those that did the same in one sentence; nothing where votes only agree.
+ * Renders what each server did in a round. Servers that did the same share a sentence. Returns nothing if there is
+ * nothing to report.
  *
- * @param rounds that are told together: more than one only where their numbers say nothing
- * @param facts of the part that are of these rounds
+ * @param rounds the rounds shown together; more than one only if their numbers are not meaningful
+ * @param facts the part's facts that belong to these rounds
  */
 export function renderRounds(
   rounds: readonly number[],
@@ -41,7 +42,7 @@ export function renderRounds(
   return [heading(maxOf(rounds), facts, part, context), ...blocks];
 }
 
-/** As in the tables: after the last vote was cast, votes are only counted, or answers arrive. */
+/** Builds a round's heading. As in the tables, rounds after the last vote are headed as counting or as replies. */
 function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
   const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
   if (isJoinOnlyRound(part) && !isOwn) {
@@ -59,14 +60,17 @@ function heading(round: number, facts: readonly Fact[], part: Part, { messages, 
   return { kind: "subheading", text: messages.counting };
 }
 
-/** A vote for itself, or an observer's, which is none; of what was not heard from the beginning it may be another. */
+/**
+ * Checks whether an initial vote is for the server itself or is empty. If earlier events are missing, it may be for
+ * another server.
+ */
 function isForItself({ sid, vote }: InitialVoteFact): boolean {
   return vote.leader === null || vote.leader === sid;
 }
 
 const castKinds: readonly Fact["kind"][] = ["initial-vote", "vote-changed", "election-joined"];
 
-/** Of a vote that came from another server. */
+/** The kinds of fact that describe a vote received from another server. */
 const voteKinds: readonly Fact["kind"][] = ["vote-changed", "vote-lost", "election-joined", "agreed", "older-election"];
 
 interface Entry {
@@ -74,7 +78,7 @@ interface Entry {
   readonly kinds: readonly Fact["kind"][];
 }
 
-/** "1 votes (1, 8), 2 votes (2, 8)." in one sentence. */
+/** Describes all initial votes in one sentence, such as "S1 votes (1, 8), S2 votes (2, 8)." */
 function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
   const cast = factsOfKind(facts, "initial-vote");
   const votes = cast.filter(({ vote }) => vote.leader !== null);
@@ -88,13 +92,13 @@ function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
   ];
 }
 
-/** The other facts server by server; servers with the same sentence share it. */
+/** Describes all facts except initial votes, server by server. Servers with the same sentence share it. */
 function rows(facts: readonly Fact[], context: ExplainContext): Entry[] {
   const told = facts.filter(({ kind }) => kind !== "initial-vote");
   const bySid = groupBy(told, (fact) => ("sid" in fact ? String(fact.sid) : ""));
   const sentences = bySid.map((own) => {
     const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
-    // A row says the same as another when its sentence does but for the server's own number.
+    // Render with the placeholder sid -1, so that sentences that differ only in the server get the same key.
     return { sid, own, key: rowText([-1], own, context) };
   });
   return groupBy(
@@ -106,14 +110,14 @@ function rows(facts: readonly Fact[], context: ExplainContext): Entry[] {
   });
 }
 
-/** Whether a sentence can speak of several servers: one that says "it" cannot. */
+/** Checks whether a sentence can be shared by several servers. It can if it names its server exactly once. */
 function isShared(key: string): boolean {
   return key.split("-1").length === 2;
 }
 
-/** What these servers did in the round, in order; empty where there is nothing to tell. */
+/** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
 function rowText(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
-  // What it did in one election comes before its move to a newer one.
+  // Split at each move to a newer election, so that earlier actions are described before the move.
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
@@ -131,7 +135,7 @@ function stretchTexts(sids: readonly number[], facts: readonly Fact[], context: 
       words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
     ),
   ];
-  // In the whole story agreement shows in the decision.
+  // Without a filter, the decision already shows which servers agree.
   if (selection.server === undefined && selection.round === undefined) return texts;
   const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => formatVote(vote, context)).map((group) =>
     words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
@@ -157,7 +161,7 @@ function joinedElections(sids: readonly number[], facts: readonly Fact[], contex
   });
 }
 
-/** The votes that it changed to, or the one it kept, and the votes that lost against these. */
+/** Describes the votes that servers changed to or kept, and the received votes that lost. */
 function changes(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
   const { words } = context;
   const changed = factsOfKind(facts, "vote-changed");
@@ -169,7 +173,7 @@ function changes(sids: readonly number[], facts: readonly Fact[], context: Expla
     lostOf(fact, held, context),
   );
   if (changed.length > 0) {
-    // A vote that stays the same when the server begins anew is one; its own it did not take from anybody.
+    // Skip a change that leaves the vote as it was, which happens when a server restarts the election.
     const others = changed.filter(
       ({ vote, was }, at) => !sameVote(vote, at === 0 ? was : (changed[at - 1]?.vote ?? null)),
     );
@@ -184,7 +188,9 @@ function changes(sids: readonly number[], facts: readonly Fact[], context: Expla
   return first.against ? [words.keeps(sids, formatVote(first.against, context), lost)] : [words.alsoLost(lost)];
 }
 
-/** A vote that lost; it is told against which, unless that is the one that the server holds in the end. */
+/**
+ * Formats a received vote that lost. It names the winning vote only if the server does not hold that vote at the end.
+ */
 function lostOf(
   { vote, against, comparison }: VoteLostFact,
   held: Vote | undefined,
@@ -195,13 +201,16 @@ function lostOf(
   return { ...judged, to: formatVote(against, context) };
 }
 
-/** What the first vote given up was ahead in, where that was its server's own and the number never came to count. */
+/**
+ * Returns a field in which a server's own vote was higher than the first vote it adopted, although that field did not
+ * decide.
+ */
 function behindOf(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;
   return first?.comparison && first.was?.leader === first.sid ? findUncomparedField(first.comparison) : undefined;
 }
 
-/** Of equal votes that lost alike, one. */
+/** Removes duplicates among the votes that lost by the same rule. */
 function distinct(lost: readonly VoteLostFact[]): VoteLostFact[] {
   const key = ({ vote, comparison }: VoteLostFact) =>
     `${vote.leader} ${vote.zxid} ${vote.peerEpoch} ${comparison?.rule}`;
@@ -223,7 +232,7 @@ function ignored(sids: readonly number[], facts: readonly Fact[], { words }: Exp
 function reports(sids: readonly number[], facts: readonly Fact[], { words, explanation }: ExplainContext): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // Of the notifications of a large ensemble only the last is there: who joined tells of all.
+  // For a large ensemble only the last report is kept, and the sentence about joining covers all of them.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

@@ -8,7 +8,9 @@ import type { CrashedFact, Fact, LookingFact, Part } from "../../facts/explanati
 import { spanOf } from "../rounds/decisions.ts";
 import { type ExplainContext, factsOfKind, formatVote } from "./context.ts";
 
-/** What brought a part about: the step, who crashed, who began to look and why, and what it takes to elect. */
+/**
+ * Describes how a part starts: the step, the crashes, which servers became LOOKING and why, and the size of a quorum.
+ */
 export function describePartStart(
   part: Part,
   facts: readonly Fact[],
@@ -33,13 +35,13 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
     const count = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // With groups a number of servers says nothing.
+    // With groups, the number of running servers is not meaningful, so the text may be empty.
     texts.push(...(count === "" ? [] : [count]), ...epochTexts(part, before, context));
   }
   return texts;
 }
 
-/** Whether a step has stopped the server in the middle, and none has let it continue or ended it since. */
+/** Checks whether a step paused the server, and no later step has resumed, failed or restarted it. */
 function isPaused(sid: number, parts: readonly Part[]): boolean {
   const names = (value: unknown) => extractNumbers(value).includes(sid);
   const last = parts.findLast(({ step }) => {
@@ -49,16 +51,16 @@ function isPaused(sid: number, parts: readonly Part[]): boolean {
   return names(last?.step?.action["pause"]);
 }
 
-/** Who began to look, and why. */
+/** Describes which servers became LOOKING, and why. */
 function lookingTexts(
   part: Part,
   looking: readonly LookingFact[],
   before: readonly Part[],
   { words, messages, signs, explanation }: ExplainContext,
 ): string[] {
-  // Its other names are told once.
+  // The other names of the election epoch are printed only once.
   let also = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
-  // No two lines of a log are from the same moment.
+  // Log lines rarely have equal timestamps, so events from logs are not grouped by time.
   const time = (t: number) => (part.at === undefined ? t : "");
   const same = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
     `${time(t)} ${reason} ${lost} ${electionEpoch} ${detail}`;
@@ -66,7 +68,7 @@ function lookingTexts(
     const [{ reason, lost, electionEpoch, detail = "" }] = group;
     const epoch = messages.election(electionEpoch, also);
     also = "";
-    // A step that starts servers is told in its heading.
+    // The heading already says that the step starts these servers.
     const said = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
     if (said) return words.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
@@ -74,7 +76,10 @@ function lookingTexts(
   });
 }
 
-/** Who can never follow its leader, because of its acceptedEpoch; who is turned away for its history is told there. */
+/**
+ * Describes servers that cannot follow their leader because their acceptedEpoch is higher. Servers that are refused for
+ * newer data are described with the phases.
+ */
 function turnedAway(
   part: Part,
   looking: readonly LookingFact[],
@@ -97,27 +102,27 @@ function turnedAway(
   });
 }
 
-/** The step, where its heading does not say it and the facts do not show it. */
+/** Describes the step, unless its heading or its facts already do. */
 function stepTexts({ step, facts }: Part, { explanation, messages, words }: ExplainContext): string[] {
   if (!step || explanation.parts.length > 1) return [];
   const shown = facts.some(({ kind }) => kind === "crashed") || step.action["start"] !== undefined;
   return shown ? [] : [words.sentence(sanitize(messages.step(1, 1, step.action)))];
 }
 
-/** When the first server of a part decided, in ms. */
+/** Returns the time of the first decision in a part, in ms. */
 export function firstDecisionTime({ facts }: Part): number | undefined {
   const times = facts.flatMap((fact) => (fact.kind === "decided" || fact.kind === "joined" ? [fact.t] : []));
   return times.length === 0 ? undefined : minOf(times);
 }
 
-/** Crashes that a log tells after the first decision: until then these servers took part. */
+/** Returns the crashes that logs show after a part's first decision. These servers still took part in the election. */
 export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   const decided = firstDecisionTime(part);
   if (part.at === undefined || decided === undefined) return [];
   return factsOfKind(part.facts, "crashed").filter(({ t }) => t > decided);
 }
 
-/** Who is gone, the leader of them first. */
+/** Describes the servers that crashed, the leader first, and those that could not start. */
 function crashes(part: Part, facts: readonly Fact[], { words }: ExplainContext): string[] {
   const later = findCrashesAfterDecision(part);
   const crashed = factsOfKind(facts, "crashed").filter((fact) => !later.includes(fact));
@@ -142,7 +147,7 @@ function stillLooking(facts: readonly Fact[], context: ExplainContext): string[]
   });
 }
 
-/** The epoch of the votes, where it is not the one of the election before. */
+/** States the epoch of the votes, if it is the epoch that the previous leader established. */
 function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {
     const epochs = new Set(

@@ -9,7 +9,7 @@ import { type ExplainContext, factsOfKind } from "./context.ts";
 import type { ExplanationEntry } from "./entry.ts";
 import { describeZxidRange, describeZxidRanges, formatZxidInContext } from "./zxids.ts";
 
-/** What was only logged, and what the election came to for transactions. */
+/** Describes the writes that are logged but not committed, and which writes survived the election or were lost. */
 export function describeTransactions(
   facts: readonly Fact[],
   before: readonly Part[],
@@ -45,7 +45,7 @@ function electors({ sid, sids, voters, both }: Extract<Fact, { kind: "kept" | "l
   return { leader: sid, sids, voters, both };
 }
 
-/** Whose zxid is no transaction's, and why. */
+/** Describes the servers that vote with the zxid of a snapshot, which is not a transaction. */
 export function describeSnapshotVotes(facts: readonly Fact[], { words, notation }: ExplainContext): ExplanationEntry[] {
   return groupBy(factsOfKind(facts, "snapshot-vote"), ({ leader, zxid }) => `${leader} ${zxid}`).map(
     (group): ExplanationEntry => {
@@ -56,7 +56,10 @@ export function describeSnapshotVotes(facts: readonly Fact[], { words, notation 
   );
 }
 
-/** Beside the answer: what became of transactions, and whether the winner's zxid is that of one. */
+/**
+ * Describes the final outcome of the transactions, for display below the answer. It also notes if the winner's zxid
+ * came from a snapshot.
+ */
 export function describeTransactionFates(
   { answer, parts, servers, transactions }: Explanation,
   { zab, paragraph }: ExplainMessages,
@@ -73,7 +76,7 @@ export function describeTransactionFates(
   if (answer.kind !== "elected") return paragraph(texts);
   const facts = parts.flatMap((part) => factsOfKind(part.facts, "snapshot-vote"));
   const { vote, field } = answer;
-  // Only where the zxid told it from others.
+  // Mention the snapshot only if the zxid separated the winner from other candidates.
   if (field.highestZxid.length === field.highestEpoch.length) return paragraph(texts);
   const ofSnapshot = facts.filter(({ sid, zxid }) => zxid === vote.zxid && field.highestZxid.includes(sid));
   if (ofSnapshot.length > 0)

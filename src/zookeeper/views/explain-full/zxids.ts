@@ -3,12 +3,17 @@ import { epochOf } from "../../../zxid.ts";
 import type { ZxidListText } from "../../locales/en/explain-phases.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 
-/** Whether a zxid is written epoch:counter beside these votes: where one of them, or it, has an epoch in its upper half. */
+/**
+ * Formats a zxid as epoch:counter if the notation is split or the zxid has an epoch, and otherwise as a plain number.
+ */
 export function formatZxidInContext(zxid: bigint, { split }: { readonly split: boolean }): string {
   return formatRoundZxid(zxid, { split: split || epochOf(zxid) > 0 });
 }
 
-/** Ranges as a sentence names them; undefined for none. */
+/**
+ * Formats zxid ranges for a sentence, as a count with the first and last zxid. Returns undefined if there are no
+ * ranges.
+ */
 export function describeZxidRanges(
   ranges: readonly ZxidRange[],
   notation: { readonly split: boolean },
@@ -22,7 +27,7 @@ export function describeZxidRanges(
   return { count, zxids: zxids.map((zxid) => formatRoundZxid(zxid, { split })) };
 }
 
-/** Of one range. */
+/** Formats one zxid range for a sentence, as a count with the first and last zxid. */
 export function describeZxidRange(range: ZxidRange, notation: { readonly split: boolean }): ZxidListText {
   return describeZxidRanges([range], notation) ?? { count: 0, zxids: [] };
 }
