@@ -17,10 +17,12 @@ duplicate-myid/zookeeper-3.log.
   duplicate-myid/zookeeper-3.log:10  Starting quorum peer, myid=2
   duplicate-myid/zookeeper-3.log:84  Exception while listening to address /127.0.0.1:23802: java.net.BindException: Address already in use
   Error, first 09:57:27, last 09:57:30, 5 times
-  Effect: Only one of them has a part in elections; the others take each for S2.
-  Fix: Correct the myid files (in containers ZOO_MY_ID) so that each id is there
-  once, then restart the servers that had the wrong id, one at a time (while
-  there is a leader, wait for each server to rejoin).
+  Effect: Only one server per id can take part in elections.
+  Fix:
+    1. Correct the myid files (ZOO_MY_ID in containers), so that each id is used
+       once.
+    2. Restart the servers that had a wrong id, one at a time (while there is a
+       leader, wait for each server to rejoin).
 
 1 problem found in 3 logs of 2 servers and 3 configurations (1 election). These
 logs do not show a leader with a quorum. There is no log of S3.

@@ -303,7 +303,7 @@ test("ids that are in no list are one mistake, and nobody else's ids", async () 
     );
   const files = { "zoo.cfg": cfg([1, 2, 3]), "a.log": ends(1), "b.log": ends(2), "c.log": ends(3) };
   expect(await kindsOf(files)).toEqual(["not-in-list"]);
-  expect(await diagnosisOf(files)).toContain("S10, S20 and S30 do not find their own ids");
+  expect(await diagnosisOf(files)).toContain("S10, S20 and S30 are not in the server list");
 });
 
 test.each([

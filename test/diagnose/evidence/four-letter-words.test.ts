@@ -201,7 +201,7 @@ test("where Docker or Kubernetes has no container to ask, nobody answers", async
   const { out } = await run(["diagnose", "paste.txt"], {
     files: { "paste.txt": `${text}zoo2 exited with code 137\n` },
   });
-  expect(out).not.toContain("Nobody answers");
+  expect(out).not.toContain("There is no response");
 });
 
 test("a host before each line tells whose it is", () => {
@@ -353,7 +353,7 @@ test("members that do not answer leave no quorum to one that runs: one finding",
   };
   const refuses = "Ncat: Connection refused.";
   const out = await told(answers(shut, refuses, refuses));
-  expect(out).toMatch(/^No quorum: only 1 of 3 servers runs/);
+  expect(out).toMatch(/^No quorum: only 1 of 3 servers is running/);
   expect(out).toContain("1 problem found");
   expect(await told(answers(shut, shut, refuses))).not.toContain("No quorum");
 });
@@ -453,5 +453,5 @@ test("those that only say imok are named together", async () => {
   const { out } = await run(["diagnose", "paste.txt", "zoo.cfg"], {
     files: { "paste.txt": text, "zoo.cfg": cfg([1, 2, 3]) },
   });
-  expect(out).toContain("S1, S2 and S3 run (imok)");
+  expect(out).toContain("S1, S2 and S3 are running (imok)");
 });

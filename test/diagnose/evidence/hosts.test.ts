@@ -163,7 +163,7 @@ test("a port that is taken is told with the process that has it", async () => {
   ]);
   const text = `${taken}${at("zk1", "netstat -nltp | grep 2181")}tcp6  0  0 :::2181  :::*  LISTEN  1874/java\n`;
   const { out } = await run(["diagnose", "post.txt"], { files: { "post.txt": text } });
-  expect(out).toContain("java (PID 1874) has it");
+  expect(out).toContain("java (PID 1874) holds the port");
 });
 
 describe("containers", () => {

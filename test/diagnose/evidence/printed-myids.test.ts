@@ -47,7 +47,7 @@ test("ids that are there twice are the cause, and not that nobody answers by ano
     "2026-01-30 06:11:20,733 [myid:2] - WARN  [WorkerSender[myid=2]:QuorumCnxManager@588] - Cannot open channel to 3 at election address zk-2/10.0.0.3:3888\njava.net.ConnectException: Connection refused\n";
   const text = `${refused}\n$ for i in 0 1 2; do kubectl exec zk-$i -- cat /data/myid; done\n1\n1\n2\n`;
   const { out } = await run(["diagnose", "a"], { files: { a: text } });
-  expect(out).toContain("The id S1 is given twice: zk-0 and zk-1.");
-  expect(out).toContain("No server has the id S3.");
+  expect(out).toContain("The id 1 is used twice: zk-0 and zk-1.");
+  expect(out).toContain("No server has the id 3.");
   expect(out).toContain("1 problem found");
 });

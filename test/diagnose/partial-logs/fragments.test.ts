@@ -57,7 +57,7 @@ test("of members that a piece may not name nothing is counted", async () => {
   ];
   const { out } = await run(["diagnose", "zk.log"], { files: { "zk.log": logOf(1, lost) } });
   expect(out).toContain("lost its quorum");
-  expect(out).not.toMatch(/are needed|nobody can be elected/);
+  expect(out).not.toMatch(/are needed|a quorum needs|no leader can be elected/);
 });
 
 test("pieces of two servers that cannot reach each other", async () => {

@@ -48,6 +48,9 @@ export const Servers = (sids: readonly number[]) =>
 export const verb = (sids: readonly number[], one: string, many: string) =>
   pluralForm(Math.max(1, sids.length), one, many);
 
+/** Names servers at the start of a sentence, after the heading has introduced them: "S1 and S2", "The server". */
+export const subject = (sids: readonly number[]) => (sids.length === 0 ? "The server" : servers(sids));
+
 export const first = (sids: readonly number[]) => (sids[0] === undefined ? "A server" : `S${sids[0]}`);
 
 export const leaderName = (leader: number | null) => (leader === null ? "the leader" : `leader S${leader}`);

@@ -50,6 +50,9 @@ export const hearsOnlyItself = "每台服务器都只收到自己的选票，选
 /** Names the first server, with the space that must precede Chinese text: 「S1 」. */
 export const of = (sids: readonly number[]) => (sids.length === 0 ? "某台服务器" : `S${sids[0]} `);
 
+/** Names servers at the start of a sentence, after the heading has introduced them: 「S1、S2 」, 「该服务器」. */
+export const subject = (sids: readonly number[]) => (sids.length === 0 ? "该服务器" : `${servers(sids)} `);
+
 export const leaderName = (leader: number | null) => (leader === null ? "Leader" : `Leader S${leader}`);
 
 /** 「800 ms」, 「3.9 秒」, 「1 分 20 秒」, 「6 小时 30 分」 */

@@ -3,6 +3,7 @@
 import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { ClientTls } from "../../model/findings/connections.ts";
 import type { Messages } from "../../phrases/messages.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 import { all, duration, protocolNames } from "../../phrases/zh-CN/common.ts";
 import { joinServers, nameServers, restart, restoreLostData } from "../../phrases/zh-CN/procedures.ts";
 import type { clientTlsText as englishClientTls } from "./messages.en.ts";
@@ -10,7 +11,7 @@ import type { clientTlsText as englishClientTls } from "./messages.en.ts";
 const networkPathFix =
   "检查客户端所在机器与该地址之间的防火墙、安全组；在 Kubernetes 中检查该节点的 kube-proxy、NetworkPolicy，以及 Service 的 endpoints（kubectl get endpoints）。";
 
-const longerSessionHint = "客户端的会话超时设为 15 秒或更长（不超过 maxSessionTimeout），就能撑过一次选举。";
+const longerSessionHint = "客户端的会话超时设为 15 秒或更长（不超过 maxSessionTimeout），通常就能撑过一次选举。";
 
 function clientTlsValidity({ ends, begins }: ClientTls): string {
   if (begins) return `要到 ${begins} 才生效`;
@@ -71,25 +72,29 @@ export const messages: Messages<
   "client-ahead": {
     what: ({ sids, seen, own, begun, alone, fresh }) =>
       fresh
-        ? `${all(sids)}启动时没有数据，而有客户端还记得旧的数据：它们见过 zxid ${seen}，这里只到 ${own}。`
+        ? `${all(sids)}启动时没有数据，而有客户端还记得旧的数据：它们见过 zxid ${seen}，而服务器只到 ${own}。`
         : begun
-          ? `${all(sids)}拒绝客户端，因为它们见过新 epoch 的起点：zxid ${seen}，而那里只有 ${own}。新的 Leader 已经开始了这个 epoch。`
+          ? `${all(sids)}拒绝客户端，因为它们见过新 epoch 的起点：zxid ${seen}，而服务器只到 ${own}。新的 Leader 已经开始了这个 epoch。`
           : alone
-            ? `${servers(sids)} 以单机模式运行，数据与客户端原来所连的服务器不同：它们见过 zxid ${seen}，而这里只到 ${own}。`
-            : `连到 ${servers(sids)} 的客户端见过较新的数据：zxid ${seen}，而那里只有 ${own}。`,
+            ? `${servers(sids)} 以单机模式运行，数据与客户端原来所连的服务器不同：它们见过 zxid ${seen}，而服务器只到 ${own}。`
+            : `连到 ${servers(sids)} 的客户端见过较新的数据：zxid ${seen}，而服务器只到 ${own}。`,
     effect: ({ sids, begun, alone, fresh }) =>
       fresh
-        ? "它在运行，也为其他客户端服务；这些客户端每次来都会被拒绝。"
+        ? "这些客户端每次连接都会被拒绝；其他客户端不受影响。"
         : begun
-          ? `${servers(sids)} 还没有这个 epoch 的任何数据：没有跟随那个 Leader，或者还没有数据经它写入。`
+          ? `${servers(sids)} 还没有这个 epoch 的任何数据：没有跟随那个 Leader，或者选举之后还没有写入。`
           : alone
-            ? "它会拒绝这些客户端，也收不到其他服务器写入的数据。"
-            : "在服务器达到那个 zxid 之前，它们都会被拒绝。",
+            ? "该服务器会拒绝这些客户端，也收不到其他服务器写入的数据。"
+            : "在服务器达到那个 zxid 之前，这些客户端都会被拒绝。",
     cure: ({ sids, begun, alone, fresh }) =>
       fresh
         ? `如果不需要旧的数据，重新启动这些客户端，让客户端忘掉见过的 zxid；地址写在这几行里（127.0.0.1 是本机上较早启动的进程）。如果需要，按下面的步骤${restoreLostData()}`
         : begun
-          ? "逐台询问谁是 Leader（echo srvr | nc 主机 2181），并查看该 Leader 自当选以来的日志。如果一直没有变化，在其余服务器运行时重新启动该 Leader；不要删除数据。"
+          ? numberSteps([
+              "对每台服务器执行 echo srvr | nc HOST 2181，找出 Leader。",
+              "查看 Leader 自当选以来的日志。",
+              "如果一直没有变化，在其余服务器运行时重启 Leader。不要删除数据。",
+            ])
           : alone
             ? `如果${nameServers(sids)}本来就是单机，只把这一台的地址告诉客户端。如果要组成集群，请注意 ${joinServers("在每台服务器的 zoo.cfg 中写入相同的 server.N 行，在各自的 dataDir 中写好 myid 文件。")}`
             : "查明数据是否丢失过、是否从备份恢复，或者客户端是否来自另一个集群；如果情况正常，重新启动客户端，它们就会忘掉见过的 zxid。",
@@ -97,18 +102,21 @@ export const messages: Messages<
   "client-cut-off": {
     what: ({ trouble, servers: called, listens }) => {
       const at = called.length === 0 ? "服务器" : ` ${list(called)} `;
-      if (trouble === "unreached") return `客户端连不上${at.trimEnd()}：连接超时，没有应答，而服务器在运行。`;
+      if (trouble === "unreached") return `客户端连不上${at.trimEnd()}：连接超时，而服务器在运行，很可能是网络不通。`;
       const how = trouble === "refused" ? `客户端连接${at}时被拒绝` : `客户端收不到${at}的应答`;
       return listens.length > 0
-        ? `${how}：服务器监听的端口是 ${list(listens.map(String))}。`
-        : `${how}，而服务器在运行，也在监听它的端口。`;
+        ? `${how}，很可能是端口不对：服务器监听的端口是 ${list(listens.map(String))}。`
+        : `${how}，而服务器在运行，也在监听该端口。客户端很可能连到了别的主机。`;
     },
-    effect: () => "它没有会话，不能读也不能写。",
+    effect: () => "客户端没有会话，不能读也不能写。",
     cure: ({ listens, trouble }) => {
       if (trouble === "unreached") return networkPathFix;
       if (listens.length > 0)
         return `在客户端的连接字符串中写上端口 ${listens[0]}。Docker 发布的端口供其他机器使用；容器之间要用服务器自己的端口。`;
-      return "在客户端的连接字符串中写上客户端所在机器认识的服务器名：容器中的 localhost 是容器自己，服务名只在自己的网络中有效。如果没有写错，检查中间的防火墙、安全组，或代理：代理自己的日志会说明它是否连得上服务器。";
+      return numberSteps([
+        "确认连接字符串中的服务器名在客户端所在主机上有效。容器中的 localhost 是容器自己，服务名只能在所属网络中解析。",
+        "如果名字没有错，检查中间的防火墙、安全组和代理。代理的日志会显示代理能否连上服务器。",
+      ]);
     },
   },
   "client-log": {
@@ -119,10 +127,10 @@ export const messages: Messages<
       return {
         "too-long": `客户端断开了与${at}的连接：应答的长度超过了客户端的 jute.maxbuffer。`,
         "unknown-user": `客户端无法通过${at}的身份验证（SASL）。`,
-        "too-new": `客户端向${at}请求的操作，这个版本的 ZooKeeper 不支持（Unimplemented）：它需要更新的服务器。`,
+        "too-new": `客户端向${at}请求的操作，这个版本的 ZooKeeper 不支持（Unimplemented）。`,
         forbidden: `客户端对${at}的请求没有权限：znode 的 ACL 不允许。`,
-        paused: `客户端停顿了 ${duration(pausedMs)}，比会话的有效时间还长：停顿的是它的进程，或它所在的机器。`,
-        foreign: `客户端连接${at.trimEnd()}，而那里使用的是${padWithinChinese(protocolNames[speaks ?? "text"]).trimEnd()}：这不是供它使用的 ZooKeeper 端口。`,
+        paused: `客户端停顿了 ${duration(pausedMs)}，超过了会话超时：可能是进程停顿，也可能是主机停顿。`,
+        foreign: `客户端连接${at.trimEnd()}，而那里使用的是${padWithinChinese(protocolNames[speaks ?? "text"]).trimEnd()}：该客户端连错了端口。`,
         leaderless: "operator 询问了所有服务器，没有一台是 Leader。",
         refused: `客户端连接${at}时被拒绝：那里没有进程在监听。`,
         closed: hadSession ? `客户端断开了与${at}的连接。` : `客户端连上${at}之后，还没有建立会话就被断开。`,
@@ -133,32 +141,34 @@ export const messages: Messages<
       }[trouble];
     },
     effect: ({ trouble, hadSession, expiredMs }) => {
-      if (expiredMs !== undefined) return "它的临时节点已被删除：客户端要建立新的会话，并重新注册。";
-      if (trouble === "none") return "从中看不出问题。";
-      if (trouble === "too-new" || trouble === "forbidden") return "它连得上，但无法工作。";
-      if (trouble === "paused") return "它的会话已过期，临时节点也已被删除。";
-      return hadSession ? "如果没有及时连上别的服务器，它的会话就会过期。" : "它没有会话，不能读也不能写。";
+      if (expiredMs !== undefined) return "客户端的临时节点已被删除，客户端要建立新的会话，并重新注册。";
+      if (trouble === "none") return "客户端日志中没有问题。";
+      if (trouble === "too-new" || trouble === "forbidden") return "客户端已连接，但请求失败。";
+      if (trouble === "paused") return "客户端的会话已过期，临时节点也已被删除。";
+      return hadSession ? "如果没有及时重新连上，会话就会过期。" : "客户端没有会话，不能读也不能写。";
     },
     cure: ({ trouble, speaks, hadSession, expiredMs }) =>
       ({
-        "too-long":
-          "把客户端的系统属性 jute.maxbuffer 设得比这个长度大，服务器上也设成一样；再找出数据或子节点过多的 znode。",
+        "too-long": numberSteps([
+          "把客户端的系统属性 jute.maxbuffer 设得比这个长度大，服务器上也设成一样。",
+          "找出数据或子节点过多的 znode。",
+        ]),
         "unknown-user":
           "对照服务器 JAAS 文件的 Server 部分，检查客户端 JAAS 文件（java.security.auth.login.config）的 Client 部分；使用 Kerberos 时，还要检查 keytab、时钟，以及服务器的 principal 是不是 zookeeper/主机名。",
         "too-new":
           "把服务器逐台升级到 3.5 或更高版本，先升级 Follower，最后升级 Leader（从 3.4 升级时，没有快照的服务器要设置 snapshot.trust.empty=true，直到写出快照）；或者换用仍支持现有服务器的客户端程序版本。srvr 会显示服务器的版本。",
-        forbidden: "让它以创建该 znode 的用户认证；在 zkCli.sh 中用 getAcl 查看谁有什么权限，用 setAcl 修改。",
+        forbidden: "让客户端以创建该 znode 的用户认证；在 zkCli.sh 中用 getAcl 查看谁有什么权限，用 setAcl 修改。",
         paused:
-          "如果它没有自行恢复，就重启它的程序。再查那段时间是什么让它停顿：笔记本或虚拟机休眠、挂起，长时间 GC，swap。",
+          "如果客户端没有自行恢复，就重启客户端程序。再查明停顿的原因：笔记本或虚拟机休眠、挂起，长时间 GC，swap。",
         foreign:
           speaks === "tls"
             ? "让客户端使用 TLS（zookeeper.client.secure=true 并配置信任库），或者改连 clientPort，而不是 secureClientPort。"
             : "在客户端的连接字符串中写上服务器的 clientPort，通常是 2181。",
-        leaderless: "查看各台服务器的日志：运行的台数太少，或者它们互相连不上。",
-        refused: "查看服务器是否在运行、clientPort 是不是这个端口，以及它的日志中退出的原因。",
+        leaderless: "查看各台服务器的日志：是否运行的台数太少，或者互相连不上。",
+        refused: "查看服务器是否在运行、clientPort 是不是这个端口，如果已退出，到日志中查找原因。",
         closed: hadSession
-          ? `查看服务器在那个时间的日志：它退出了，或者失去了 Leader。${expiredMs === undefined ? "" : longerSessionHint}`
-          : "查看服务器的日志：通常是它没有 Leader，在选出之前会拒绝客户端。",
+          ? `查看服务器在那个时间的日志：服务器可能退出了，或者失去了 Leader。${expiredMs === undefined ? "" : longerSessionHint}`
+          : "查看服务器的日志：通常是服务器没有 Leader，在选出之前会拒绝客户端。",
         unreached: networkPathFix,
         silent: `查看服务器的日志中有没有长时间停顿，以及中间的防火墙、负载均衡器。${expiredMs === undefined ? "" : longerSessionHint}`,
         unresolved:
@@ -176,13 +186,13 @@ export const messages: Messages<
       tls
         ? clientTlsText.cure(sids, tls)
         : plain
-          ? "让它们连接 clientPort，或使用 TLS：zookeeper.client.secure=true、zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty，以及信任库。只建立连接的健康检查也应该用 clientPort。"
+          ? "让这些客户端连接 clientPort，或使用 TLS：zookeeper.client.secure=true、zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty，以及信任库。只建立连接的健康检查也应该用 clientPort。"
           : "给这些客户端配置 JAAS 文件（java.security.auth.login.config），其中 Client 部分要有服务器认识的用户。如果不需要认证，在所有服务器上去掉 sessionRequireClientSASLAuth 和 enforce.auth.enabled。",
   },
   "too-many-connections": {
     what: ({ sids, clients, limit }) =>
       `${servers(sids)} 拒绝来自 ${list(clients)} 的连接：maxClientCnxns 只允许每个地址有 ${limit} 个连接。`,
-    effect: () => "那里的客户端只能改连其他服务器；如果都连不上，会话就会过期。",
-    cure: () => "找出那里不关闭连接的客户端；如果确实需要这么多连接，调大 zoo.cfg 中的 maxClientCnxns。",
+    effect: () => "该地址上的客户端只能改连其他服务器；如果都连不上，会话就会过期。",
+    cure: () => "检查该地址上是否有客户端泄漏连接；如果确实需要这么多连接，调大 zoo.cfg 中的 maxClientCnxns。",
   },
 };

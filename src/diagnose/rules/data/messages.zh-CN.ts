@@ -19,6 +19,9 @@ function zxidText(lost: readonly { readonly sid: number; readonly had: string; r
   return lost.map(({ sid }, at) => `S${sid} 的 ${pairs[at]}`).join("；");
 }
 
+const spreadsIfLeader =
+  "连接这种服务器的客户端读到的数据与其他客户端不同。如果该服务器成为 Leader，其数据还可能扩散到所有服务器。";
+
 export const messages: Messages<
   | "ahead-of-leader"
   | "data-lost"
@@ -31,18 +34,18 @@ export const messages: Messages<
 > = {
   "ahead-of-leader": {
     what: ({ sids }) => `有一台跟随者的数据比 Leader S${sids[0]} 的新。`,
-    effect: () => "Leader 拒绝它。",
+    effect: () => "Leader 会拒绝该跟随者。",
     cure: ({ sids }) => `如果手工恢复过数据，先确认各台服务器上的数据相同。然后触发一次选举：${electNewestData(sids)}`,
   },
   "data-lost": {
     what: ({ sids, lost }) => `${servers(sids)} 重新启动后，数据比原有的少：${zxidText(lost)}。`,
     effect: ({ severity, holder }) => {
-      if (severity !== "error") return "其余服务器有这些数据，会让它恢复到最新。";
+      if (severity !== "error") return "其他服务器还有这些数据，Leader 会同步缺少的部分。";
       const kept = holder === null ? "" : `；S${holder.sid} 有较新的数据（zxid ${holder.zxid}）`;
       return `没有这些数据的服务器一旦过半，就会选出没有这些数据的 Leader，如同从未写入过${kept}。`;
     },
     cure: ({ sids, severity, holder }) => {
-      const why = `检查${nameServers(sids)}的 dataDir 所在的磁盘会不会随进程一起消失。`;
+      const why = `检查${nameServers(sids)}的 dataDir 所在的存储是否会在重启时丢失。`;
       if (severity !== "error") return `如果是有意清空的，不必处理；否则${why}`;
       return holder === null
         ? `${why}然后${restoreLostData()}`
@@ -51,18 +54,18 @@ export const messages: Messages<
   },
   digest: {
     what: ({ sids }) => `${of(sids)}在执行同样的事务之后，数据与 Leader 不同：两者的摘要不一致。`,
-    effect: () => "在它那里读到的数据与别处不同；它一旦成为 Leader，所有服务器都会如此。",
+    effect: () => spreadsIfLeader,
     cure: ({ sids }) => resyncFromLeader(sids),
   },
   diverged: {
     what: ({ sids, snapshot, truncated }) =>
-      `S${sids[0]} 仍有 Leader 让它截掉的数据：它被截到 zxid ${truncated}，快照却到了 ${snapshot}。`,
-    effect: ({ sids }) => `连接 S${sids[0]} 的客户端会看到别处没有的数据（ZOOKEEPER-1549）。`,
+      `S${sids[0]} 仍保留着 Leader 已丢弃的事务：日志被截断到 zxid ${truncated}，快照却到了 ${snapshot}。`,
+    effect: ({ sids }) => `连接 S${sids[0]} 的客户端可能看到其他服务器没有的数据（ZOOKEEPER-1549）。`,
     cure: ({ sids }) => resyncFromLeader(sids),
   },
   "other-epoch": {
     what: ({ sids, from }) => `S${from} 确认的不是 Leader S${sids[0]} 的 epoch。`,
-    effect: () => "它的确认不算数，Leader 可能因此得不到过半的确认。",
+    effect: ({ from }) => `S${from} 的确认无效，Leader 可能因此得不到过半的确认。`,
     cure: ({ from }) => `${restart([from])}。如果再次出现，${resyncFromLeader([from])}`,
   },
   overwritten: {
@@ -70,8 +73,8 @@ export const messages: Messages<
       `${of(sids)}用 Leader S${leader} 的数据替换了自己的（zxid ${had}），而那个 Leader 当选时${taken === "0x0" ? "没有任何数据" : `只有较旧的数据（${taken}）`}。`,
     effect: ({ taken }) =>
       taken === "0x0"
-        ? "之前写入的内容已从集群中消失，如同从未写入过。"
-        : "此后写入的内容已从集群中消失，如同从未写入过：过半的服务器被清空，或恢复成了较旧的副本。",
+        ? "集群丢失了之前的所有写入。"
+        : `集群丢失了 zxid ${taken} 之后的写入。很可能有过半的服务器被清空，或恢复成了较旧的副本。`,
     cure: (finding) =>
       finding.isCut
         ? `${nameServers(finding.sids).trimStart()}的日志已被截断，需要以前的备份，或一台还没有跟随 S${finding.leader} 的服务器。如果有这样的服务器，立即停止该服务器。然后${restoreLostData()}`
@@ -80,14 +83,13 @@ export const messages: Messages<
   "znodes-differ": {
     what: ({ sids, hosts, nodes, usual, zxid }) =>
       `最后一次写入相同（zxid ${zxid}），${list([...sids.map((sid) => `S${sid}`), ...hosts]) || "某台服务器"} 却有 ${nodes} 个 znode，其他服务器有 ${usual} 个。`,
-    effect: () =>
-      "它们的数据不一致：客户端在那里读到的数据与别处不同；这样的服务器一旦成为 Leader，所有服务器都会如此。",
+    effect: () => spreadsIfLeader,
     cure: ({ sids, hosts }) =>
       `再查询一次：正在写入时，数目可能短暂不同。如果一直不同，${resyncFromLeader(sids, { hosts })}`,
   },
   "zxid-rollover": {
     what: ({ sids }) => `Leader S${sids[0]} 用完了本 epoch 的 zxid。`,
-    effect: () => "它主动退位，以便开始新的 epoch：每 4294967295 个事务会有一次短暂的选举。",
+    effect: () => "Leader 主动退位，以便开始新的 epoch：每 4294967295 个事务会有一次短暂的选举。",
     cure: () => "不必处理；如果时间不合适，可以提前挑一个其余服务器都在线的时间重新启动 Leader。",
   },
 };

@@ -9,84 +9,93 @@ import {
   isMutual,
   protocolNames,
   Servers,
+  subject,
   verb,
   withQuorumState,
 } from "../../phrases/en/common.ts";
-import { oneAtATime } from "../../phrases/en/procedures.ts";
+import { nameServers, oneAtATime } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 
 /** Returns the fix for a server whose authentication fails. */
 function saslFix(sids: readonly number[], peer: number | null, reason: string): string {
   if (/clock skew/i.test(reason)) return clockFix;
   return /digest/i.test(reason)
-    ? `Give the QuorumLearner part of ${peer === null ? "its" : `S${peer}'s`} JAAS file a user and a password that the QuorumServer part of the others has (user_NAME), and the other way round.`
-    : `Make the keytab of ${servers(sids)} anew: the key in it is not the one that the Kerberos server has now (compare klist -kt KEYTAB with kvno PRINCIPAL), or its host name is not that of its principal.`;
+    ? `In the JAAS file of ${peer === null ? "the rejected server" : `S${peer}`}, the user and password in the QuorumLearner section must match a user_NAME entry in the QuorumServer section of the other servers. Check both directions.`
+    : `Check whether the keytab of ${nameServers(sids)} is out of date (compare klist -kt KEYTAB with kvno PRINCIPAL), and whether the host name matches the principal. Then generate the keytab again.`;
 }
 
-const clockFix = "Set the clocks of all machines right (NTP), that of the Kerberos server among them.";
+const clockFix = "Synchronize the clocks of all hosts (NTP), including the Kerberos server.";
+
+const sslQuorumFix =
+  "Use the same sslQuorum setting on all servers. To change the setting without downtime, first set portUnification=true on all servers.";
+
+const noVotesExchanged = "These servers cannot exchange votes.";
 
 const certificates = (of: readonly number[]) =>
   of.length === 0
-    ? "the certificate of a server that calls it"
+    ? "the certificate of a connecting server"
     : `the ${pluralForm(of, "certificate", "certificates")} of ${servers(of)}`;
 
 function certificateValidity({ of, ends, begins }: Certificate): string {
   const isOne = of.length < 2;
-  if (begins) return `${isOne ? "is" : "are"} valid only from ${begins} on`;
+  if (begins) return `${isOne ? "is" : "are"} not valid until ${begins}`;
   if (ends) return isOne ? `expired on ${ends}` : `have expired, the first on ${ends}`;
-  return `${isOne ? "is" : "are"} not valid now`;
+  return `${isOne ? "is" : "are"} not currently valid`;
 }
 
-/** Whether they have the same trouble with each other. */
+/** Returns whether the servers reject each other's certificates. */
 const rejectEachOther = ({ of, by }: Certificate) => of.length > 1 && by.every((sid) => of.includes(sid));
 
 export const certificateText = {
   what: (certificate: Certificate, problem: TlsProblem): string => {
     const { of, by } = certificate;
     const them = of.length > 1 ? "them" : "it";
-    const who = by.length === 0 ? "others" : servers(by);
-    const refuse = by.length === 1 ? "refuses" : "refuse";
+    const who = by.length === 0 ? "other servers" : servers(by);
+    const refuse = by.length === 1 ? "rejects" : "reject";
     if (problem === "time") {
-      const refusal = rejectEachOther(certificate) ? "they refuse each other's" : `${who} ${refuse} ${them}`;
+      const refusal = rejectEachOther(certificate) ? "the servers reject each other" : `${who} ${refuse} ${them}`;
       return `${capitalize(certificates(of))} ${certificateValidity(certificate)}, so ${refusal}.`;
     }
     const whose = rejectEachOther(certificate) ? "each other's certificates" : certificates(of);
     if (problem === "untrusted") return `${capitalize(who)} ${by.length === 1 ? "does" : "do"} not trust ${whose}.`;
-    const why = of.length > 1 ? "they are for other host names" : "it is for another host name";
+    const why = of.length > 1 ? "the host names do not match" : "the host name does not match";
     return `${capitalize(who)} ${refuse} ${whose}${problem === "name" ? `: ${why}` : ""}.`;
   },
   effect: (out: readonly number[], standing: QuorumState): string => {
-    if (out.length === 0) return "They exchange no votes.";
+    if (out.length === 0) return noVotesExchanged;
     return standing.left.length === 0
-      ? "They exchange no votes: nobody can be elected."
-      : withQuorumState(
-          `${servers(out)} ${pluralForm(out, "exchanges", "exchange")} no votes with the others`,
-          standing,
-        );
+      ? "The servers cannot exchange votes, so no leader can be elected."
+      : withQuorumState(`${servers(out)} cannot exchange votes with the other servers`, standing);
   },
   cure: ({ of, by, ends, begins }: Certificate, problem: TlsProblem): string => {
     const isOne = of.length < 2;
-    const it = isOne ? "it" : "them";
-    const whose = of.length === 0 ? "that server" : servers(of);
+    const certificate = isOne ? "the certificate" : "the certificates";
+    const owners = of.length === 0 ? "that server" : servers(of);
     switch (problem) {
       case "time":
-        if (begins) return `Set the clocks right on all machines (NTP); if they are, issue ${it} anew.`;
-        return `${ends ? "Renew" : "See when it ends (keytool -list -v), and renew"} ${it} in ssl.quorum.keyStore of ${whose}, then restart ${isOne ? `${whose} alone` : `${whose} ${oneAtATime}`}.`;
+        if (begins)
+          return `Synchronize the clocks of all hosts (NTP). If the clocks are right, reissue ${certificate}.`;
+        return numberSteps([
+          ends ? "" : `Check the validity dates of ${certificate} (keytool -list -v).`,
+          `Renew ${certificate} in ssl.quorum.keyStore of ${owners}.`,
+          isOne ? `Restart only ${owners}.` : `Restart ${owners} ${oneAtATime}.`,
+        ]);
       case "name":
-        return `Issue ${it} anew with the host names of the server lines as subject alternative names, and see that reverse DNS gives these names; or set ssl.quorum.hostnameVerification=false.`;
+        return `Reissue ${certificate} with the host names from the server lines as subject alternative names, and check that reverse DNS returns these names. Or set ssl.quorum.hostnameVerification=false.`;
       case "untrusted":
         return by.length === 1 && !isOne
-          ? `Put the CA that issued them into ssl.quorum.trustStore of ${servers(by)}, and restart ${servers(by)}.`
-          : `See who issued ${it} (keytool -list -v): give ${whose} ${isOne ? "a certificate" : "certificates"} of the CA that the others trust, or put that CA into ssl.quorum.trustStore of ${by.length === 0 ? "all" : servers(by)}.`;
+          ? `Add the CA that issued these certificates to ssl.quorum.trustStore of ${servers(by)}, and restart ${servers(by)}.`
+          : `Check which CA issued ${certificate} (keytool -list -v). Give ${owners} ${isOne ? "a certificate" : "certificates"} from a CA that the other servers trust, or add the issuing CA to ssl.quorum.trustStore of ${by.length === 0 ? "all servers" : servers(by)}.`;
       default:
-        return `See why in the log of ${by.length === 0 ? "those that call it" : servers(by)} (NotAfter, Failed to verify host, PKIX path): ${isOne ? "it has expired, is" : "they have expired, are"} for another host name (reverse DNS), or of another CA.`;
+        return `Look for the reason in the log of ${by.length === 0 ? "each connecting server" : servers(by)}. "NotAfter" means an expired certificate, "Failed to verify host" means a wrong host name (check reverse DNS), and "PKIX path" means an untrusted CA.`;
     }
   },
 };
 
 const tlsProblems: Partial<Record<TlsProblem, string>> = {
-  plain: ": what answers there speaks no TLS",
-  version: ": they have no protocol or cipher in common",
+  plain: ": the other side does not use TLS",
+  version: ": the two sides have no protocol version or cipher in common",
 };
 
 export const messages: Messages<
@@ -100,79 +109,86 @@ export const messages: Messages<
   | "too-long"
 > = {
   "bad-greeting": {
-    what: ({ sids, version, speaks }) =>
-      speaks === "much-newer"
-        ? `${Servers(sids)} ${verb(sids, "is", "are")} older than 3.4.6, and ${verb(sids, "does", "do")} not understand connections of newer servers.`
-        : speaks === "ipv6"
-          ? `${Servers(sids)} cannot read the IPv6 addresses that other servers introduce themselves with.`
-          : speaks === "newer"
-            ? `${Servers(sids)} ${verb(sids, "does", "do")} not understand connections of a server of 3.6 or later.`
-            : speaks === null || speaks === "text"
-              ? `${Servers(sids)} got a connection that does not speak ZooKeeper's election protocol${version === null ? "" : ` (version ${version})`}.`
-              : `${Servers(sids)} got connections to the election port that speak ${protocolNames[speaks]}.`,
+    what: ({ sids, version, speaks }) => {
+      if (speaks === "much-newer")
+        return `${Servers(sids)} ${verb(sids, "is", "are")} older than 3.4.6, and cannot read connections from newer servers.`;
+      if (speaks === "ipv6") return `${Servers(sids)} cannot parse the IPv6 addresses that other servers send.`;
+      if (speaks === "newer") return `${Servers(sids)} cannot read connections from servers of 3.6 or later.`;
+      return speaks === null || speaks === "text"
+        ? `${Servers(sids)} received a connection that does not use ZooKeeper's election protocol${version === null ? "" : ` (version ${version})`}.`
+        : `${Servers(sids)} received ${protocolNames[speaks]} connections on the election port.`;
+    },
     effect: ({ speaks }) =>
       speaks === "tls"
-        ? "They are dropped: another server wants TLS, this one does not, and they do not hear each other."
+        ? "The connections are dropped. If they come from a server that uses TLS, the two servers cannot exchange votes."
         : speaks === "ipv6"
-          ? "The connections are dropped, and they do not hear each other."
-          : "The connection is dropped; a server that speaks another version, or TLS, is not heard.",
+          ? "The connections are dropped, so the servers cannot exchange votes."
+          : "The connection is dropped. If it comes from a server with another version or with TLS, that server's votes are lost.",
     cure: ({ speaks }) => {
       if (speaks === "much-newer")
-        return "Upgrade all servers to the last release of 3.4 first, one by one, and only then to 3.5 or later: from 3.4.6 on they understand both.";
+        return `Releases from 3.4.6 on understand both formats.${numberSteps([
+          "Upgrade all servers to the last 3.4 release, one at a time.",
+          "Only then upgrade to 3.5 or later.",
+        ])}`;
       if (speaks === "ipv6")
-        return "Run 3.5.7 or later, or write host names in place of the addresses into the server lines of all servers.";
+        return "Upgrade to 3.5.7 or later, or use host names instead of addresses in the server lines of all servers.";
       if (speaks === "newer")
-        return "Set multiAddress.enabled=false on the newer servers, until all are of 3.6 or later.";
-      if (speaks === "tls")
-        return "Set sslQuorum alike on all servers; to change it without a stop, set portUnification=true on all first.";
+        return "Set multiAddress.enabled=false on the newer servers, until all servers run 3.6 or later.";
+      if (speaks === "tls") return sslQuorumFix;
       if (speaks === "http" || speaks === "ssh")
-        return "Find who connects there: a health check, monitoring or a port scanner; no server does.";
-      return "Find who connects to the election port: another version, TLS on one side only, or a port scanner.";
+        return "Find the program that connects to the election port, such as a health check, monitoring or a port scanner. ZooKeeper servers do not use that protocol there.";
+      return "Find out what connects to the election port. It may be a server with another version, a server that uses TLS, or a port scanner.";
     },
   },
   "fips-digest": {
     what: ({ sids }) =>
-      `${Servers(sids)} cannot authenticate to the others: in FIPS mode, which is on from 3.9, they may not use DIGEST-MD5.`,
-    effect: () => "They hear no votes.",
+      `${Servers(sids)} cannot authenticate to the other servers: FIPS mode, which is the default from 3.9, does not allow DIGEST-MD5.`,
+    effect: ({ sids }) => `${subject(sids)} cannot receive votes.`,
     cure: ({ sids }) =>
-      `Start ${sids.length === 0 ? "it" : servers(sids)} with -Dzookeeper.fips-mode=false (in SERVER_JVMFLAGS), and upgrade no other server before ${verb(sids, "it follows", "they follow")}; or let all authenticate with Kerberos, or with TLS.`,
+      `Start ${nameServers(sids)} with -Dzookeeper.fips-mode=false (in SERVER_JVMFLAGS). Do not upgrade another server until ${nameServers(sids)} ${verb(sids, "has", "have")} rejoined. Or switch all servers to Kerberos or TLS authentication.`,
   },
   "other-protocol": {
     what: ({ sids, speaks, port, clients }) =>
-      `Something speaks ${protocolNames[speaks]} to the ${port} port of ${servers(sids)}${clients.length === 0 ? "" : `: ${list(clients)}`}.`,
+      `A program${clients.length === 0 ? "" : ` at ${list(clients)}`} sends ${speaks === "text" ? "data in " : ""}${protocolNames[speaks]} to the ${port} port of ${servers(sids)}.`,
     effect: ({ port }) =>
-      port === "client"
-        ? "It gets no answer, and each try is a line in the log; other clients are served."
-        : "It gets no answer, and each try is a line in the log.",
+      `That program gets no response, and each attempt is logged.${port === "client" ? " Other clients are not affected." : ""}`,
     cure: ({ speaks, port }) => {
       if (port === "client" && speaks === "tls")
-        return "Connect without TLS there, or set secureClientPort and use that port.";
+        return "Connect to that port without TLS, or set secureClientPort and use that port for TLS.";
       if (speaks === "http")
-        return "Find the browser, health check or monitoring that asks there: HTTP is for the AdminServer (port 8080, /commands/ruok) and the port of metricsProvider; let a load balancer check the port by TCP. Leave jute.maxbuffer as it is.";
-      return "Find who connects there: it is no ZooKeeper client. Leave jute.maxbuffer as it is.";
+        return "Find the browser, health check or monitoring that uses this port. Send HTTP to the AdminServer (port 8080, /commands/ruok) or to the metricsProvider port instead. A load balancer can use a TCP check. Do not change jute.maxbuffer.";
+      return "Find the program that connects to this port: it is not a ZooKeeper client. Do not change jute.maxbuffer.";
     },
   },
   "sasl-failed": {
     what: ({ sids, peers, reason }) =>
       `${Servers(sids)} cannot authenticate (SASL) to ${servers(peers)}${reason === null ? "" : `: ${reason}`}.`,
-    effect: () => "It is turned away, and no votes come.",
-    cure: ({ reason }) =>
+    effect: () => "The connections are rejected, so these servers cannot exchange votes.",
+    cure: ({ sids, reason }) =>
       /clock skew/i.test(reason ?? "")
         ? clockFix
-        : "Check the QuorumLearner part of its JAAS file against the QuorumServer part of the others; with Kerberos, also quorum.auth.kerberos.servicePrincipal, and that each host name is the one in its principal.",
+        : `Compare the QuorumLearner section in the JAAS file of ${nameServers(sids)} with the QuorumServer section on the other servers. With Kerberos, also check quorum.auth.kerberos.servicePrincipal, and that each host name matches its principal.`,
   },
   "sasl-refused": {
-    what: ({ sids, peer, addresses, principal, reason }) =>
-      `${servers(sids)} ${pluralForm(sids, "turns", "turn")} away ${peer === null ? (addresses.length === 0 ? "a server" : list(addresses)) : `S${peer}`}: ${principal === null ? (reason === null ? "SASL is required, and it does not authenticate" : `it cannot be authenticated (${reason})`) : `it authenticates as ${principal}, and no server line has that host`}.`,
-    effect: ({ peer }) => `${peer === null ? "It" : `S${peer}`} hears no votes, and is left out.`,
+    what: ({ sids, peer, addresses, principal, reason }) => {
+      const rejected = peer === null ? list(addresses) || "a server" : `S${peer}`;
+      const why =
+        principal !== null
+          ? `no server line has the host of its principal, ${principal}`
+          : reason === null
+            ? "SASL is required, but that server does not authenticate"
+            : `SASL authentication fails (${reason})`;
+      return `${servers(sids)} ${pluralForm(sids, "rejects", "reject")} ${rejected}: ${why}.`;
+    },
+    effect: ({ peer }) => `${peer === null ? "The rejected server" : `S${peer}`} receives no votes, and cannot join.`,
     cure: ({ sids, peer, observes, principal, reason }) =>
       principal !== null
-        ? "Write each host into the server lines just as its principal has it (service/host@REALM), on all servers."
+        ? "On all servers, write each host name in the server lines exactly as in its principal (service/host@REALM)."
         : reason !== null
           ? saslFix(sids, peer, reason)
           : observes
-            ? `Use 3.8.5, 3.9.4 or later: before, an observer whose sid is smaller than those of the others does not authenticate. Until then give S${peer} the largest sid.`
-            : `Set quorum.auth.enableSasl=true and quorum.auth.learnerRequireSasl=true on ${peer === null ? "that server" : `S${peer}`}, and check the QuorumLearner part of its JAAS file.`,
+            ? `Upgrade to 3.8.5, 3.9.4 or later. In earlier releases, an observer does not authenticate if its id is lower than those of the other servers. As a workaround, give S${peer} the highest id.`
+            : `On ${peer === null ? "the rejected server" : `S${peer}`}, set quorum.auth.enableSasl=true and quorum.auth.learnerRequireSasl=true, and check the QuorumLearner section of the JAAS file.`,
   },
   tls: {
     what: ({ sids, peers, problem, certificate }) =>
@@ -180,38 +196,41 @@ export const messages: Messages<
         ? certificateText.what(certificate, problem)
         : isMutual(sids, peers)
           ? `${servers(sids)} cannot open TLS connections to each other${tlsProblems[problem] ?? ""}.`
-          : `${first(sids)} ${peers.length === 0 ? "refuses TLS connections" : `cannot open a TLS connection to ${servers(peers)}`}${tlsProblems[problem] ?? ""}.`,
+          : `${first(sids)} ${peers.length === 0 ? "rejects TLS connections" : `cannot open a TLS connection to ${servers(peers)}`}${tlsProblems[problem] ?? ""}.`,
     effect: ({ sids, peers, standing, certificate }) =>
       certificate
         ? certificateText.effect(standing.without, standing)
         : peers.length === 0
-          ? "Whoever calls it so cannot reach it."
+          ? "The other side of these connections cannot reach the server."
           : isMutual(sids, peers)
             ? standing.support.have < standing.support.need
               ? hearsOnlyItself
-              : "They exchange no votes."
-            : withQuorumState(`S${sids[0]} exchanges no votes with ${servers(peers)}`, standing),
-    cure: ({ peers, problem, certificate }) => {
+              : noVotesExchanged
+            : withQuorumState(`S${sids[0]} cannot exchange votes with ${servers(peers)}`, standing),
+    cure: ({ problem, certificate }) => {
       if (certificate) return certificateText.cure(certificate, problem);
-      if (problem === "plain")
-        return "Set sslQuorum alike on all servers; to change it without a stop, set portUnification=true on all first.";
+      if (problem === "plain") return sslQuorumFix;
       if (problem === "version")
-        return "Set ssl.quorum.protocol, ssl.quorum.enabledProtocols and ssl.quorum.ciphersuites alike on all, and compare their versions of Java.";
-      return `Give all the same sslQuorum setting, and check certificates, host names and trust stores (ssl.quorum.*) of ${servers(peers)} and those that call ${pluralForm(peers, "it", "them")}.`;
+        return "Use the same ssl.quorum.protocol, ssl.quorum.enabledProtocols and ssl.quorum.ciphersuites on all servers, and compare their Java versions.";
+      return "Use the same sslQuorum setting on all servers. Check the certificates, host names and trust stores (ssl.quorum.*) on both sides of the connection.";
     },
   },
   "tls-differs": {
     what: ({ with: secure, without }) =>
       secure.length === 0 || without.length === 0
-        ? "sslQuorum=true is set on some servers, and not on others."
-        : `${servers(secure)} ${pluralForm(secure, "wants", "want")} TLS between servers (sslQuorum=true), ${servers(without)} ${pluralForm(without, "does", "do")} not.`,
-    effect: () => "They cannot talk to each other.",
-    cure: () => "Set sslQuorum alike on all; to change it without a stop, set portUnification=true on all first.",
+        ? "sslQuorum=true is set on some servers, but not on others."
+        : `${servers(secure)} ${pluralForm(secure, "uses", "use")} TLS between servers (sslQuorum=true), but ${servers(without)} ${pluralForm(without, "does", "do")} not.`,
+    effect: () => "Servers with TLS and servers without TLS cannot connect to each other.",
+    cure: () => sslQuorumFix,
   },
   "too-long": {
-    what: ({ sids, length }) => `${servers(sids)} got a packet of ${length} bytes, longer than jute.maxbuffer allows.`,
-    effect: () => "The connection is dropped: a follower is never synchronised, or a client loses its session.",
+    what: ({ sids, length }) =>
+      `${servers(sids)} received a packet of ${length} bytes, which is more than jute.maxbuffer allows.`,
+    effect: () => "The connection is dropped. A follower then cannot synchronize, or a client may lose its session.",
     cure: () =>
-      "Set the system property jute.maxbuffer above that, alike on all servers and clients, and find the znode that has so much data or so many children.",
+      numberSteps([
+        "Set the system property jute.maxbuffer above that length. Use the same value on all servers and clients.",
+        "Find the znode that has so much data or so many children.",
+      ]),
   },
 };

@@ -3,16 +3,25 @@
 import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Certificate, TlsProblem } from "../../model/findings/connections.ts";
 import type { Messages } from "../../phrases/messages.ts";
-import { all, hearsOnlyItself, isMutual, of, protocolNames, withQuorumState } from "../../phrases/zh-CN/common.ts";
-import { restart } from "../../phrases/zh-CN/procedures.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
+import {
+  all,
+  hearsOnlyItself,
+  isMutual,
+  of,
+  protocolNames,
+  subject,
+  withQuorumState,
+} from "../../phrases/zh-CN/common.ts";
+import { nameServers, restart } from "../../phrases/zh-CN/procedures.ts";
 import type { certificateText as englishCertificate } from "./messages.en.ts";
 
 /** Returns the fix for a server whose authentication fails. */
 function saslFix(sids: readonly number[], peer: number | null, reason: string): string {
   if (/clock skew/i.test(reason)) return clockFix;
   return /digest/i.test(reason)
-    ? `让${peer === null ? "它" : ` S${peer} `}的 JAAS 文件中 QuorumLearner 部分的用户和密码，与其他服务器 QuorumServer 部分的（user_NAME）一致，反过来也一样。`
-    : `重新生成 ${servers(sids)} 的 keytab：其中的密钥不是 Kerberos 服务器现在的密钥（比较 klist -kt KEYTAB 与 kvno PRINCIPAL），或它的主机名与 principal 中的不一致。`;
+    ? `让${peer === null ? "被拒绝的服务器" : ` S${peer} `}的 JAAS 文件中 QuorumLearner 部分的用户和密码，与其他服务器 QuorumServer 部分的（user_NAME）一致，反过来也一样。`
+    : `检查${nameServers(sids)}的 keytab 是否已过时（比较 klist -kt KEYTAB 与 kvno PRINCIPAL），以及主机名是否与 principal 一致，然后重新生成 keytab。`;
 }
 
 const clockFix = "校准所有机器的时钟（NTP），包括 Kerberos 服务器。";
@@ -25,7 +34,7 @@ function certificateValidity({ of, ends, begins }: Certificate): string {
   return "不在有效期内";
 }
 
-/** Whether they have the same trouble with each other. */
+/** Returns whether the servers reject each other's certificates. */
 const rejectEachOther = ({ of, by }: Certificate) => of.length > 1 && by.every((sid) => of.includes(sid));
 
 const certificateText: typeof englishCertificate = {
@@ -41,17 +50,21 @@ const certificateText: typeof englishCertificate = {
     return `${who}拒绝${whose}${problem === "name" ? "：证书属于别的主机名" : ""}。`;
   },
   effect: (out, standing) => {
-    if (out.length === 0) return "它们之间的选票会丢失。";
+    if (out.length === 0) return "这些服务器之间无法交换选票。";
     return standing.left.length === 0
-      ? "它们之间的选票会丢失，选不出 Leader。"
-      : withQuorumState(`${servers(out)} 与其他服务器之间的选票会丢失`, standing);
+      ? "这些服务器之间无法交换选票，选不出 Leader。"
+      : withQuorumState(`${servers(out)} 与其他服务器之间无法交换选票`, standing);
   },
   cure: ({ of, by, ends, begins }, problem) => {
     const whose = of.length === 0 ? "那台服务器" : ` ${servers(of)} `;
     switch (problem) {
       case "time":
         if (begins) return "校准所有机器的时钟（NTP）；如果时钟都正确，重新签发证书。";
-        return `${ends ? "" : "查看证书的有效期（keytool -list -v）。"}更新${whose}的 ssl.quorum.keyStore 中的证书，然后${of.length > 1 ? restart(of) : `只重新启动${whose.trimEnd()}`}。`;
+        return numberSteps([
+          ends ? "" : "查看证书的有效期（keytool -list -v）。",
+          `更新${whose}的 ssl.quorum.keyStore 中的证书。`,
+          `${of.length > 1 ? restart(of) : `只重启${whose.trimEnd()}`}。`,
+        ]);
       case "name":
         return "重新签发证书，把 server 行中的主机名写入 subject alternative name，并确认反向 DNS 解析得到同样的名字；或设置 ssl.quorum.hostnameVerification=false。";
       case "untrusted":
@@ -59,7 +72,7 @@ const certificateText: typeof englishCertificate = {
           ? `把签发这些证书的 CA 放进 ${servers(by)} 的 ssl.quorum.trustStore，再重新启动 ${servers(by)}。`
           : `查看证书由谁签发（keytool -list -v）：给${whose}换上由其他服务器信任的 CA 签发的证书，或把那个 CA 放进${by.length === 0 ? "所有服务器" : ` ${servers(by)} `}的 ssl.quorum.trustStore。`;
       default:
-        return `在${by.length === 0 ? "连接它的服务器" : ` ${servers(by)} `}的日志中查看原因（NotAfter、Failed to verify host、PKIX path）：证书已过期、属于别的主机名（反向 DNS），或由别的 CA 签发。`;
+        return `在${by.length === 0 ? "发起连接的服务器" : ` ${servers(by)} `}的日志中查找原因：NotAfter 表示证书已过期，Failed to verify host 表示主机名不符（检查反向 DNS），PKIX path 表示 CA 不受信任。`;
     }
   },
 };
@@ -82,23 +95,23 @@ export const messages: Messages<
   "bad-greeting": {
     what: ({ sids, version, speaks }) =>
       speaks === "much-newer"
-        ? `${servers(sids)} 的版本早于 3.4.6，无法理解更新版本的服务器发来的连接。`
+        ? `${servers(sids)} 的版本早于 3.4.6，无法识别更新版本的服务器发来的连接。`
         : speaks === "ipv6"
-          ? `其他服务器用 IPv6 地址介绍自己，${servers(sids)} 读不懂。`
+          ? `${servers(sids)} 无法解析其他服务器发来的 IPv6 地址。`
           : speaks === "newer"
-            ? `${servers(sids)} 无法理解 3.6 或更新版本的服务器发来的连接。`
+            ? `${servers(sids)} 无法识别 3.6 或更新版本的服务器发来的连接。`
             : speaks === null || speaks === "text"
               ? `${servers(sids)} 收到的连接不是 ZooKeeper 的选举协议${version === null ? "" : `（版本 ${version}）`}。`
               : `有连接用 ${protocolNames[speaks]} 访问 ${servers(sids)} 的选举端口。`,
     effect: ({ speaks }) =>
       speaks === "tls"
-        ? "连接被断开：另一台服务器要求 TLS，这一台没有，所以互相收不到消息。"
+        ? "连接被断开。如果对方是使用 TLS 的服务器，两台服务器就无法交换选票。"
         : speaks === "ipv6"
-          ? "连接被断开，它们互相收不到消息。"
-          : "连接被断开；对方如果是别的版本，或用了 TLS，就收不到它的消息。",
+          ? "连接被断开，服务器之间无法交换选票。"
+          : "连接被断开；对方如果是别的版本，或用了 TLS，就收不到对方的选票。",
     cure: ({ speaks }) => {
       if (speaks === "much-newer")
-        return "先逐台把所有服务器升级到 3.4 的最后一个版本，再升级到 3.5 或更新版本：3.4.6 及以后的版本两种连接都能理解。";
+        return `3.4.6 及以后的版本能识别两种格式。${numberSteps(["逐台把所有服务器升级到 3.4 的最后一个版本。", "之后再升级到 3.5 或更新版本。"])}`;
       if (speaks === "ipv6") return "升级到 3.5.7 或更高版本，或在所有服务器的 server 行中用主机名代替地址。";
       if (speaks === "newer")
         return "在所有服务器都升级到 3.6 或更新版本之前，在较新的服务器上设置 multiAddress.enabled=false。";
@@ -111,38 +124,38 @@ export const messages: Messages<
   },
   "fips-digest": {
     what: ({ sids }) => `${all(sids)}无法向其他服务器认证：从 3.9 起默认开启 FIPS 模式，不允许使用 DIGEST-MD5。`,
-    effect: () => "收不到选票。",
+    effect: ({ sids }) => `${subject(sids)}收不到选票。`,
     cure: ({ sids }) =>
-      `用 -Dzookeeper.fips-mode=false 启动${sids.length === 0 ? "它" : ` ${servers(sids)}`}（写在 SERVER_JVMFLAGS 中），确认已加入集群后再升级下一台；或让所有服务器改用 Kerberos 或 TLS 认证。`,
+      `用 -Dzookeeper.fips-mode=false 启动${nameServers(sids).trimEnd()}（写在 SERVER_JVMFLAGS 中），确认已加入集群后再升级下一台；或让所有服务器改用 Kerberos 或 TLS 认证。`,
   },
   "other-protocol": {
     what: ({ sids, speaks, port, clients }) =>
       `有程序用${padWithinChinese(protocolNames[speaks])}访问 ${servers(sids)} 的${port === "client" ? "客户端" : " quorum "}端口${clients.length === 0 ? "" : `：${list(clients)}`}。`,
     effect: ({ port }) =>
       port === "client"
-        ? "它得不到答复，每次尝试都会留下一行日志；其他客户端不受影响。"
-        : "它得不到答复，每次尝试都会留下一行日志。",
+        ? "该程序得不到应答，每次尝试都会留下一行日志；其他客户端不受影响。"
+        : "该程序得不到应答，每次尝试都会留下一行日志。",
     cure: ({ speaks, port }) => {
       if (port === "client" && speaks === "tls")
         return "连接该端口时不要用 TLS，或设置 secureClientPort 并改用那个端口。";
       if (speaks === "http")
         return "查出是哪个浏览器、健康检查或监控在访问：HTTP 应该发给 AdminServer（端口 8080，/commands/ruok）或 metricsProvider 的端口；负载均衡器用 TCP 检查即可。不需要改 jute.maxbuffer。";
-      return "查出是谁在连接：它不是 ZooKeeper 客户端。不需要改 jute.maxbuffer。";
+      return "查出是谁在连接：该程序不是 ZooKeeper 客户端。不需要改 jute.maxbuffer。";
     },
   },
   "sasl-failed": {
     what: ({ sids, peers, reason }) =>
       `${all(sids)}连到 ${servers(peers)} 时未通过 SASL 认证${reason === null ? "" : `：${reason}`}。`,
-    effect: () => "连接被拒绝，收不到选票。",
-    cure: ({ reason }) =>
+    effect: () => "连接被拒绝，这些服务器之间无法交换选票。",
+    cure: ({ sids, reason }) =>
       /clock skew/i.test(reason ?? "")
         ? clockFix
-        : "对照它的 JAAS 文件中的 QuorumLearner 部分和其他服务器的 QuorumServer 部分；使用 Kerberos 时，还要检查 quorum.auth.kerberos.servicePrincipal，以及各主机名是否与 principal 中的一致。",
+        : `对照${nameServers(sids)}的 JAAS 文件中的 QuorumLearner 部分和其他服务器的 QuorumServer 部分；使用 Kerberos 时，还要检查 quorum.auth.kerberos.servicePrincipal，以及各主机名是否与 principal 中的一致。`,
   },
   "sasl-refused": {
     what: ({ sids, peer, addresses, principal, reason }) =>
       `${all(sids)}拒绝${peer === null ? (addresses.length === 0 ? "一台服务器" : ` ${list(addresses)} `) : ` S${peer} `}的连接：${principal === null ? (reason === null ? "必须用 SASL 认证，而对方没有认证" : `对方未通过 SASL 认证（${reason}）`) : `对方以 ${principal} 认证，而 server 行中没有这个主机`}。`,
-    effect: ({ peer }) => `${peer === null ? "它" : `S${peer} `}收不到选票，被排除在外。`,
+    effect: ({ peer }) => `${peer === null ? "被拒绝的服务器" : `S${peer} `}收不到选票，无法加入集群。`,
     cure: ({ sids, peer, observes, principal, reason }) =>
       principal !== null
         ? "在所有服务器的 server 行中，把每个主机名写得与它的 principal（service/host@REALM）一致。"
@@ -163,19 +176,19 @@ export const messages: Messages<
       certificate
         ? certificateText.effect(standing.without, standing)
         : peers.length === 0
-          ? "这样来连接的一方连不上它。"
+          ? "这些连接的发起方连不上该服务器。"
           : isMutual(sids, peers)
             ? standing.support.have < standing.support.need
               ? hearsOnlyItself
-              : "它们之间的选票会丢失。"
-            : withQuorumState(`S${sids[0]} 与 ${servers(peers)} 之间的选票会丢失`, standing),
-    cure: ({ peers, problem, certificate }) => {
+              : "这些服务器之间无法交换选票。"
+            : withQuorumState(`S${sids[0]} 与 ${servers(peers)} 之间无法交换选票`, standing),
+    cure: ({ problem, certificate }) => {
       if (certificate) return certificateText.cure(certificate, problem);
       if (problem === "plain")
         return "所有服务器的 sslQuorum 要一致；如果不能停机，先在所有服务器上设置 portUnification=true。";
       if (problem === "version")
         return "在所有服务器上把 ssl.quorum.protocol、ssl.quorum.enabledProtocols 和 ssl.quorum.ciphersuites 设成一样，并比较它们的 Java 版本。";
-      return `所有服务器的 sslQuorum 要一致，并检查 ${servers(peers)} 与连接它的服务器的证书、主机名和信任库（ssl.quorum.*）。`;
+      return "所有服务器的 sslQuorum 要一致，并检查连接双方的证书、主机名和信任库（ssl.quorum.*）。";
     },
   },
   "tls-differs": {
@@ -183,13 +196,16 @@ export const messages: Messages<
       secure.length === 0 || without.length === 0
         ? "有的服务器设置了 sslQuorum=true，有的没有。"
         : `${all(secure)}要求服务器之间使用 TLS（sslQuorum=true），${all(without)}没有。`,
-    effect: () => "它们之间无法通信。",
+    effect: () => "使用 TLS 与不使用 TLS 的服务器之间无法通信。",
     cure: () => "让所有服务器的 sslQuorum 一致；要不停机切换，先在所有服务器上设置 portUnification=true。",
   },
   "too-long": {
     what: ({ sids, length }) => `${all(sids)}收到 ${length} 字节的数据包，超过了 jute.maxbuffer。`,
-    effect: () => "连接被断开：跟随者始终无法同步，或客户端失去会话。",
+    effect: () => "连接被断开：跟随者始终无法同步，或客户端可能失去会话。",
     cure: () =>
-      "把系统属性 jute.maxbuffer 调到比它大，在所有服务器和客户端上保持一致，并找出数据或子节点过多的 znode。",
+      numberSteps([
+        "把系统属性 jute.maxbuffer 调到比该长度大，并在所有服务器和客户端上保持一致。",
+        "找出数据或子节点过多的 znode。",
+      ]),
   },
 };

@@ -3,9 +3,27 @@
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { partedPlaces } from "../../phrases/shared/addresses.ts";
-import { of } from "../../phrases/zh-CN/common.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
+import { of, subject } from "../../phrases/zh-CN/common.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../phrases/zh-CN/procedures.ts";
 import { copiesOf, oneByOne } from "../../phrases/zh-CN/replicas.ts";
+
+/** Returns the steps that follow the correction of the variable from which an image writes myid. */
+function recreateMyid(sids: readonly number[], correction: string): string {
+  return numberSteps([
+    correction,
+    `备份${nameServers(sids)}错误的 myid 文件，并只从 dataDir 中删除这一个文件。有的镜像不会覆盖已有的 myid 文件。`,
+  ]);
+}
+
+/** Returns the steps that add a server by dynamic reconfiguration. */
+function addByReconfig(id: number, file: string): string {
+  return numberSteps([
+    `在 S${id} 读取的${file}中，除现有成员外再加上 server.${id}。`,
+    `启动 S${id}。`,
+    `用 zkCli.sh 连接一台现有成员，执行 reconfig -add "server.${id}=…"。`,
+  ]);
+}
 
 export const messages: Messages<
   | "addresses-exchanged"
@@ -18,10 +36,13 @@ export const messages: Messages<
 > = {
   "addresses-exchanged": {
     what: ({ sids, peers }) => `${of(sids)}把 ${servers(peers)} 的地址写反了。`,
-    effect: () =>
-      "它把两台认错了：选票发给了错误的服务器，它要跟随的也不是真正的 Leader。所以其中会有一台找不到 Leader。",
+    effect: ({ sids }) =>
+      `${subject(sids)}会把选票发给错误的服务器，并试图跟随不是 Leader 的服务器。其中一台可能因此找不到 Leader。`,
     cure: ({ sids, peers }) =>
-      `照其他服务器的写法，改正 ${servers(sids)} 的 zoo.cfg 中的 ${list(peers.map((sid) => `server.${sid}`))}，或它的 /etc/hosts；然后${restart(sids)}。`,
+      numberSteps([
+        `在${nameServers(sids)}上，照其他服务器的写法改正 zoo.cfg 中的 ${list(peers.map((sid) => `server.${sid}`))}，或改正 /etc/hosts。`,
+        `${restart(sids)}。`,
+      ]),
   },
   "duplicate-sid": {
     what: ({ sids, how, files, scaled }) => {
@@ -31,20 +52,23 @@ export const messages: Messages<
         ? `有 ${files.length} 台服务器的 ID 都是 ${sids[0]}：${list(files)}。`
         : `服务器 ID ${list(sids.map(String))} 重复：${list(partedPlaces(files))}。`;
     },
-    effect: ({ sids, free }) => {
-      const nobody = free.length === 0 ? "" : `没有哪一台是 ${servers(free)}。`;
-      return sids.length > 1
-        ? `每个 ID 只有一台能参加选举。${nobody}`
-        : `其中只有一台能参加选举；别的服务器把它们都当作 S${sids[0]}。${nobody}`;
-    },
+    effect: ({ free }) =>
+      `每个 ID 只有一台服务器能参加选举。${free.length === 0 ? "" : `没有服务器使用 ID ${list(free.map(String))}。`}`,
     cure: ({ how, setup, scaled }) =>
       setup && scaled
         ? oneByOne(scaled, setup)
         : setup
-          ? `为每个容器设置各自的 ${setup.id}。如果存储卷中留有 myid 文件，也要改正：镜像不会重写它。`
+          ? `为每个容器设置各自的 ${setup.id}。如果之后存储卷中的 myid 文件仍是旧的 ID，也要改正该文件。`
           : how === "connection"
-            ? "比较所有服务器的 myid 文件（容器中是 ZOO_MY_ID）。如果每个 ID 都只出现一次，就是它连到了自己：别的服务器的主机名在那里解析成了它的地址（/etc/hosts、DNS）；在 3.5.0 到 3.5.7 以及 3.6.0 中，别的服务器把自己的地址写成 0.0.0.0 也会这样。"
-            : `改正 myid 文件（容器中是 ZOO_MY_ID），使每个 ID 只出现一次，然后逐台重启原来写错的服务器${oneAtATime}。`,
+            ? numberSteps([
+                "比较所有服务器的 myid 文件（容器中是 ZOO_MY_ID），改正重复的 ID。",
+                "如果 ID 没有重复，就是该服务器连到了自己。检查其他服务器的主机名是否解析成了该服务器的地址（/etc/hosts、DNS）。",
+                "检查是否有其他服务器把自己的地址写成了 0.0.0.0。3.5.0 到 3.5.7 以及 3.6.0 不支持这种写法。",
+              ])
+            : numberSteps([
+                "改正 myid 文件（容器中是 ZOO_MY_ID），使每个 ID 只出现一次。",
+                `逐台重启原来 ID 写错的服务器${oneAtATime}。`,
+              ]),
   },
   "id-not-read": {
     what: ({ sids, host, file, how }) => {
@@ -52,39 +76,44 @@ export const messages: Messages<
       const now = `${who}以 S${sids[0]} 的身份运行，而它的 myid 文件是 ${file}`.trimStart();
       if (how === "changed") return `${now}：文件改过之后没有重启。`;
       return how === "elsewhere"
-        ? `${now}，并且启动之前就是如此：它读取的是另一个文件。`
+        ? `${now}。该文件在启动之前就已写好，所以服务器读取的是另一个 myid 文件。`
         : `日志是 S${sids[0]} 的，而 myid 文件是 ${file}。`;
     },
     effect: ({ sids, file, how }) =>
       how === "unknown"
         ? `要么这个文件属于另一台服务器，要么文件改过，而服务器仍以 S${sids[0]} 的身份运行。`
-        : `它把 S${sids[0]} 的地址和选票当成自己的，而没有哪一台是 S${file}。`,
+        : `该服务器使用 S${sids[0]} 的地址和选票，而没有任何服务器是 S${file}。`,
     cure: ({ sids, host, how }) => {
       if (how === "changed")
         return `${host === "" ? "" : `在 ${host} 上`}${restart(sids)}：服务器只在启动时读取 myid。文件不用再改。`;
       return how === "elsewhere"
-        ? "查看它启动时所用 zoo.cfg 中的 dataDir（用 ps 查看路径）：以那里的 myid 文件为准。"
+        ? "找到服务器启动时使用的 zoo.cfg（用 ps 查看路径），改正其 dataDir 下的 myid 文件。"
         : `如果文件是${nameServers(sids)}的，并且没有写错，就${restart(sids)}：服务器只在启动时读取 myid。`;
     },
   },
   "ids-moved": {
     what: ({ hosts }) =>
       `服务器的 ID 弄混了：${list(hosts.map(({ host, id, wanted }) => `${host} 是 ${id}，应为 ${wanted}`))}。`,
-    effect: () => "它们把别的服务器的地址当成自己的，无法监听，或被当成那台服务器，因此不能参加选举。",
+    effect: () => "ID 错误的服务器无法监听对应 server 行中的地址，或被当成另一台服务器，因此不能参加选举。",
     cure: ({ hosts }) =>
-      `先停止 ${list(hosts.map(({ host }) => host))} 上的 ZooKeeper，把 myid 改为：${list(hosts.map(({ host, wanted }) => `${host} 写 ${wanted}`))}，再启动；不要删除数据。如果是磁盘或存储卷换了位置，把它们各自固定到原来的主机或 Pod，否则还会出现。`,
+      numberSteps([
+        `停止 ${list(hosts.map(({ host }) => host))} 上的 ZooKeeper。`,
+        `修改 myid：${list(hosts.map(({ host, wanted }) => `${host} 写 ${wanted}`))}。不要删除数据。`,
+        `重新启动 ${list(hosts.map(({ host }) => host))} 上的 ZooKeeper。`,
+        "如果是磁盘或存储卷换了位置，把每块磁盘或存储卷固定到各自的主机或 Pod，否则问题还会出现。",
+      ]),
   },
   "myid-missing": {
     what: ({ sids }) => `${of(sids)}没有 myid 文件。`,
-    effect: () => "它无法启动。",
+    effect: () => "该服务器无法启动。",
     cure: ({ sids, cut, swept, variable }) =>
       variable
-        ? `镜像按 ${variable} 把它写在自己的数据目录中，而挂载的 zoo.cfg 用了另一个 dataDir：把 dataDir 改成镜像的目录（官方镜像是 /data），卷也挂载到那里。`
+        ? `镜像按 ${variable} 把 myid 写在自己的数据目录中，而挂载的 zoo.cfg 用了另一个 dataDir：把 dataDir 改成镜像的目录（官方镜像是 /data），卷也挂载到那里。`
         : swept
           ? `系统启动时可能清空了 /tmp，myid 和数据会一起丢失。${moveDataDir(sids)}`
           : cut
             ? "在 zoo.cfg 的 dataDir 中写 / 或 \\\\：单个 \\ 会丢失，路径就变了。"
-            : "在它的 dataDir 中新建文件 myid，写入服务器 ID。",
+            : "在该服务器的 dataDir 中新建文件 myid，写入服务器 ID。",
   },
   "myid-not-number": {
     what: ({ sids, found, field, variable }) =>
@@ -94,11 +123,17 @@ export const messages: Messages<
     effect: () => "服务器无法启动。",
     cure: ({ sids, found, variable, field }) =>
       field
-        ? `改为取 Pod 的编号（fieldPath: metadata.labels['apps.kubernetes.io/pod-index']，需要 Kubernetes 1.28 及以后的版本），或在启动命令中取主机名末尾的数字（\${HOSTNAME##*-}）。编号从 0 开始，server 行也要从 0 开始。然后备份${nameServers(sids)}错误的 myid 文件，并只从 dataDir 中删除这一个文件：已有的文件，镜像不会改写。`
+        ? recreateMyid(
+            sids,
+            `改为取 Pod 的编号（fieldPath: metadata.labels['apps.kubernetes.io/pod-index']，需要 Kubernetes 1.28 及以后的版本），或在启动命令中取主机名末尾的数字（\${HOSTNAME##*-}）。编号从 0 开始，server 行也要从 0 开始。`,
+          )
         : found.startsWith("ï»¿")
           ? "把 myid 存为不带 BOM 的文件，例如用 echo 1 > myid。"
           : variable
-            ? `${variable} 要写数字，即它自己那一行 server 的编号（Pod 可以在启动命令中取主机名末尾的数字）。然后备份${nameServers(sids)}错误的 myid 文件，并只从 dataDir 中删除这一个文件：已有的文件，镜像不会改写。`
+            ? recreateMyid(
+                sids,
+                `把 ${variable} 设为该服务器对应 server 行的编号（Pod 可以在启动命令中取主机名末尾的数字）。`,
+              )
             : "myid 的第一行只写服务器 ID，且只用数字，前后不留空格。",
   },
   "not-in-list": {
@@ -108,18 +143,18 @@ export const messages: Messages<
     cure: ({ id, ids, setup, dynamic, refused, removed, pods, listed }) => {
       if (pods)
         return pods.from === pods.wanted
-          ? `StatefulSet ${pods.set} 有 ${pods.count} 个 Pod：把它们都列出来（server 行或 --servers），或设置 replicas: ${listed.length}。`
-          : `启动脚本给 ${pods.set}-0 的 ID 是 ${pods.from}，而它那一行是 server.${pods.wanted}：让脚本把 Pod 的编号${pods.wanted === 0 ? "" : `加 ${pods.wanted} 后`}写进 myid。`;
+          ? `StatefulSet ${pods.set} 有 ${pods.count} 个 Pod：列出所有 Pod（server 行或 --servers），或设置 replicas: ${listed.length}。`
+          : `启动脚本给 ${pods.set}-0 的 ID 是 ${pods.from}，而该 Pod 对应的是 server.${pods.wanted}：让脚本把 Pod 的编号${pods.wanted === 0 ? "" : `加 ${pods.wanted} 后`}写进 myid。`;
       if (refused)
-        return `如果 ${servers(ids)} 是要通过那次被拒绝的更改加入的，先解决被拒绝的原因，再重新提交更改；否则改正它的 myid 文件。`;
+        return `如果 ${servers(ids)} 是要通过那次被拒绝的更改加入的，先解决被拒绝的原因，再重新提交更改；否则改正 ${servers(ids)} 的 myid 文件。`;
       if (setup?.isNumbered)
         return `${setup.list} 中的地址从 1 起依次编号：${setup.id === "ZOO_SERVER_ID" ? `在每个地址后面写上 ID（HOST:2888:3888::${id}），或` : ""}把 ${setup.id} 设为该服务器在列表中的位置。`;
       if (setup) return `改正 ${setup.id}，或把缺少的服务器加进 ${setup.list}，各台保持一致。`;
       if (removed)
-        return `它以前是成员，所以 myid 文件没有错。要让它回来，先把 server.${id} 写进它读取的服务器列表，与现有成员并列，再启动它，然后在现有成员的 zkCli.sh 中执行 reconfig -add "server.${id}=…"；不使用 reconfig 的集群，把它写进每台服务器的 zoo.cfg。如果不再需要它，就不要启动它。`;
+        return `S${id} 以前是成员，所以 myid 文件没有错。如果是有意移除的，就不要再启动 S${id}。要重新加入，不使用动态配置的集群只需把 server.${id} 写进每台服务器的 zoo.cfg。使用动态配置时：${addByReconfig(id, "服务器列表")}`;
       if (dynamic)
-        return `改正它的 myid 文件。如果 S${id} 是要加入的新成员，先把 server.${id} 写进它读取的动态文件，与现有成员并列，再启动它，然后在现有成员的 zkCli.sh 中执行 reconfig -add "server.${id}=…"。`;
-      return `改正它的 myid 文件，或在每台服务器的 zoo.cfg 中加上 ${list(ids.map((one) => `server.${one}`))}。`;
+        return `改正 ${servers(ids)} 的 myid 文件。如果 S${id} 是要加入的新成员：${addByReconfig(id, "动态配置文件")}`;
+      return `改正 ${servers(ids)} 的 myid 文件，或在每台服务器的 zoo.cfg 中加上 ${list(ids.map((one) => `server.${one}`))}。`;
     },
   },
 };

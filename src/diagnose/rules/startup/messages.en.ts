@@ -4,7 +4,7 @@ import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { extractInvalidNumber } from "../../../locales/shared/numbers.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { SettingProblem } from "../../model/findings/startup.ts";
-import { abortFixes, first, portPurposes, Servers, timeOf, verb } from "../../phrases/en/common.ts";
+import { abortFixes, first, portPurposes, Servers, subject, timeOf, verb } from "../../phrases/en/common.ts";
 import {
   joinServers,
   nameServers,
@@ -16,6 +16,9 @@ import {
 import type { Messages } from "../../phrases/messages.ts";
 import { isOfPod, portSettings, rootPort } from "../../phrases/shared/addresses.ts";
 import { hostsIn, listFor } from "../../phrases/shared/containers.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
+
+const doesNotStart = "The server does not start.";
 
 type StandAlone = FindingOf<"stand-alone">;
 
@@ -28,7 +31,7 @@ function describeChange({ unread, listed, image }: StandAlone): string {
     return `The image writes ${unread.read} only if that file is missing. Copy the old file to a safe place, then remove the file from the volume or mount.`;
   const hosts = hostsIn(listed);
   if (image?.list)
-    return `Give each container its own ${image.id} (1, 2, …), and all the same ${image.list}${hosts.length > 0 ? `: ${listFor(image.id, hosts)}` : ""}.`;
+    return `Give each container its own ${image.id} (1, 2, …), and give all containers the same ${image.list}${hosts.length > 0 ? `: ${listFor(image.id, hosts)}` : ""}.`;
   const lines = list(hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`)) || "the same server.N lines";
   return `Write ${lines} into zoo.cfg on every server (zkServer.sh prints the path after "Using config"), with initLimit=10 and syncLimit=5 if these are not set. Write each server's own number into the myid file in its dataDir.`;
 }
@@ -39,21 +42,23 @@ const standAlone: Messages["stand-alone"] = {
     const all = [...sids.map((sid) => `S${sid}`), ...hosts];
     const who = hosts.length > 0 ? list(all) : all.length > 0 ? Servers(sids) : first(sids);
     const runs = all.length > 1 ? `${who} each run stand-alone` : `${who} runs stand-alone`;
-    if (listed) return `${runs}, though clients are to call ${list(listed)}.`;
-    if (unread?.why === "elsewhere") return `${runs}: it reads ${unread.read}; the server lines are in ${unread.file}.`;
-    if (unread?.why === "later") return `${runs}: ${unread.read} had no server lines when it started.`;
-    if (unread) return `${runs}: the servers that ${unread.file} sets are not in ${unread.read}, which it reads.`;
+    if (listed) return `${runs}, although clients are configured to use ${list(listed)}.`;
+    if (unread?.why === "elsewhere")
+      return `${runs}: the configuration in use is ${unread.read}, but the server lines are in ${unread.file}.`;
+    if (unread?.why === "later") return `${runs}: ${unread.read} had no server lines at startup.`;
+    if (unread)
+      return `${runs}: the server list from ${unread.file} is not in ${unread.read}, which is the configuration in use.`;
     return `${runs}: there are no server lines in ${all.length > 1 ? "their" : "its"} configuration.`;
   },
   effect: ({ meant, sids, hosts }) => {
-    if (!meant) return "There are no elections; when it fails, nobody is served.";
+    if (!meant) return "There are no elections. If the server fails, clients get no service.";
     return sids.length + hosts.length > 1
-      ? "They are no ensemble: each has data of its own."
-      : "It is no part of the ensemble, and has data of its own.";
+      ? "The servers are not an ensemble, so each has its own separate data."
+      : "The server is not part of the ensemble, and has its own separate data.";
   },
   cure: (finding) => {
     const { meant, sids, hosts } = finding;
-    if (!meant) return "Nothing, if it is meant to be alone.";
+    if (!meant) return "None needed if you want a single server.";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
     // The other servers may be a working ensemble, which should stay up.
@@ -63,35 +68,134 @@ const standAlone: Messages["stand-alone"] = {
 
 const settingFixes: Readonly<Record<SettingProblem, string>> = {
   "client-port":
-    "Versions before 3.5 know no client port at the end of a server line: leave out ;2181 and set clientPort, or run a newer version.",
+    "Versions before 3.5 do not accept a client port at the end of a server line. Remove ;2181 and set clientPort, or upgrade.",
   "no-file":
-    "In a container a folder, or an old volume, that is mounted over conf hides the files of the image: take that mount away, or put the file there. Else write it (cp zoo_sample.cfg zoo.cfg in conf is a beginning), or start with the path of the one that there is.",
-  template: "What was to fill in its template did not: see the lines before, and correct zoo.cfg.",
-  port: "See what stands behind the port in that line, and take it away: a blank at the end of the line is enough.",
-  line: "Write each of them as server.N=host:2888:3888, on a line of its own, alike on all servers.",
+    "Create the file (for example, run cp zoo_sample.cfg zoo.cfg in conf), or start the server with the path of an existing file. In a container, check whether a folder or an old volume that is mounted over conf hides the image's files. If so, remove that mount, or put the file into the mounted folder.",
+  template:
+    "A template variable was not substituted. Look for the reason in the preceding log lines, and correct zoo.cfg.",
+  port: "Remove whatever follows the port number in that line. Even a trailing space causes this error.",
+  line: "Write one server.N=host:2888:3888 line per server. Use the same lines on all servers.",
   number:
-    "Find the line that has it, and leave the number alone there: no unit, no bracket, no comment behind it. Where a start script writes that file from variables of the container, correct the variable.",
+    "Find the line with that value, and keep only the number: no unit, bracket or trailing comment. If a start script generates zoo.cfg from container variables, correct the variable.",
   addresses:
-    "Leave one address in each server line, or set multiAddress.enabled=true, on all servers alike, and all of 3.6 or later.",
-  class: "Add the jar that has the class to lib, as the whole release does, or take that setting out of zoo.cfg.",
-  folder:
-    "Docker makes a folder where the file to be mounted is not on the host: remove that empty folder (rmdir), write the file there, and create the container again.",
-  unreadable: "Let the user that runs ZooKeeper read that file (chown, chmod; with SELinux :z behind the volume).",
+    "Use only one address in each server line, or set multiAddress.enabled=true on all servers (all must run 3.6 or later).",
+  class:
+    "Add the jar with that class to the lib folder (the full release includes it), or remove that setting from zoo.cfg.",
+  folder: `Docker creates a folder if the file to be mounted does not exist on the host.${numberSteps([
+    "On the host, remove that empty folder (rmdir).",
+    "Write the configuration file at the same path.",
+    "Create the container again.",
+  ])}`,
+  unreadable:
+    "Let the user that runs ZooKeeper read that file (chown or chmod; with SELinux, add :z to the volume option).",
   "service-link":
-    "Kubernetes sets such a variable for each service, here for one that is called like a setting: set enableServiceLinks: false for the pods, or rename the service.",
-  dynamic: "Move the server lines to the file that dynamicConfigFile names, or take dynamicConfigFile out of zoo.cfg.",
-  voters: "Observers have no vote: add server lines without :observer, three at best, on all servers alike.",
+    "Kubernetes sets variables for each Service, and one of them has the same name as a ZooKeeper setting. Set enableServiceLinks: false for the pods, or rename the Service.",
+  dynamic: "Move the server lines to the file that dynamicConfigFile names, or remove dynamicConfigFile from zoo.cfg.",
+  voters: "Observers do not vote. Add server lines without :observer, preferably three, on all servers.",
   nobody:
-    "Its list of members is empty: see the file that dynamicConfigFile names (zoo.cfg.dynamic), and copy the server lines from a server that runs. Under an operator, copy that file to a safe place and then remove the original: the operator's script writes a new one.",
-  other: "Correct zoo.cfg, then start it again.",
+    "The member list is empty. Copy the server lines from a running server into the file that dynamicConfigFile names (zoo.cfg.dynamic). Under a Kubernetes operator, copy that file to a safe place and then remove the original: the operator's script writes a new one.",
+  other: "Correct zoo.cfg, then start the server again.",
 };
 
 /** Returns the fix for a start command that does not match the image. */
 function imageMismatchFix({ image, path }: { readonly image: string; readonly path: string }): string {
-  const has = `its image${image === "" ? "" : ` (${image})`} has no ZooKeeper ${path === "" ? "where its start script looks" : `at ${path}`}`;
-  const since = path.includes("apache-zookeeper") ? ", which is the folder of images from 3.5.5 on" : "";
-  return `The image and the chart or script that starts it do not fit: ${has}${since}. Set the image tag that the chart comes with, or take the chart of the time of that image. A volume over that folder hides it, too.`;
+  const missing = `The image${image === "" ? "" : ` (${image})`} has no ZooKeeper ${path === "" ? "where the start script looks" : `at ${path}`}`;
+  const since = path.includes("apache-zookeeper") ? ", which is the folder in images from 3.5.5 on" : "";
+  return `${missing}${since}. Use the image tag that comes with the chart or script, or a chart that matches the image. Also check that no volume is mounted over that folder.`;
 }
+
+type CannotBind = FindingOf<"cannot-bind">;
+
+/** Returns the fix for a server line whose address does not belong to the host. */
+function foreignAddressFix({ sids, address }: CannotBind): string {
+  const name = nameServers(sids);
+  if (isOfPod(address))
+    return `That address belongs to another pod, or to an earlier instance of this pod.${numberSteps([
+      `Compare the myid file of ${name} with the pod's number (pod 0 usually has id 1), and correct the file if needed.`,
+      `If the file is right, delete the pod of ${name} (keep its volume claim), so that a new pod starts with the new address.`,
+    ])}`;
+  return `In a container or behind NAT, set quorumListenOnAllIPs=true. Otherwise write an address of the host into server.${sids[0] ?? "N"} in zoo.cfg. If that line is meant for another host, correct the myid file of ${name} instead.`;
+}
+
+const cannotBind: Messages["cannot-bind"] = {
+  what: ({ sids, port, address, why, holder, loner, swapped, serves }) => {
+    if (serves) return `${first(sids)} was started a second time while already running, so its client port is in use.`;
+    if (loner) return `${first(sids)} cannot listen on its client port: a stand-alone server holds that port.`;
+    if (swapped)
+      return sids.length === 1
+        ? `${first(sids)} has the id of another server, and cannot listen on the address in that server's line.`
+        : `${Servers(sids)} have the ids of other servers, and cannot listen on the addresses in those servers' lines.`;
+    if (why === "foreign" && sids.length > 1)
+      return `${Servers(sids)} cannot listen on their ${portPurposes[port]}s: the addresses in their server lines${address === "" ? "" : `, such as ${address},`} are not local addresses.`;
+    if (why === "unresolved")
+      return `${Servers(sids)} cannot open ${verb(sids, "its", "their")} ${portPurposes[port]}: ${verb(sids, "its", "their")} own host name did not resolve at startup.`;
+    const reason = {
+      "in-use": holder === undefined ? ": the port is in use" : `: ${holder} holds the port`,
+      foreign: ": that is not a local address",
+      denied: ": permission is denied",
+      family: ": the JVM and the address differ in IP version (IPv4 or IPv6)",
+      other: "",
+    }[why];
+    return why === "other" && port === "election" && sids.length > 1
+      ? `${Servers(sids)} stopped listening on their ${portPurposes[port]}s, and the logs do not say why.`
+      : `${first(sids)} cannot listen on its ${portPurposes[port]}${address === "" ? "" : ` ${address}`}${reason}.`;
+  },
+  effect: ({ port, sids, serves }) => {
+    if (serves) return "The second process exits. The first process keeps running.";
+    if (port === "election") return `${subject(sids)} cannot take part in elections, and may exit.`;
+    if (port !== "quorum") return doesNotStart;
+    return `${subject(sids)} cannot lead if elected: no follower can connect, so another election starts.`;
+  },
+  cure: (finding) => {
+    const { sids, port, address, why, loner, swapped, serves, unset, services, apart } = finding;
+    const name = nameServers(sids);
+    if (loner) return replaceStandalone(sids, loner);
+    if (services)
+      return `Use the service names in ${services.list}: ${listFor(services.id, services.names)}. Containers from one compose file reach each other by these names, and cannot listen on the host's address.`;
+    if (apart)
+      return `A container cannot listen on the host's address. In ${apart.list} of each container, write 0.0.0.0 for the container's own entry (0.0.0.0:2888:3888), and keep the other entries. Or use the host network (network_mode: host, --network host).`;
+    if (unset)
+      return `${unset} is not set, so every container has id 1.${numberSteps([
+        `Give each container the number of its own server line as its id (-e ${unset}=N).`,
+        "Recreate the containers, keeping the data volumes.",
+      ])}`;
+    if (serves) return `Use zkServer.sh restart, or the service manager, to ${restart(sids)}.`;
+    if (swapped)
+      return `If disks were attached to the wrong hosts, attach each disk to its own host again. Otherwise:${numberSteps(
+        [
+          `On ${verb(sids, "the host", "each host")} of ${name}, write the number of that host's server line into the myid file.`,
+          `Restart ${name}.`,
+        ],
+      )}`;
+    if (why === "foreign" && sids.length > 1)
+      return "In containers or behind NAT, set quorumListenOnAllIPs=true. If each address does belong to one of the hosts, the myid files are mixed up: each must have the number of its host's server line.";
+    if (why === "unresolved")
+      return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isOfPod(address) ? " If the name never resolves, check whether the cluster uses another domain (see the search line in /etc/resolv.conf of any pod). If so, set clusterDomain for ZooKeeper too (zookeeper.clusterDomain in a parent chart)." : ""}`;
+    if (why === "family")
+      return "Remove -Djava.net.preferIPv4Stack=true from the JVM options, or use IPv4 names or addresses in the server lines.";
+    if (why === "denied" && rootPort(address) !== undefined)
+      return `Only root may use ports below 1024. Set ${portSettings[port]} in zoo.cfg, or any port from 1024 up, then start ${name} again.`;
+    if (why === "denied")
+      return "Use another port, or allow this one. Only root may use ports below 1024. SELinux may deny others (check with ausearch -m avc -ts recent, allow with semanage port), and Windows reserves some (netsh interface ipv4 show excludedportrange protocol=tcp).";
+    if (port === "admin")
+      return "Set another admin.serverPort in zoo.cfg (the default is 8080), or set admin.enableServer=false.";
+    if (port === "metrics") return "Set another metricsProvider.httpPort in zoo.cfg (the default is 7000).";
+    if (port === "client")
+      return numberSteps([
+        "Find the process that uses the port (ss -ltnp). It may be a running ZooKeeper, or the one that HBase starts (HQuorumPeer in jps; HBASE_MANAGES_ZK=false turns that off).",
+        "Stop that process, or set another clientPort.",
+        `Start ${name} again.`,
+      ]);
+    if (why === "other")
+      return `A server does not reopen the port by itself, so ${restart(sids)}. If the problem returns, correct what the exception names. If there is no exception and sslQuorum=true is set, check that the Netty jars are installed.`;
+    return why === "in-use"
+      ? numberSteps([
+          "Find the process that uses the port (ss -ltnp). It may be another server on that host, or one with the same id.",
+          `Resolve the conflict, then ${restart(sids)}.`,
+        ])
+      : foreignAddressFix(finding);
+  },
+};
 
 export const messages: Messages<
   | "aborted"
@@ -105,131 +209,71 @@ export const messages: Messages<
   | "start-unfinished"
 > = {
   aborted: {
-    what: ({ sids, reason }) => `${first(sids)} gave up starting: ${reason}.`,
-    effect: () => "It does not run.",
-    cure: ({ problem, program, reason, unfit }) =>
-      unfit
-        ? imageMismatchFix(unfit)
-        : program
-          ? `Process ${/\d+/.exec(reason)?.[0]} is ${program}, and no ZooKeeper: leave it alone. Remove zookeeper_server.pid from dataDir, and nothing else there; then start again.`
-          : abortFixes[problem],
-  },
-  "cannot-bind": {
-    what: ({ sids, port, address, why, holder, loner, swapped, serves }) => {
-      if (serves) return `${first(sids)} was started a second time while it runs: its client port is in use.`;
-      if (loner)
-        return `${first(sids)} cannot listen on its client port: a server without server lines runs there, and has it.`;
-      if (swapped)
-        return sids.length === 1
-          ? `${first(sids)} has the id of another server: it cannot listen on the address in its server line.`
-          : `${Servers(sids)} have the ids of other servers: none can listen on the address in its server line.`;
-      if (why === "foreign" && sids.length > 1)
-        return `${Servers(sids)} cannot listen on their ${portPurposes[port]}s: the addresses in their server lines${address === "" ? "" : `, such as ${address},`} are not their own.`;
-      const where = address === "" ? "" : ` ${address}`;
-      if (why === "unresolved")
-        return `${Servers(sids)} cannot open ${verb(sids, "its", "their")} ${portPurposes[port]}: ${verb(sids, "its", "their")} own host name did not resolve at the start.`;
-      const told = {
-        "in-use": holder === undefined ? ": it is in use" : `: ${holder} has it`,
-        foreign: ", which is no address of its own",
-        denied: ": it may not have that port",
-        family: ": its JVM and that address differ in IPv4 and IPv6",
-        other: "",
-      }[why];
-      return why === "other" && port === "election" && sids.length > 1
-        ? `${Servers(sids)} listen no longer on their ${portPurposes[port]}s, and do not say why.`
-        : `${first(sids)} cannot listen on its ${portPurposes[port]}${where}${told}.`;
-    },
-    effect: ({ port, sids, serves }) => {
-      if (serves) return "The second process ends; the first goes on.";
-      if (port === "election")
-        return `${verb(sids, "It", "They")} cannot take part in elections, and ${verb(sids, "ends", "end")}.`;
-      if (port !== "quorum") return "It does not start.";
-      return `Elected, ${verb(sids, "it", "each of them")} cannot lead: nobody can follow, and the next election begins.`;
-    },
-    cure: ({ sids, port, address, why, loner, swapped, serves, unset, services, apart }) => {
-      if (loner) return replaceStandalone(sids, loner);
-      if (services)
-        return `Name the services in ${services.list}, as containers of one file reach each other by these: ${listFor(services.id, services.names)}. The address of the host is none of theirs.`;
-      if (apart)
-        return `In ${apart.list} of each container write 0.0.0.0 for its own entry (0.0.0.0:2888:3888), and leave the others: the address of the host is not the container's. Or give each the network of its host (network_mode: host, --network host).`;
-      if (unset)
-        return `Give each host its own id (-e ${unset}=N, the number of its own server line), and recreate its container, keeping the data volumes: ${unset} is not set, so that all have the id 1.`;
-      if (serves) return `Use zkServer.sh restart, or the service manager, to ${restart(sids)}.`;
-      if (swapped)
-        return `Write into ${verb(sids, "its myid file", "the myid file of each")} the number of the server line that has its own address, then restart ${nameServers(sids)}. Where disks came to other hosts, give each its own again.`;
-      if (why === "foreign" && sids.length > 1)
-        return "Set quorumListenOnAllIPs=true, as in containers and behind NAT. Where each host has its address, their myid files are mixed up: each must have the number of the server line with that address.";
-      if (why === "unresolved")
-        return `When the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}: a server keeps what it found at its start. quorumListenOnAllIPs=true, or 3.8.4, 3.9.2 or later, avoids it.${isOfPod(address) ? " Where it never does, this Kubernetes has another domain than the one in that name (search in /etc/resolv.conf of any pod): set clusterDomain to it for ZooKeeper, too (zookeeper.clusterDomain in a chart that contains it)." : ""}`;
-      if (why === "family")
-        return "Take -Djava.net.preferIPv4Stack=true out of the options for its JVM, or write a name or address of IPv4 into the server lines.";
-      if (why === "denied" && rootPort(address) !== undefined)
-        return `Set ${portSettings[port]} in zoo.cfg, or any port from 1024 up: those below are for root alone. Then start it again.`;
-      if (why === "denied")
-        return "Ports below 1024 are for root alone: use another one. SELinux may refuse others (ausearch -m avc -ts recent shows it, semanage port allows them), and Windows reserves some (netsh interface ipv4 show excludedportrange protocol=tcp).";
-      if (port === "admin")
-        return "Set another admin.serverPort in zoo.cfg (8080 is the default), or admin.enableServer=false.";
-      if (port === "metrics") return "Set another metricsProvider.httpPort in zoo.cfg (7000 is the default).";
-      if (port === "client")
-        return "Find what else uses the port (ss -ltnp): a ZooKeeper that runs already, or the one that HBase starts itself (HQuorumPeer in jps; HBASE_MANAGES_ZK=false turns that off). Stop that process, or set another clientPort; then start the server again.";
-      if (why === "other")
-        return `A server does not listen again by itself, so ${restart(sids)}. If it comes again, mend what the exception names; without one, and with sslQuorum=true, see that the jars of netty are there.`;
-      return why === "in-use"
-        ? `Find what else uses the port: another server on that host, or one with the same id; then ${restart(sids)}.`
-        : isOfPod(address)
-          ? `That address is of another pod, or one that this pod had before. Compare its myid file with its number (by custom pod 0 has the id 1), and correct it; if the file is right, delete the pod of ${nameServers(sids)} (keep its volume claim), so that a new pod starts with the new address.`
-          : `Set quorumListenOnAllIPs=true, as in containers and behind NAT, or write an address of that host into server.${sids[0] ?? "N"} in zoo.cfg; if that line is meant for another host, its myid is wrong.`;
+    what: ({ sids, reason }) => `${first(sids)} failed to start: ${reason}.`,
+    effect: () => "The server is not running.",
+    cure: ({ sids, problem, program, reason, unfit }) => {
+      if (unfit) return imageMismatchFix(unfit);
+      if (!program) return abortFixes[problem];
+      return `Process ${/\d+/.exec(reason)?.[0]} is ${program}, not ZooKeeper, so leave that process running.${numberSteps(
+        ["Remove zookeeper_server.pid from dataDir. Keep all other files.", `Start ${nameServers(sids)} again.`],
+      )}`;
     },
   },
+  "cannot-bind": cannotBind,
   "empty-dynamic": {
-    what: ({ sids, file }) => `${file} is empty, and ${first(sids)} takes its server lines from there.`,
-    effect: () => "The server knows no members, and does not start.",
+    what: ({ sids, file }) => `${first(sids)} reads its server lines from ${file}, which is empty.`,
+    effect: () => "The server has no member list, and does not start.",
     cure: ({ sids }) => `Copy the dynamic file from a server that is serving, then start ${nameServers(sids)} again.`,
   },
   "invalid-config": {
     what: ({ sids, reason, problem }) =>
-      `${first(sids)} does not accept its configuration: ${problem === "port" ? `a port in it is no number (${reason})` : problem === "number" ? `a number is wanted where "${extractInvalidNumber(reason)}" stands` : reason}.`,
-    effect: () => "It does not start.",
+      `${first(sids)} does not accept its configuration: ${problem === "port" ? `a port is not a number (${reason})` : problem === "number" ? `"${extractInvalidNumber(reason)}" is not a number` : reason}.`,
+    effect: () => doesNotStart,
     cure: ({ problem }) => settingFixes[problem],
   },
   "key-store": {
     what: ({ sids, reason }) => `${first(sids)} cannot use its key store or trust store: ${reason}.`,
-    effect: () => "It can open no TLS connection, so it does not start, or hears nobody.",
+    effect: () => "The server cannot open TLS connections, so it fails to start or cannot talk to the other servers.",
     cure: ({ reason }) =>
       /trustAnchors/.test(reason)
-        ? `The trust store holds no certificate that Java trusts, as one made with openssl pkcs12 -nokeys: import that of your CA with keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE, on each server, and restart the servers ${oneAtATime}.`
-        : "Check path, password and type of ssl.quorum.keyStore and ssl.quorum.trustStore (ssl.keyStore for clients), and that its user may read the files.",
+        ? `The trust store has no certificate that Java trusts. This happens with a store from openssl pkcs12 -nokeys.${numberSteps(
+            [
+              "On each server, import your CA certificate: keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE.",
+              `Restart the servers ${oneAtATime}.`,
+            ],
+          )}`
+        : "Check the path, password and type of ssl.quorum.keyStore and ssl.quorum.trustStore (ssl.keyStore for clients). Check that the user that runs ZooKeeper can read the files.",
   },
   "no-client-port": {
     what: ({ sids }) =>
       sids.length === 0
-        ? "No port for clients is set."
-        : `${servers(sids)} ${pluralForm(sids, "has", "have")} no port for clients.`,
-    effect: () => "It runs, and no client can connect.",
+        ? "No client port is configured."
+        : `${servers(sids)} ${pluralForm(sids, "has", "have")} no client port.`,
+    effect: () => "The server runs, but clients cannot connect.",
     cure: () =>
-      "Set clientPort=2181 in zoo.cfg, or write ;2181 at the end of every server line (in Docker, of each server in ZOO_SERVERS).",
+      "Set clientPort=2181 in zoo.cfg, or add ;2181 to the end of every server line (in Docker, to each entry of ZOO_SERVERS).",
   },
   "not-started": {
     what: ({ why, script }) =>
       ({
-        usage: `Nothing was started: ${script} only says how it is called.`,
-        path: `Nothing was started: Windows cannot run the program that ${script} calls, which is java as a rule.`,
-        unknown: `Nothing was started: the shell does not find ${script}.`,
+        usage: `No server was started: ${script} only printed its usage.`,
+        path: `No server was started: Windows cannot run the program that ${script} calls, which is usually java.`,
+        unknown: `No server was started: the shell cannot find ${script}.`,
       })[why],
-    effect: () => "No server runs by that command, and none has written a log.",
+    effect: () => "That command started no process, so there is no server log from it.",
     cure: ({ why, script, call }) =>
       why === "path"
-        ? "See what echo %JAVA_HOME% says: it must be the plain path of a JDK, without quotation marks, without a blank at its end, and without \\bin. Open a new window after you have changed it."
+        ? "Check the output of echo %JAVA_HOME%. It must be the path of a JDK, without quotes, a trailing space or \\bin. Open a new terminal window after you change JAVA_HOME."
         : why === "unknown"
-          ? `Change to the folder that has it (bin, for Kafka bin\\windows), and call it as .\\${script}.`
-          : `Say what it is to do: ${call}.`,
+          ? `Change to the script's folder (bin, or bin\\windows for Kafka), and run .\\${script}.`
+          : `Add the action to the command: ${call}.`,
   },
   "stand-alone": standAlone,
   "start-unfinished": {
     what: ({ sids, since }) =>
-      `${first(sids)} started at ${timeOf(since)}, and its log ends before it looks for a leader, while the others go on.`,
-    effect: () => "It does not vote.",
-    cure: () =>
-      "See whether its process runs. If not, its console says why, and its log does not: zookeeper.out, docker logs, journalctl. If it does, it may still read its data, or wait for a disk or a name server (jstack PID).",
+      `${first(sids)} probably did not finish starting: its log shows a start at ${timeOf(since)} but no election, while the other logs continue.`,
+    effect: () => "The server cannot vote until it has started.",
+    cure: ({ sids }) =>
+      `Check whether the process of ${nameServers(sids)} is running. If not, look for the reason in the console output (zookeeper.out, docker logs or journalctl). If so, the server may still be loading its data, or waiting for a disk or DNS (jstack PID).`,
   },
 };

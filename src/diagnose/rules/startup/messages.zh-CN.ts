@@ -7,7 +7,8 @@ import type { SettingProblem } from "../../model/findings/startup.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { isOfPod, portSettings, rootPort } from "../../phrases/shared/addresses.ts";
 import { hostsIn, listFor } from "../../phrases/shared/containers.ts";
-import { abortFixes, all, of, portPurposes, timeOf } from "../../phrases/zh-CN/common.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
+import { abortFixes, all, of, portPurposes, subject, timeOf } from "../../phrases/zh-CN/common.ts";
 import {
   joinServers,
   nameServers,
@@ -36,15 +37,17 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return `${of(sids)}以单机模式运行。`;
     const all = [...sids.map((sid) => `S${sid}`), ...hosts];
     const runs = `${all.length > 0 ? `${list(all)} ` : of(sids)}${all.length > 1 ? "各自" : ""}以单机模式运行`;
-    if (listed) return `${runs}，而客户端要访问的是 ${list(listed)}。`;
-    if (unread?.why === "elsewhere") return `${runs}：它读取的是 ${unread.read}，server 行却在 ${unread.file} 中。`;
-    if (unread?.why === "later") return `${runs}：它启动时 ${unread.read} 中还没有 server 行。`;
-    if (unread) return `${runs}：${unread.file} 中设置的服务器不在它读取的 ${unread.read} 里。`;
+    if (listed) return `${runs}，而客户端配置的地址是 ${list(listed)}。`;
+    if (unread?.why === "elsewhere") return `${runs}：实际读取的是 ${unread.read}，server 行却在 ${unread.file} 中。`;
+    if (unread?.why === "later") return `${runs}：启动时 ${unread.read} 中还没有 server 行。`;
+    if (unread) return `${runs}：${unread.file} 中设置的服务器不在实际读取的 ${unread.read} 里。`;
     return `${runs}：配置中没有 server 行。`;
   },
   effect: ({ meant, sids, hosts }) => {
-    if (!meant) return "没有选举；它出故障，就没有服务。";
-    return sids.length + hosts.length > 1 ? "它们不是一个集群：各有各的数据。" : "它不在集群里，数据是它自己的一份。";
+    if (!meant) return "没有选举。该服务器一旦故障，服务就会中断。";
+    return sids.length + hosts.length > 1
+      ? "这些服务器没有组成集群，数据各自独立。"
+      : "该服务器不在集群中，数据也与集群无关。";
   },
   cure: (finding) => {
     const { meant, sids, hosts } = finding;
@@ -57,32 +60,31 @@ const standAlone: Messages["stand-alone"] = {
 };
 
 const settingFixes: Readonly<Record<SettingProblem, string>> = {
-  "client-port": "3.5 之前的版本不认识 server 行末尾的客户端端口：去掉 ;2181，改为设置 clientPort，或使用更新的版本。",
+  "client-port": "3.5 之前的版本不支持 server 行末尾的客户端端口：去掉 ;2181，改为设置 clientPort，或使用更新的版本。",
   "no-file":
     "在容器中，挂载到 conf 上的目录或旧的卷会遮住镜像自带的文件：去掉该挂载，或把文件放进去。否则写好该文件（可在 conf 目录中执行 cp zoo_sample.cfg zoo.cfg，再修改），或用现有文件的路径启动。",
   template: "模板中的变量没有被替换：查看前面的几行，并改正 zoo.cfg。",
-  port: "查看那一行中端口后面还有什么，并删掉它：行尾多一个空格就会这样。",
+  port: "删掉那一行中端口号后面的内容。行尾多一个空格也会导致这个错误。",
   line: "每台服务器写一行 server.N=host:2888:3888，所有服务器上都一样。",
   number:
-    "找到写有它的那一行，只留下数字：后面不要有单位、括号或注释。如果该文件由容器的启动脚本根据环境变量生成，就改正那个变量。",
+    "找到含有该值的那一行，只留下数字：后面不要有单位、括号或注释。如果该文件由容器的启动脚本根据环境变量生成，就改正那个变量。",
   addresses: "每个 server 行只留一个地址，或在所有服务器上设置 multiAddress.enabled=true（都要是 3.6 及以后的版本）。",
   class: "把含有这个类的 jar 放进 lib（完整的发行包里有），或从 zoo.cfg 中去掉这项设置。",
-  folder:
-    "要挂载的文件在宿主机上不存在时，Docker 会建一个同名目录：删除这个空目录（rmdir），在那里写好文件，再创建一次容器。",
+  folder: `要挂载的文件在宿主机上不存在时，Docker 会建一个同名目录。${numberSteps(["在宿主机上删除这个空目录（rmdir）。", "在同一路径写好配置文件。", "重新创建容器。"])}`,
   unreadable: "让运行 ZooKeeper 的用户能读取该文件（chown、chmod；使用 SELinux 时在卷后面加 :z）。",
   "service-link":
     "Kubernetes 会为每个 Service 设置这样的环境变量，这里正好与一项设置同名：为 Pod 设置 enableServiceLinks: false，或给 Service 改名。",
   dynamic: "把 server 行移到 dynamicConfigFile 所指的文件中，或从 zoo.cfg 中去掉 dynamicConfigFile。",
   voters: "观察者没有投票权：在所有服务器上加入相同的、不带 :observer 的 server 行，最好有三个。",
   nobody:
-    "它的成员名单是空的：查看 dynamicConfigFile 所指的文件（zoo.cfg.dynamic），从正在运行的服务器复制 server 行。使用 operator 时，先备份再删除该文件，脚本会重新写入。",
-  other: "改正 zoo.cfg，再启动它。",
+    "成员列表是空的。从正在运行的服务器把 server 行复制到 dynamicConfigFile 所指的文件（zoo.cfg.dynamic）中。使用 operator 时，先备份再删除该文件，脚本会重新写入。",
+  other: "改正 zoo.cfg，再启动服务器。",
 };
 
 /** Returns the fix for a start command that does not match the image. */
 const imageMismatchFix = ({ image, path }: { readonly image: string; readonly path: string }) => {
   const since = path.includes("apache-zookeeper") ? "（3.5.5 及以后的镜像才有这个目录）" : "";
-  return `镜像与启动它的 chart 或脚本不配套：镜像${image === "" ? "" : ` ${image} `}中${path === "" ? "脚本查找的位置" : ` ${path} `}没有 ZooKeeper${since}。把镜像标签改成 chart 自带的那一个，或换用与该镜像同期的 chart。如果有存储卷挂在这个目录上，也会把它遮住。`;
+  return `镜像与启动它的 chart 或脚本不配套：镜像${image === "" ? "" : ` ${image} `}中${path === "" ? "脚本查找的位置" : ` ${path} `}没有 ZooKeeper${since}。把镜像标签改成 chart 自带的那一个，或换用与该镜像同期的 chart。还要确认没有存储卷挂载在该目录上。`;
 };
 
 export const messages: Messages<
@@ -98,19 +100,19 @@ export const messages: Messages<
 > = {
   aborted: {
     what: ({ sids, reason }) => `${of(sids)}启动失败：${reason}。`,
-    effect: () => "它没有运行。",
+    effect: () => "该服务器没有运行。",
     cure: ({ problem, program, reason, unfit }) =>
       unfit
         ? imageMismatchFix(unfit)
         : program
-          ? `进程 ${/\d+/.exec(reason)?.[0]} 是 ${program}，不是 ZooKeeper，不要动它。只删除 dataDir 中的 zookeeper_server.pid，再启动。`
+          ? `进程 ${/\d+/.exec(reason)?.[0]} 是 ${program}，不是 ZooKeeper，不要停止该进程。${numberSteps(["删除 dataDir 中的 zookeeper_server.pid，保留其他文件。", "重新启动服务器。"])}`
           : abortFixes[problem],
   },
   "cannot-bind": {
     what: ({ sids, port, address, why, holder, loner, swapped, serves }) => {
       if (serves) return `${of(sids)}已经在运行，又启动了一次：客户端端口已被占用。`;
-      if (loner) return `${of(sids)}无法监听自己的客户端端口：那里运行着一台没有 server 行的服务器，占用了它。`;
-      if (swapped) return `${servers(sids)} 用了别的服务器的 ID：无法监听 server 行中的地址，因为它不是本机的。`;
+      if (loner) return `${of(sids)}无法监听自己的客户端端口：该端口被一台单机服务器占用。`;
+      if (swapped) return `${servers(sids)} 用了别的服务器的 ID：对应 server 行中的地址不是本机地址，无法监听。`;
       if (why === "foreign" && sids.length > 1)
         return `${servers(sids)} 无法监听自己的${padAfterChinese(portPurposes[port])}：server 行中的地址${address === "" ? "" : `（例如 ${address}）`}不是本机的。`;
       if (why === "unresolved")
@@ -118,19 +120,19 @@ export const messages: Messages<
       const where = address === "" ? "" : ` ${address}`;
       const told = {
         "in-use": holder === undefined ? "：端口已被占用" : `：端口已被 ${holder} 占用`,
-        foreign: "：它不是本机的地址",
-        denied: "：不允许使用这个端口",
-        family: "：JVM 与该地址，一个用 IPv4，一个用 IPv6",
+        foreign: "：这不是本机的地址",
+        denied: "：没有权限",
+        family: "：JVM 与该地址的 IP 版本（IPv4、IPv6）不一致",
         other: "",
       }[why];
       return why === "other" && port === "election" && sids.length > 1
         ? `${servers(sids)} 不再监听自己的${padAfterChinese(portPurposes[port])}，日志没有说明原因。`
         : `${of(sids)}无法监听自己的${padAfterChinese(portPurposes[port])}${where}${told}。`;
     },
-    effect: ({ port, serves }) => {
+    effect: ({ port, sids, serves }) => {
       if (serves) return "第二个进程退出，原来的进程不受影响。";
-      if (port === "election") return "它不能参加选举，随后退出。";
-      return port === "quorum" ? "它即使当选，也没有服务器能跟随它，选举又会重新开始。" : "它无法启动。";
+      if (port === "election") return `${subject(sids)}不能参加选举，还可能退出。`;
+      return port === "quorum" ? `${subject(sids)}即使当选，跟随者也连不上，选举又会重新开始。` : "该服务器无法启动。";
     },
     cure: ({ sids, port, address, why, loner, swapped, serves, unset, services, apart }) => {
       if (loner) return replaceStandalone(sids, loner);
@@ -139,10 +141,10 @@ export const messages: Messages<
       if (apart)
         return `在每个容器的 ${apart.list} 中，把它自己的那一项写成 0.0.0.0（0.0.0.0:2888:3888），其他各项不变：宿主机的地址不属于容器。也可以让容器使用宿主机的网络（network_mode: host，--network host）。`;
       if (unset)
-        return `没有设置 ${unset}，所以每台的 ID 都是 1：为每台主机设置各自的 ID（-e ${unset}=N，即它自己那一行 server 的编号），然后重建容器，并保留数据卷。`;
+        return `没有设置 ${unset}，所以每台的 ID 都是 1。${numberSteps([`为每个容器设置各自的 ID，即对应 server 行的编号（-e ${unset}=N）。`, "重建容器，并保留数据卷。"])}`;
       if (serves) return `需要时，用 zkServer.sh restart 或服务管理器${restart(sids)}。`;
       if (swapped)
-        return `在 myid 文件中写上自己地址所在 server 行的编号，再重新启动${nameServers(sids).trimEnd()}。如果是磁盘挂到了别的主机上，就各自换回来。`;
+        return `如果是磁盘挂到了别的主机上，把磁盘各自换回来。否则：${numberSteps([`在${nameServers(sids)}的主机上，把本机地址所在 server 行的编号写入 myid 文件。`, `重启${nameServers(sids).trimEnd()}。`])}`;
       if (why === "foreign" && sids.length > 1)
         return "设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要）。如果这些地址各在一台主机上，就是 myid 文件弄混了：每台的编号必须是自己地址所在的那一行。";
       if (why === "unresolved")
@@ -157,14 +159,21 @@ export const messages: Messages<
         return "在 zoo.cfg 中换一个 admin.serverPort（默认 8080），或设置 admin.enableServer=false。";
       if (port === "metrics") return "在 zoo.cfg 中换一个 metricsProvider.httpPort（默认 7000）。";
       if (port === "client")
-        return "用 ss -ltnp 查出是谁占用了端口：可能是已经在运行的 ZooKeeper，也可能是 HBase 自带的（jps 中的 HQuorumPeer，设置 HBASE_MANAGES_ZK=false 后不再启动）。停止占用端口的进程，或换一个 clientPort，再启动。";
+        return numberSteps([
+          "用 ss -ltnp 查出占用端口的进程。可能是已经在运行的 ZooKeeper，也可能是 HBase 自带的（jps 中的 HQuorumPeer，设置 HBASE_MANAGES_ZK=false 后不再启动）。",
+          "停止该进程，或换一个 clientPort。",
+          `重新启动${nameServers(sids).trimEnd()}。`,
+        ]);
       if (why === "other")
         return `${restart(sids)}：服务器不会自己重新监听。如果再次出现，解决异常所指的问题；如果没有异常，而设置了 sslQuorum=true，检查 netty 的 jar 是否都在。`;
       return why === "in-use"
-        ? `查出是谁占用了端口：那台主机上的另一台服务器，或 ID 相同的服务器；然后${restart(sids)}。`
+        ? numberSteps([
+            "用 ss -ltnp 查出占用端口的进程。可能是同一主机上的另一台服务器，或 ID 相同的服务器。",
+            `解决冲突后，${restart(sids)}。`,
+          ])
         : isOfPod(address)
-          ? `那是另一个 Pod 的地址，或这个 Pod 以前的地址。核对它的 myid 与 Pod 的编号（习惯上 0 号 Pod 的 ID 是 1），不对就改正；如果没有错，删除${nameServers(sids)}的 Pod（保留存储卷申领），让新的 Pod 用新地址启动。`
-          : `设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要），或在 zoo.cfg 的 server.${sids[0] ?? "N"} 中写上那台主机自己的地址；如果那一行本来是另一台主机，就是它的 myid 写错了。`;
+          ? `那是另一个 Pod 的地址，或这个 Pod 以前的地址。${numberSteps([`核对${nameServers(sids)}的 myid 与 Pod 的编号（通常 0 号 Pod 的 ID 是 1），不对就改正。`, `如果 myid 没有错，删除${nameServers(sids)}的 Pod（保留 PVC），让新的 Pod 用新地址启动。`])}`
+          : `设置 quorumListenOnAllIPs=true（容器中、NAT 之后都需要），或在 zoo.cfg 的 server.${sids[0] ?? "N"} 中写上那台主机自己的地址；如果那一行本来是另一台主机，就改正${nameServers(sids)}的 myid 文件。`;
     },
   },
   "empty-dynamic": {
@@ -175,16 +184,16 @@ export const messages: Messages<
   "invalid-config": {
     what: ({ sids, reason, problem }) =>
       `${of(sids)}的配置有误：${problem === "port" ? `其中有一个端口不是数字（${reason}）` : problem === "number" ? `应该写数字的地方写着 "${extractInvalidNumber(reason)}"` : reason}。`,
-    effect: () => "它无法启动。",
+    effect: () => "该服务器无法启动。",
     cure: ({ problem }) => settingFixes[problem],
   },
   "key-store": {
     what: ({ sids, reason }) => `${of(sids)}无法使用自己的密钥库或信任库：${reason}。`,
-    effect: () => "它建立不了 TLS 连接，因而无法启动，或收不到任何消息。",
+    effect: () => "该服务器无法建立 TLS 连接，因而无法启动，或无法与其他服务器通信。",
     cure: ({ reason }) =>
       /trustAnchors/.test(reason)
-        ? `信任库中没有 Java 信任的证书，用 openssl pkcs12 -nokeys 做成的就是这样：在每台服务器上用 keytool -importcert -alias ca -file ca.crt -keystore 信任库 导入 CA 的证书，然后逐台重启${oneAtATime}。`
-        : "检查 ssl.quorum.keyStore 和 ssl.quorum.trustStore（客户端用 ssl.keyStore）的路径、密码和类型，以及它的用户能否读取这些文件。",
+        ? `信任库中没有 Java 信任的证书，用 openssl pkcs12 -nokeys 生成的信任库就是这样。${numberSteps(["在每台服务器上导入 CA 证书：keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE。", `逐台重启服务器${oneAtATime}。`])}`
+        : "检查 ssl.quorum.keyStore 和 ssl.quorum.trustStore（客户端用 ssl.keyStore）的路径、密码和类型，以及运行 ZooKeeper 的用户能否读取这些文件。",
   },
   "no-client-port": {
     what: ({ sids }) => `${sids.length === 0 ? "" : all(sids)}没有设置客户端端口。`,
@@ -195,24 +204,24 @@ export const messages: Messages<
   "not-started": {
     what: ({ why, script }) =>
       ({
-        usage: `什么都没有启动：${script} 只显示了用法。`,
-        path: `什么都没有启动：Windows 无法运行 ${script} 所调用的程序，通常是 java。`,
-        unknown: `什么都没有启动：shell 找不到 ${script}。`,
+        usage: `没有启动任何服务器：${script} 只显示了用法。`,
+        path: `没有启动任何服务器：Windows 无法运行 ${script} 所调用的程序，通常是 java。`,
+        unknown: `没有启动任何服务器：shell 找不到 ${script}。`,
       })[why],
-    effect: () => "这条命令没有启动任何服务器，也就没有日志。",
+    effect: () => "这条命令没有启动进程，所以也没有服务器日志。",
     cure: ({ why, script, call }) =>
       why === "path"
         ? "用 echo %JAVA_HOME% 查看：它必须是 JDK 的路径本身，不带引号，末尾没有空格，也不含 \\bin。修改之后要打开新的命令行窗口。"
         : why === "unknown"
-          ? `进入它所在的目录（bin；Kafka 是 bin\\windows），用 .\\${script} 调用。`
-          : `在命令后面写明要做什么：${call}。`,
+          ? `进入脚本所在的目录（bin；Kafka 是 bin\\windows），用 .\\${script} 调用。`
+          : `在命令后面加上要执行的操作：${call}。`,
   },
   "stand-alone": standAlone,
   "start-unfinished": {
     what: ({ sids, since }) =>
-      `${all(sids)}在 ${timeOf(since)} 启动，它的日志在开始选举之前就结束了，而其他服务器仍在运行。`,
-    effect: () => "它没有参加投票。",
-    cure: () =>
-      "查看它的进程是否还在。如果不在，原因可能只出现在控制台，而不在日志中：zookeeper.out、docker logs、journalctl。如果还在，它可能仍在读取数据，或在等待磁盘、域名服务器（jstack PID）。",
+      `${all(sids)}很可能没有完成启动：日志显示在 ${timeOf(since)} 启动，但没有开始选举，而其他日志还在继续。`,
+    effect: () => "启动完成之前，该服务器不能投票。",
+    cure: ({ sids }) =>
+      `检查${nameServers(sids)}的进程是否还在。如果不在，到控制台输出中查找原因（zookeeper.out、docker logs、journalctl）。如果还在，服务器可能仍在加载数据，或在等待磁盘、DNS（jstack PID）。`,
   },
 };

@@ -5,13 +5,14 @@ import { noRouteHint, Servers, timeOf, verb } from "../../phrases/en/common.ts";
 import { nameServers, oneAtATime } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { chartValue, commandsFor } from "../../phrases/shared/containers.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 
 const roles: Readonly<Record<string, string>> = {
   leader: "is the leader",
   follower: "is a follower",
   observer: "is an observer",
   standalone: "is stand-alone",
-  "read-only": "is read-only: it has no leader",
+  "read-only": "is read-only, because it has no leader",
 };
 
 /** Returns the fix for a server whose own log does not say why it rejects clients. */
@@ -40,27 +41,27 @@ export const messages: Messages<
         .map((answer) => {
           const { mode, zxid, leader, mute } = answer;
           const who = whoOf(answer);
-          if (mute) return `${who} is the leader, which serves no clients (leaderServes=no)`;
+          if (mute) return `${who} is the leader, and does not serve clients (leaderServes=no)`;
           return `${who} ${mode === "follower" && leader !== null ? `follows S${leader}` : (roles[mode] ?? mode)}${zxid === null ? "" : ` (zxid ${zxid})`}`;
         });
-      const run = `${list(alive)} ${pluralForm(alive, "runs", "run")} (imok), which is no word of a leader`;
+      const run = `${list(alive)} ${pluralForm(alive, "is", "are")} running (imok), which does not show whether there is a leader`;
       const parts = [...(told.length > 0 ? [list(told)] : []), ...(alive.length > 0 ? [run] : [])];
-      return `By ${pluralForm(answers, "its own answer", "their own answers")} ${parts.join("; ")}.`;
+      return `According to the status output, ${parts.join("; ")}.`;
     },
-    effect: () => "That holds for the moment of the answer.",
-    cure: () => "To see what happened before, give the logs of all servers.",
+    effect: () => "This describes only the moment of the query.",
+    cure: () => "To see what happened earlier, provide the logs of all servers.",
   },
   "command-blocked": {
     what: ({ sids, commands }) =>
       `${sids.length === 0 ? "The servers refuse" : `${Servers(sids)} ${verb(sids, "refuses", "refuse")}`} the four-letter ${pluralForm(commands, "word", "words")} ${list(commands)}.`,
     effect: ({ probed }) =>
       probed
-        ? "A liveness probe that asks so fails though all is well, and the server is restarted each time."
-        : "Monitoring that asks so gets no answer, and may take a healthy server for dead.",
+        ? "A liveness probe that uses such a command fails even on a healthy server, so the server is restarted repeatedly."
+        : "Monitoring that uses such a command gets no result, and may report a healthy server as down.",
     cure: ({ commands, variable }) =>
       variable
-        ? `Set ${commandsFor(variable, commands)} ${variable === chartValue ? "in the values of the chart, and apply them (helm upgrade)" : "in the environment of each server, and recreate the containers one at a time, keeping their data volumes (docker compose up -d SERVICE, kubectl apply)"}.`
-        : `Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server and restart the servers ${oneAtATime}, or ask ${commands.includes("srvr") ? "" : "srvr, which is allowed by default, or "}the AdminServer.`,
+        ? `Set ${commandsFor(variable, commands)} ${variable === chartValue ? "in the chart's values, and run helm upgrade" : "in the environment of each server. Then recreate the containers one at a time, keeping their data volumes (docker compose up -d SERVICE, kubectl apply)"}.`
+        : `Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and restart the servers ${oneAtATime}. Or use ${commands.includes("srvr") ? "" : "srvr, which is always allowed, or "}the AdminServer.`,
   },
   "commands-closed": {
     what: ({ allowed }) =>
@@ -72,37 +73,40 @@ export const messages: Messages<
   "followers-missing": {
     what: ({ sids, host, synced, voters }) => {
       const who = sids.length > 0 ? `Leader ${servers(sids)}` : host === "" ? "The leader" : `Leader ${host}`;
-      return `${who} has ${plural(synced, "follower")} in step, of ${voters - 1}.`;
+      return `${who} has ${plural(synced, "synchronized follower")}, instead of ${voters - 1}.`;
     },
     effect: ({ synced, voters }) => {
       const spare = synced + 1 - (Math.floor(voters / 2) + 1);
-      return spare > 0 ? `${spare} more may fail.` : "The next failure stops the ensemble.";
+      return spare > 0
+        ? `The ensemble can tolerate ${plural(spare, "more failure")}.`
+        : "The next failure stops the ensemble.";
     },
-    cure: () => "Ask each of the others (echo srvr | nc HOST 2181), and see the log of those that do not follow.",
+    cure: () =>
+      "Check each of the other servers with echo srvr | nc HOST 2181. Read the log of any server that is not a follower.",
   },
   "no-answer": {
     what: ({ sids, hosts, ports, left }) =>
-      `${left ? `No quorum: only ${left.sids.length} of ${left.of} servers ${pluralForm(left.sids, "runs", "run")}, and ${left.need} are needed. ` : ""}Nobody answers at ${ports.length === 0 ? "the client port" : `${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`} of ${sids.length > 0 ? servers(sids) : hosts.length > 0 ? list(hosts) : "a server"}.`,
+      `${left ? `No quorum: only ${left.sids.length} of ${left.of} servers ${pluralForm(left.sids, "is", "are")} running, and ${left.need} are needed. ` : ""}There is no response on ${ports.length === 0 ? "the client port" : `${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`} of ${sids.length > 0 ? servers(sids) : hosts.length > 0 ? list(hosts) : "a server"}.`,
     effect: ({ sids, left }) =>
       left
-        ? `There is no leader, and ${servers(left.sids)} ${pluralForm(left.sids, "serves", "serve")} nobody.`
-        : `Either ${sids.length > 1 ? "they do" : "it does"} not run, or the port is another one, or blocked.`,
+        ? `There is no leader, so ${servers(left.sids)} cannot serve clients.`
+        : `Either the ${sids.length > 1 ? "servers are" : "server is"} not running, or the port is wrong or blocked.`,
     cure: ({ sids, blocked, left }) =>
       blocked && sids.length > 0
         ? noRouteHint(sids)
         : left
-          ? `Start ${servers(sids)}; where one ends at once, the end of its log says why. Leave the server lines as they are: the others may have newer data.`
-          : "See whether the process runs there, which ports its zoo.cfg has, and the last lines of its log.",
+          ? `Start ${servers(sids)}. If a server exits immediately, look for the reason at the end of its log. Do not change the server lines: the stopped servers may have newer data.`
+          : "On that host, check that the process is running and which ports zoo.cfg sets. Then read the end of the server's log.",
   },
   "not-ready": {
     what: ({ sids, hosts }) => {
       const all = [...sids.map((sid) => `S${sid}`), ...hosts];
-      const run = all.length > 1 ? "run, but are" : "runs, but is";
+      const run = all.length > 1 ? "are running, but are" : "is running, but is";
       return `${hosts.length > 0 ? list(all) : Servers(sids)} ${run} not ready.`;
     },
-    effect: () => "No clients are sent there.",
+    effect: () => "Clients are not routed to a server that is not ready.",
     cure: () =>
-      "Its log says why: as a rule it finds no leader. Give the logs of all servers: kubectl logs --tail=-1 POD, or docker logs CONTAINER.",
+      "The usual cause is that the server has no leader. To find out, provide the logs of all servers: kubectl logs --tail=-1 POD, or docker logs CONTAINER.",
   },
   "not-serving": {
     what: ({ sids, isUp, hosts }) => {
@@ -110,29 +114,33 @@ export const messages: Messages<
       const who = hosts.length > 0 ? list(all) : Servers(sids);
       const isOne = all.length < 2;
       return isUp
-        ? `${who} ${isOne ? "tells clients that it does" : "tell clients that they do"} not serve.`
-        : `${who} ${isOne ? "does" : "do"} not serve, or not even run: zkServer.sh gets no answer.`;
+        ? `${who} ${isOne ? "reports that it is" : "report that they are"} not serving requests.`
+        : `${who} ${isOne ? "is" : "are"} not serving, or not running: zkServer.sh gets no status.`;
     },
-    effect: () => "Clients there are turned away.",
+    effect: () => "Clients cannot use a server that is not serving.",
     cure: ({ isUp, sids, first, restartedAt }) =>
       first
         ? notServingFix(nameServers(sids), restartedAt)
         : isUp
-          ? "See its log: it has no leader, still starts, or leads with leaderServes=no."
-          : "See whether it runs: jps shows QuorumPeerMain. If it does, it finds no leader: more than half of the servers must run, and it must reach them. If not, the end of its log (logs/zookeeper-*.out) says why. Give that log, too.",
+          ? `Check the log of ${nameServers(sids)}. A server reports this if it has no leader, is still starting, or leads with leaderServes=no.`
+          : numberSteps([
+              `On ${nameServers(sids)}, check whether jps lists QuorumPeerMain.`,
+              "If so, the server probably has no leader. Check that more than half of the servers are running and can reach each other.",
+              "If not, look for the reason at the end of the log (logs/zookeeper-*.out), or pass that log to diagnose too.",
+            ]),
   },
   probed: {
     what: ({ sids, ports }) =>
       ports.includes("client")
-        ? `${Servers(sids)} ${verb(sids, "logs", "log")} a NullPointerException for each connection of a client while there is no leader.`
-        : `Something connects to the ${list(ports)} ${pluralForm(ports, "port", "ports")} of ${servers(sids)} and hangs up without a word: a health check, a load balancer, monitoring or a port scanner.`,
+        ? `${Servers(sids)} ${verb(sids, "logs", "log")} a NullPointerException for each client connection while there is no leader.`
+        : `A program connects to the ${list(ports)} ${pluralForm(ports, "port", "ports")} of ${servers(sids)} and disconnects without sending data. This is probably a health check, a load balancer, monitoring or a port scanner.`,
     effect: ({ sids, ports }) =>
       ports.includes("client")
-        ? "Such a connection hangs: a health check there fails until there is a leader."
-        : `Each time an exception is logged; elections and clients take no harm.${ports.includes("quorum") ? ` Only a leader listens at the quorum port: ${servers(sids)} led then.` : ""}`,
+        ? "Such a connection hangs, so a health check on that port fails until there is a leader."
+        : `Each connection logs an exception. Elections and clients are not affected.${ports.includes("quorum") ? ` Only a leader listens on the quorum port, so ${servers(sids)} led at that time.` : ""}`,
     cure: ({ ports }) =>
       ports.includes("client")
         ? "This is probably ZOOKEEPER-3988, a bug of the Netty server in 3.6.0 to 3.6.3 and 3.7.0. Upgrade to 3.6.4, 3.7.1 or later. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory."
-        : "None is needed. For quiet logs let a load balancer have the client port alone, and not 2888 and 3888; a health check may ask the AdminServer (from 3.5): http://HOST:8080/commands/ruok.",
+        : "None needed. To keep the logs quiet, point the load balancer only at the client port, not at 2888 or 3888. From 3.5, a health check can use the AdminServer: http://HOST:8080/commands/ruok.",
   },
 };

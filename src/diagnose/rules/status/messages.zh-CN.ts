@@ -3,6 +3,7 @@
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { chartValue, commandsFor } from "../../phrases/shared/containers.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 import { all, noRouteHint, timeOf } from "../../phrases/zh-CN/common.ts";
 import { nameServers, oneAtATime } from "../../phrases/zh-CN/procedures.ts";
 
@@ -32,27 +33,27 @@ export const messages: Messages<
         .map((answer) => {
           const { mode, zxid, leader, mute } = answer;
           const who = whoOf(answer);
-          if (mute) return `${padBeforeChinese(who)}是 leader，按 leaderServes=no 不接待客户端`;
+          if (mute) return `${padBeforeChinese(who)}是 leader，按 leaderServes=no 不为客户端提供服务`;
           return `${padBeforeChinese(who)}${mode === "follower" && leader !== null ? `跟随 S${leader}` : `是 ${mode}`}${zxid === null ? "" : `（zxid ${zxid}）`}`;
         });
       const run = `${padBeforeChinese(list(alive))}在运行（imok），但看不出有没有 Leader`;
       const parts = [...(told.length > 0 ? [list(told)] : []), ...(alive.length > 0 ? [run] : [])];
-      return `据服务器自己的应答：${parts.join("；")}。`;
+      return `状态输出显示：${parts.join("；")}。`;
     },
-    effect: () => "这只是应答那一刻的情况。",
-    cure: () => "想知道此前发生过什么，请给出所有服务器的日志。",
+    effect: () => "这只是查询那一刻的情况。",
+    cure: () => "想知道此前发生过什么，请提供所有服务器的日志。",
   },
   "command-blocked": {
     what: ({ sids, commands }) =>
       `${sids.length === 0 ? "服务器" : `${servers(sids)} `}拒绝四字命令 ${list(commands)}。`,
     effect: ({ probed }) =>
       probed
-        ? "用它来检查的存活探针总是失败，健康的服务器也会一再被重新启动。"
-        : "用它来监控就得不到应答，可能把健康的服务器当作宕机。",
+        ? "使用该命令的存活探针总是失败，健康的服务器也会一再被重新启动。"
+        : "使用该命令的监控得不到结果，可能把健康的服务器当作宕机。",
     cure: ({ commands, variable }) =>
       variable
         ? `在${variable === chartValue ? " chart 的 values " : "每台服务器的环境变量"}中设置 ${commandsFor(variable, commands)}，再${variable === chartValue ? "执行 helm upgrade" : "逐个重建容器并保留数据卷（docker compose up -d SERVICE、kubectl apply）"}。`
-        : `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist 并逐台重启${oneAtATime}，或改用${commands.includes("srvr") ? " " : "默认允许的 srvr 或 "}AdminServer。`,
+        : `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist 并逐台重启${oneAtATime}，或改用${commands.includes("srvr") ? " " : "始终可用的 srvr 或 "}AdminServer。`,
   },
   "commands-closed": {
     what: ({ allowed }) =>
@@ -65,9 +66,9 @@ export const messages: Messages<
       `${`Leader ${sids.length > 0 ? servers(sids) : host}`.trim()} 只有 ${synced} 台同步的跟随者，应有 ${voters - 1} 台。`,
     effect: ({ synced, voters }) => {
       const spare = synced + 1 - (Math.floor(voters / 2) + 1);
-      return spare > 0 ? `还能再坏 ${spare} 台。` : "再坏一台，整个集群就会停止服务。";
+      return spare > 0 ? `集群还能再容忍 ${spare} 台故障。` : "再有一台故障，整个集群就会停止服务。";
     },
-    cure: () => "逐台询问其他服务器（echo srvr | nc HOST 2181），并查看没有跟随它的服务器的日志。",
+    cure: () => "逐台查看其他服务器的状态（echo srvr | nc HOST 2181），并查看不是跟随者的服务器的日志。",
   },
   "no-answer": {
     what: ({ sids, hosts, ports, left }) =>
@@ -78,41 +79,45 @@ export const messages: Messages<
       blocked && sids.length > 0
         ? noRouteHint(sids)
         : left
-          ? `启动 ${servers(sids)}；如果启动后马上退出，日志末尾写着原因。不要删改 server 行：其他服务器上的数据可能更新。`
-          : "查看那里的进程是否在运行、zoo.cfg 中的端口是多少，以及日志的最后几行。",
+          ? `启动 ${servers(sids)}；如果启动后马上退出，到日志末尾查找原因。不要删改 server 行：已停止的服务器上的数据可能更新。`
+          : "查看该主机上的进程是否在运行、zoo.cfg 中的端口是多少，以及日志的最后几行。",
   },
   "not-ready": {
     what: ({ sids, hosts }) =>
       `${hosts.length > 0 ? `${list([...sids.map((sid) => `S${sid}`), ...hosts])} ` : all(sids)}在运行，但没有就绪。`,
-    effect: () => "客户端不会被转到那里。",
+    effect: () => "客户端请求不会转发到未就绪的服务器。",
     cure: () =>
-      "它的日志写有原因：通常是找不到 Leader。请给出所有服务器的日志：kubectl logs --tail=-1 POD，或 docker logs CONTAINER。",
+      "通常是因为该服务器没有 Leader。请提供所有服务器的日志：kubectl logs --tail=-1 POD，或 docker logs CONTAINER。",
   },
   "not-serving": {
     what: ({ sids, isUp, hosts }) => {
       const who = hosts.length > 0 ? `${list([...sids.map((sid) => `S${sid}`), ...hosts])} ` : all(sids);
-      return isUp ? `${who}告诉客户端自己不提供服务。` : `${who}不提供服务，也可能没有运行：zkServer.sh 得不到应答。`;
+      return isUp ? `${who}报告自己没有在提供服务。` : `${who}不提供服务，也可能没有运行：zkServer.sh 得不到应答。`;
     },
-    effect: () => "连到那里的客户端会被拒绝。",
+    effect: () => "客户端无法使用不提供服务的服务器。",
     cure: ({ isUp, sids, first, restartedAt }) =>
       first
         ? notServingFix(nameServers(sids), restartedAt)
         : isUp
-          ? "查看它的日志：它没有 Leader、还在启动，或者是设置了 leaderServes=no 的 Leader。"
-          : "先用 jps 看有没有 QuorumPeerMain。有，就是它找不到 Leader：要有过半的服务器在运行，而且它能连上它们。没有，就看日志末尾（logs/zookeeper-*.out）写的原因。请把这份日志也一起给出。",
+          ? `查看${nameServers(sids)}的日志。服务器没有 Leader、还在启动，或者是设置了 leaderServes=no 的 Leader 时，都会这样报告。`
+          : numberSteps([
+              `在${nameServers(sids)}上用 jps 查看有没有 QuorumPeerMain。`,
+              "如果有，该服务器很可能没有 Leader。检查是否有过半的服务器在运行，并且能互相连通。",
+              "如果没有，到日志（logs/zookeeper-*.out）末尾查找原因，或把该日志也交给 diagnose。",
+            ]),
   },
   probed: {
     what: ({ sids, ports }) =>
       ports.includes("client")
         ? `没有 Leader 时，每有客户端连接，${servers(sids)} 就记录一个 NullPointerException。`
-        : `有程序连接 ${servers(sids)} 的${ports.map((port) => (port === "election" ? "选举端口" : " quorum 端口")).join("和")}，什么也不发就断开：健康检查、负载均衡器、监控或端口扫描。`,
+        : `有程序连接 ${servers(sids)} 的${ports.map((port) => (port === "election" ? "选举端口" : " quorum 端口")).join("和")}，不发送数据就断开。这很可能是健康检查、负载均衡器、监控或端口扫描。`,
     effect: ({ sids, ports }) =>
       ports.includes("client")
-        ? "这样的连接会挂起：选出 Leader 之前，那里的健康检查都会失败。"
+        ? "这样的连接会挂起：选出 Leader 之前，该端口上的健康检查都会失败。"
         : `每次都会留下一个异常；选举和客户端不受影响。${ports.includes("quorum") ? `只有 Leader 才监听 quorum 端口：当时 ${servers(sids)} 是 Leader。` : ""}`,
     cure: ({ ports }) =>
       ports.includes("client")
         ? "这很可能是 ZOOKEEPER-3988：3.6.0 到 3.6.3 以及 3.7.0 中 Netty 服务端的缺陷。请升级到 3.6.4、3.7.1 或更高版本；如果客户端不使用 TLS，也可以设置 serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory。"
-        : "无需处理。想让日志清净，负载均衡器只开放客户端端口，不要开放 2888 和 3888；健康检查可以改问 AdminServer（3.5 起）：http://HOST:8080/commands/ruok。",
+        : "无需处理。想减少这类日志，负载均衡器只开放客户端端口，不要开放 2888 和 3888；健康检查可以改用 AdminServer（3.5 起）：http://HOST:8080/commands/ruok。",
   },
 };

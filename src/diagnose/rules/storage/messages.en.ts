@@ -1,6 +1,7 @@
 /** English messages of the storage rules. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { DiskProblem } from "../../model/findings/replication.ts";
 import type { DatabaseProblem } from "../../model/findings/startup.ts";
 import { duration, first, Servers, servedAfterRestart, serversAndHosts, timeOf } from "../../phrases/en/common.ts";
@@ -16,22 +17,23 @@ import {
   sortDataFiles,
 } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "its currentEpoch file is older than the data",
   "accepted-epoch": "its acceptedEpoch file is older than its currentEpoch",
   "no-snapshot": "there are transaction logs but no snapshot",
-  "cut-short": "a file of it is empty, cut short or damaged, as after a full disk",
+  "cut-short": "a data file is empty, truncated or damaged (a full disk can cause this)",
   "too-long": "a transaction is longer than jute.maxbuffer",
-  newer: "a newer version wrote them",
-  "mixed-up": "transaction logs and snapshots lie in one folder, though dataLogDir is another than dataDir",
-  uncut: "its transaction log cannot be cut back to what the leader has",
-  gap: "transactions are missing in its log",
+  newer: "a newer version of ZooKeeper wrote the files",
+  "mixed-up": "transaction logs and snapshots are in the same folder, although dataLogDir is different from dataDir",
+  uncut: "its transaction log cannot be truncated to match the leader",
+  gap: "transactions are missing from its transaction log",
   log: "a transaction log is damaged",
   snapshot: "its snapshots are damaged",
   "epoch-large": "its epoch is too large",
-  "epoch-file": "its currentEpoch or acceptedEpoch file has no number in it, as after a full disk",
-  inconsistent: "its snapshot and its transaction logs do not fit together",
+  "epoch-file": "its currentEpoch or acceptedEpoch file does not contain a number (a full disk can cause this)",
+  inconsistent: "its snapshot and its transaction logs do not match",
   other: "the files cannot be read",
 };
 
@@ -51,31 +53,64 @@ const trustEmptySnapshotFix = (sids: readonly number[]) =>
 const diskProblems: Record<Exclude<DiskProblem, "broken">, string> = {
   full: "its disk is full",
   "read-only": "its disk is read-only",
-  denied: "it may not write there",
-  unreadable: "its user may not",
-  gone: "their folder is gone",
-  sealed: "they are read-only",
-  relative: "its folder is given by a relative path",
+  denied: "permission is denied",
+  unreadable: "permission is denied",
+  gone: "the folder is missing",
+  sealed: "the files are read-only",
+  relative: "the folder has a relative path",
 };
+
+function diskFix({ sids, problem, reason }: FindingOf<"disk-failed">): string {
+  const name = nameServers(sids);
+  switch (problem) {
+    case "full":
+      return freeDiskSpace(sids);
+    case "read-only":
+      return numberSteps([
+        "Check dmesg for the reason why the disk became read-only.",
+        "Repair the disk, and mount the disk read-write.",
+        `Start ${name}.`,
+      ]);
+    case "sealed":
+      return "A mounted ConfigMap is read-only, and so is the image with readOnlyRootFilesystem. Mount a writable volume (emptyDir) at that path, or remove the step that writes there.";
+    case "denied":
+      if (/zookeeper\S*\.(?:out|log)\b/.test(reason))
+        return `Set ZOO_LOG_DIR to a folder that the user that runs ZooKeeper can write to, then start ${name}.`;
+      return /\.cfg\b|\/conf\//.test(reason)
+        ? `Let the user that runs ZooKeeper write to that file and its folder (chown), or mount a writable volume there. Then start ${name}.`
+        : `Make the user that runs ZooKeeper the owner of dataDir and dataLogDir (chown, or fsGroup in Kubernetes), then start ${name}.`;
+    case "unreadable":
+      return `A start as root can leave files that only root may read. Do not remove any data.${numberSteps([
+        "Make the user that runs ZooKeeper the owner of everything in dataDir and dataLogDir (chown -R).",
+        `Start ${name} as that user.`,
+      ])}`;
+    case "gone":
+      return `Find out what removed the folder. For example, the system cleans up /tmp. ${resyncFromLeader(sids, { change: "Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into dataDir." })}`;
+    case "relative":
+      return "A relative path depends on the folder from which the server is started. Set dataDir (and dataLogDir) to an absolute path, such as /var/lib/zookeeper, that the user that runs ZooKeeper owns.";
+    case "broken":
+      return `Repair the disk, then start ${name}.`;
+  }
+}
 
 export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-database" | "slow-disk" | "standstill"> =
   {
     database: {
       what: ({ sids, problem, reason }) =>
         problem === "epoch-large"
-          ? `${first(sids)} has an epoch after which there is none (${reason}).`
+          ? `${first(sids)} has reached the highest possible epoch (${reason}).`
           : `${first(sids)} cannot load its data: ${databaseProblems[problem]}${quotesException.has(problem) && reason !== "" ? ` (${reason})` : ""}.`,
       effect: ({ problem }) =>
         problem === "epoch-large"
-          ? "It starts, and with it no leader can be followed: the next epoch does not fit into a zxid."
-          : "It does not start.",
+          ? "The server starts, but the next epoch does not fit into a zxid, so a leader that is elected with this server cannot be followed."
+          : "The server does not start.",
       cure: ({ sids, problem, leader, empty, alone }) => {
         const name = nameServers(sids);
         if (empty) return removeEmptyLogs(sids, empty);
         if (problem === "too-long")
-          return `Start ${name} with the system property jute.maxbuffer above that length (in SERVER_JVMFLAGS), and then set the same value on all servers.`;
+          return `Start ${name} with the system property jute.maxbuffer set above that length (in SERVER_JVMFLAGS). Then set the same value on all servers.`;
         if (problem === "newer")
-          return `Start ${name} with the version that wrote the data: an older one cannot read its transactions.`;
+          return `Start ${name} with the version that wrote the data. Older versions cannot read those transactions.`;
         if (problem === "mixed-up") return sortDataFiles(sids);
         if (leader !== undefined) return `S${leader} is the leader. ${resyncFromLeader(sids)}`;
         if (alone) return standaloneDatabaseFix(sids, problem);
@@ -87,65 +122,48 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
     },
     "disk-failed": {
       what: ({ sids, problem, reason, count, runs, severity }) => {
-        const text = `${first(sids)} ${runs ? "cannot" : `ended${count > 1 ? ` ${count} times` : ""} because it could not`} ${problem === "unreadable" ? "read" : "write"} its files: ${problem === "broken" ? reason : diskProblems[problem]}.`;
+        const text = `${first(sids)} ${runs ? "cannot" : `exited${count > 1 ? ` ${count} times` : ""} because it could not`} ${problem === "unreadable" ? "read" : "write"} its files: ${problem === "broken" ? reason : diskProblems[problem]}.`;
         return severity === "warning" ? inPast(text, reason) : text;
       },
       effect: ({ severity, runs }) =>
         runs
-          ? "It can neither lead nor follow for long, or it acknowledges no write."
+          ? "The server cannot stay leader or follower, or cannot acknowledge writes."
           : severity === "warning"
             ? servedAfterRestart
-            : "It does not serve, and does not count towards a quorum.",
-      cure: ({ sids, problem, reason }) =>
-        ({
-          full: freeDiskSpace(sids),
-          "read-only": "See in dmesg why the disk became read-only, mend it, and mount it for writing; then start it.",
-          sealed:
-            "In a container nobody writes to a ConfigMap, nor to the image with readOnlyRootFilesystem: mount a volume there that takes files (emptyDir), or leave out what wants to write.",
-          denied: /zookeeper\S*\.(?:out|log)\b/.test(reason)
-            ? "Set ZOO_LOG_DIR, where its log goes, to a folder that its user may write to; then start it."
-            : /\.cfg\b|\/conf\//.test(reason)
-              ? "Let the user that runs ZooKeeper write that file and its folder (chown), or mount a volume there that takes files; then start it."
-              : "Give dataDir and dataLogDir to the user that runs ZooKeeper (chown; in Kubernetes fsGroup), then start it.",
-          unreadable:
-            "Give dataDir and dataLogDir with all that is in them back to the user that runs ZooKeeper (chown -R), and start it as that user: a start as root leaves files of root there. Remove no data.",
-          gone: `Find out what removed the folder: the system empties /tmp. ${resyncFromLeader(sids, { change: "Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into dataDir." })}`,
-          relative:
-            "Write the whole path into dataDir (and dataLogDir), such as /var/lib/zookeeper: else it is sought from where the server is started. Give that folder to its user.",
-          broken: "Mend the disk, then start it.",
-        })[problem],
+            : "The server does not serve, and does not count towards a quorum.",
+      cure: diskFix,
     },
     "disk-full": {
       what: ({ sids, hosts, mounts }) =>
-        `Nothing is left on the ${pluralForm(mounts, "disk", "disks")} ${list(mounts)} of ${serversAndHosts(sids, hosts)}.`,
-      effect: () => "A server that has its data or its log there ends, and does not start again.",
+        `The ${pluralForm(mounts, "disk", "disks")} ${list(mounts)} of ${serversAndHosts(sids, hosts)} ${pluralForm(mounts, "is", "are")} full.`,
+      effect: () => "A server that writes its data to a full disk exits, and cannot start again.",
       cure: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
     },
     "no-database": {
       what: ({ sids }) =>
-        `${Servers(sids)} may not vote: ${pluralForm(sids, "its database is", "their databases are")} empty, and db.autocreate=false lets no server begin like that.`,
-      effect: () => "Without their votes nobody is elected, though the servers hear each other.",
+        `${Servers(sids)} cannot vote: ${pluralForm(sids, "its database is", "their databases are")} empty, and db.autocreate=false does not allow that.`,
+      effect: () => "Without these votes no leader is elected, although the servers can reach each other.",
       cure: () =>
         `If the servers should have data, do not initialize anything. Check that dataDir is the right folder, and that its disk is mounted. Only for a new ensemble:${initializeEnsemble()}`,
     },
     "slow-disk": {
       what: ({ sids, longestMs, count, lost }) =>
         `The ${pluralForm(sids, "disk", "disks")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} slow: writing the transaction log took ${pluralForm(count, "", "up to ")}${duration(longestMs)}${lost ? `, and leader S${lost.leader} lost its followers at ${timeOf(lost.at)}` : ""}.`,
-      effect: () => "Every write waits for it, and beyond syncLimit ticks leader and followers part.",
-      cure: () => "Put dataLogDir on a disk of its own, and see what else writes there.",
+      effect: () => "Writes are slow. If one takes longer than syncLimit, followers disconnect.",
+      cure: () => "Put dataLogDir on a dedicated disk, and check which other processes write to the current disk.",
     },
     standstill: {
       what: ({ sids, ms, dataMs, left }) => {
         const data = dataMs === null ? "" : `reading or writing its data${left ? ` took ${duration(dataMs)}` : ""}`;
         return left
-          ? `${first(sids)} stood still for ${duration(ms)} before it looked for a leader again${data === "" ? ": it was slow to shut down" : `: ${data}`}.`
-          : `${first(sids)} took ${duration(ms)} for ${data}.`;
+          ? `${first(sids)} stalled for ${duration(ms)} before it started a new election${data === "" ? ", probably because of a slow shutdown" : `: ${data}`}.`
+          : `${first(sids)} spent ${duration(ms)} ${data}.`;
       },
       effect: ({ left }) =>
         left
-          ? "It neither voted nor served meanwhile; the others had no quorum if they needed it."
-          : "Whenever it starts, or its leader changes, it is missing for as long.",
-      cure: () =>
-        "Look at its disk (iostat -x), its memory and swap, and pauses (GC) at that time. Give it less to read: a smaller snapCount, and fewer or smaller znodes (zk_znode_count, zk_approximate_data_size in mntr).",
+          ? "The server neither voted nor served during that time. If the other servers needed its vote, they had no quorum."
+          : "The server may be unavailable for that long after each restart or leader change.",
+      cure: ({ sids }) =>
+        `Check the disk (iostat -x), memory, swap and GC pauses of ${nameServers(sids)} at that time. To shorten loading, lower snapCount, and keep fewer or smaller znodes (see zk_znode_count and zk_approximate_data_size in mntr).`,
     },
   };

@@ -278,7 +278,7 @@ test("lines that say that it does not run, and no others, are enough", async () 
   for (const cause of ["ZK down", "ZooKeeperServer not running"]) {
     const text = `${line}\njava.io.IOException: ${cause}\n`;
     const { code, out } = await run(["diagnose", "zk2.log"], { files: { "zk2.log": text } });
-    expect([code, out.split("\n")[0]]).toEqual([1, "Server zk2 tells clients that it does not serve."]);
+    expect([code, out.split("\n")[0]]).toEqual([1, "Server zk2 reports that it is not serving requests."]);
   }
 });
 

@@ -223,7 +223,7 @@ describe("the cure names what the image reads", () => {
       )
       .join("")}`;
     const out = await said(text);
-    expect(out).toContain("S4 and S7 do not find their own ids");
+    expect(out).toContain("S4 and S7 are not in the server list");
     expect(out).toContain("HOST:2888:3888::4");
   });
 
@@ -271,9 +271,9 @@ test("who looks into a container starts no second server", async () => {
   const start = "$ docker run --rm -e ZOO_MY_ID=1 -v /etc/zoo.cfg:/conf/zoo.cfg zookeeper:3.8";
   const text = `${start}\nInvalid config, exiting abnormally\n${start} bash\nbash-4.3# cat /data/myid\n1\n`;
   const { out } = await run(["diagnose", "a"], { files: { a: text } });
-  expect(out).not.toContain("given twice");
+  expect(out).not.toContain("used twice");
   const other = `${text}$ docker run --rm -e ZOO_MY_ID=1 -v /etc/two.cfg:/conf/zoo.cfg zookeeper:3.8\n`;
-  expect((await run(["diagnose", "a"], { files: { a: other } })).out).toContain("given twice");
+  expect((await run(["diagnose", "a"], { files: { a: other } })).out).toContain("used twice");
 });
 
 describe("several containers of one description", () => {

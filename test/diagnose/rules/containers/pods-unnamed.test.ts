@@ -57,7 +57,7 @@ test("an id that is the name of the pod", async () => {
   ]);
   const env = { ZOO_MY_ID: "valueFrom: { fieldRef: { fieldPath: metadata.name } }" };
   const { out } = await run(["diagnose", "a.log", "a.yaml"], { files: { "a.log": log, "a.yaml": set("hs", env) } });
-  expect(out).toContain("Give ZOO_MY_ID a number");
+  expect(out).toContain("Set ZOO_MY_ID to the number");
 });
 
 test("what was not understood may say that a configuration is not all", async () => {

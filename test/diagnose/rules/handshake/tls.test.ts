@@ -128,7 +128,7 @@ test("who accepts no certificate was called before its start, too, and its first
   const late = logOf(3, [80, "LOOKING"], calls(81, 1, notYet), calls(82, 2, notYet), waits(110));
   const files = { "zk1.log": log(1, 2, "FOLLOWING"), "zk2.log": log(2, 1, "LEADING"), "zk3.log": late };
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
-  expect(out).toMatch(/^The certificates of S1 and S2 .* S3 refuses/s);
+  expect(out).toMatch(/^The certificates of S1 and S2 .* S3\srejects/s);
   expect(out).toContain("1 problem found");
 });
 
@@ -145,6 +145,6 @@ test("a certificate for another name, whose ever it is, explains that nobody is 
     calls(25, 1, ["java.net.SocketException: Broken pipe"]),
   );
   const { out } = await run(["diagnose", "zk2.log"], { files: { "zk2.log": log } });
-  expect(out).toContain("it is for another host");
+  expect(out).toMatch(/host\sname\sdoes\snot\smatch/);
   expect(out).toContain("1 problem found");
 });

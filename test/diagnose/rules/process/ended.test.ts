@@ -156,11 +156,11 @@ describe("a process that ends", () => {
   });
 
   test.each([
-    ["mkdir: cannot create directory '/bitnami/zookeeper/data': Permission denied", "it may not write there"],
+    ["mkdir: cannot create directory '/bitnami/zookeeper/data': Permission denied", "permission is denied"],
     ["/docker-entrypoint.sh: line 15: /conf/zoo.cfg: Read-only file system", "read-only"],
     [
       'Exception in thread "main" java.lang.UnsupportedClassVersionError: a/B has been compiled by a more recent version of the Java Runtime',
-      "starting: UnsupportedClassVersionError: a/B has been compiled",
+      "start: UnsupportedClassVersionError: a/B has been compiled",
     ],
     ["Error: Exception thrown by the agent: java.rmi.server.ExportException: Port already in use: 9999", "9999"],
   ])("in the script that starts it: %s", async (text, told) => {

@@ -149,7 +149,7 @@ test("the line above may say why a script gave up", async () => {
         "ZOOKEEPER_CLIENT_PORT is required.\nCommand [/usr/local/bin/dub ensure ZOOKEEPER_CLIENT_PORT] FAILED !\n",
     },
   });
-  expect(out).toContain("gave up starting: ZOOKEEPER_CLIENT_PORT is required.");
+  expect(out).toContain("failed to start: ZOOKEEPER_CLIENT_PORT is required.");
 });
 
 test("a myid file that could not be written is not missed again", async () => {
@@ -212,7 +212,7 @@ test("several servers that are to listen on the addresses of others are one find
   );
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
   expect(out).toContain("1 problem found");
-  expect(out).toContain("their myid files are mixed up");
+  expect(out).toMatch(/myid\s+files\s+are\s+mixed\s+up/);
 });
 
 test.each([
@@ -346,8 +346,8 @@ test("a server whose log ends while it starts, though the others go on", async (
     };
     return (await run(["diagnose", "zk1.log", "zk2.log"], { files })).out;
   };
-  expect(await told([1, "syncLimit set to 5"])).toContain("before it looks for a leader");
-  expect(await told()).not.toContain("before it looks for a leader");
+  expect(await told([1, "syncLimit set to 5"])).toContain("did not finish starting");
+  expect(await told()).not.toContain("did not finish starting");
 });
 
 test("a process id that another program has by now", async () => {
@@ -358,9 +358,9 @@ test("a process id that another program has by now", async () => {
     own: "[root@zk1 ~]# jps\n812 QuorumPeerMain\n990 Jps\n",
   };
   const cure = async (text: string) => (await run(["diagnose", "a"], { files: { a: start + text } })).out;
-  expect(await cure(rows.ps)).toContain("Process 812 is tuned, and no ZooKeeper");
+  expect(await cure(rows.ps)).toContain("Process 812 is tuned, not ZooKeeper");
   expect(await cure(rows.java)).toContain("Process 812 is Kafka");
-  expect(await cure(rows.own)).not.toContain("and no ZooKeeper");
+  expect(await cure(rows.own)).not.toContain("not ZooKeeper");
 });
 
 test("a path where a port is expected", async () => {

@@ -51,7 +51,7 @@ describe("one file on each host", () => {
   test("the services have one name, which says nothing to the others", async () => {
     const { kinds, out } = await told(files(() => places));
     expect(kinds).toEqual(["cannot-bind 1,2,3"]);
-    expect(out).toContain("write 0.0.0.0 for its own entry");
+    expect(out).toMatch(/write\s+0\.0\.0\.0\s+for\s+the\s+container's\s+own\s+entry/);
     expect(out).not.toContain("zookeeper:2888");
   });
 
