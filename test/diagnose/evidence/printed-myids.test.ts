@@ -48,6 +48,6 @@ test("ids that are there twice are the cause, and not that nobody answers by ano
   const text = `${refused}\n$ for i in 0 1 2; do kubectl exec zk-$i -- cat /data/myid; done\n1\n1\n2\n`;
   const { out } = await run(["diagnose", "a"], { files: { a: text } });
   expect(out).toContain("The id 1 is used twice: zk-0 and zk-1.");
-  expect(out).toContain("No server has the id 3.");
+  expect(out).toMatch(/No\s+server\s+has\s+the\s+id\s+3\./);
   expect(out).toContain("1 problem found");
 });
