@@ -180,11 +180,14 @@ async function asksFirst(browser) {
     await page.waitForFunction(isPast, before);
   }
   check(
-    (await page.textContent(".caption")).startsWith("S1 votes (1, 8). Now (4, 7) comes."),
+    (await page.textContent(".caption")).startsWith("S1 votes (1, 8) and receives (4, 7). What is its vote now?"),
     "the first question is another",
   );
   await page.click(".choices button:has-text('(1, 8)')");
-  check(/^Right\..*keep their votes/.test(await page.textContent(".caption")), "the right answer is not taken as one");
+  check(
+    /^Right\..*reject the vote for S4/.test(await page.textContent(".caption")),
+    "the right answer is not taken as one",
+  );
   await page.close();
 }
 
