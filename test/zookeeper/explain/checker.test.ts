@@ -67,7 +67,7 @@ function missed(explanation: Explanation, lines: Parameters<typeof wrongIn>[1]):
 /** What can be left out, as what follows from the rest and what repeats itself, without anything said being wrong. */
 const free = /^without (quorum-reached|established|acknowledged|lost|too-few|not-counted)$|\.events$/;
 
-describe("a claim that is changed is found wrong", () => {
+describe("the checker rejects an explanation with an altered claim", () => {
   const names = ["no-quorum", "three-server-leader-fails"];
   test.each(names)("in %s", property, (name) => {
     const lines = linesOf(builtin(name) as Cluster);
@@ -75,7 +75,7 @@ describe("a claim that is changed is found wrong", () => {
     expect(missed(explanation, lines)).toEqual([]);
   });
 
-  test("where an election is broken off, and a leader comes back", property, async () => {
+  test("in a run with an interrupted election and a returning leader", property, async () => {
     const description = {
       servers: [{ sid: 1 }, { sid: 2, zxid: 5, electionEpoch: 4 }, { sid: 3, zxid: 3 }, { sid: 4, role: "observer" }],
       steps: [{ start: [1, 3] }, { start: [2], for: 30 }, { fail: [3] }, { start: [4] }, { write: 2 }, { fail: [1] }],

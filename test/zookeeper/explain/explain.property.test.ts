@@ -23,8 +23,8 @@ async function readBack(lines: readonly TraceLine[]): Promise<TraceLine[]> {
   return read;
 }
 
-describe("every claim holds", () => {
-  test("of any simulation", property, () => {
+describe("every claim of an explanation is true", () => {
+  test("for any simulation", property, () => {
     fc.assert(
       fc.property(runOf(), ({ cluster }) => {
         const lines = linesOf(cluster);
@@ -34,11 +34,11 @@ describe("every claim holds", () => {
     );
   });
 
-  test.each(builtins)("of the built-in $name", ({ lines }) => {
+  test.each(builtins)("for the built-in scenario $name", ({ lines }) => {
     expect(wrongIn(explain(lines), lines)).toEqual([]);
   });
 
-  test("of the cases that ZooKeeper's own class has decided", property, async () => {
+  test("for the cases recorded from ZooKeeper's own FastLeaderElection", property, async () => {
     const file = new URL("../../../fixtures/oracle/cases.ndjson", import.meta.url);
     const cases = (await readFile(file, "utf8")).split("\n").filter((line) => line !== "");
     for (const one of cases) {
@@ -49,8 +49,8 @@ describe("every claim holds", () => {
   });
 });
 
-describe("a trace that was written and read again", () => {
-  test("is explained as the simulation is", property, async () => {
+describe("a trace that is written and read back", () => {
+  test("gets the same explanation as its simulation", property, async () => {
     await fc.assert(
       fc.asyncProperty(runOf(), async ({ cluster }) => {
         const lines = linesOf(cluster);
@@ -60,7 +60,7 @@ describe("a trace that was written and read again", () => {
     );
   });
 
-  test.each(builtins)("$name too", async ({ lines }) => {
+  test.each(builtins)("gets the same explanation for the built-in scenario $name", async ({ lines }) => {
     expect(explain(await readBack(lines))).toEqual(explain(lines));
   });
 });

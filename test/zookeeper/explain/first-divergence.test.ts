@@ -59,24 +59,24 @@ test.each([
   ["five-server-cold-start", "2.zxid=1", "parts 3/3, round 2, server 1: votes 3 / nothing after 2"],
   // Then no step starts 2.
   ["five-server-cold-start", "2.down", "parts 2/null, round 1, server 2: votes 2 / down"],
-])("%s and %s: %s", (name, changes, where) => {
+])("%s with the change %s first differs at: %s", (name, changes, where) => {
   expect(part(scenario(name), changes)).toBe(where);
 });
 
-test("votes may be the same and the decisions not", async () => {
+test("two runs can have the same votes but different decisions", async () => {
   const servers = [1, 2, 3].map((sid) => ({ sid, group: 1 }));
   const cluster = await read(JSON.stringify({ servers, steps: [{ start: [1, 2] }] }), "cluster.json");
   // 2 of the weight of 3 is a quorum; 2 of 7 is none.
   expect(part(cluster, "3.weight=5")).toBe("parts 1/1, round null, server 1: settles on 2 / nothing after 2");
 });
 
-test("everything may be the same but who leads in the end", () => {
+test("two runs can differ only in their final leader", () => {
   const { explanation } = run(scenario("five-server-restart"));
   const other = { ...explanation, answer: { kind: "in-office" as const, leader: 1, events: [] } };
   expect(told(findFirstDivergence(explanation, other))).toBe("leader 2 / 1");
 });
 
-test("nothing parts from itself, and the order of the two does not matter", property, () => {
+test("a run does not differ from itself, and swapping two runs mirrors the result", property, () => {
   const changes = fc.constantFrom("zxid=9", "epoch=7", "role=observer", "down", "up");
   fc.assert(
     fc.property(runOf({ maxSteps: 4 }), fc.nat(), changes, ({ cluster }, index, change) => {

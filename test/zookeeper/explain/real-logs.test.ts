@@ -22,10 +22,10 @@ async function told(trace: string, language = "en", command = "explain"): Promis
   return language === "en" ? out.replace(/\s+/g, " ") : out.replace(/\s+/g, "");
 }
 
-describe("without the log of the new leader", async () => {
+describe("if the new leader's log is missing", async () => {
   const trace = await traceOf("leader-crash", [1, 2, 3, 4]);
 
-  test("it is elected with the same votes and reasons", async () => {
+  test("the explanation still gives the same votes and reasons", async () => {
     const whole = await told(await traceOf("leader-crash", []));
     const part = await told(trace);
     const answer = /S5 leads: S1, S2, S4 and S5 vote for it[^.]*\./.exec(whole)?.[0] ?? "none";
@@ -36,13 +36,13 @@ describe("without the log of the new leader", async () => {
   });
 });
 
-test("who is elected in the trace was not in office from its start", async () => {
+test("a server that is elected in the trace is not described as the initial leader", async () => {
   expect(await told(await traceOf("id-not-in-list", []))).toContain("S3 leads: S2 and S3 vote for it.");
   const trace = await traceOf("leader-port-blocked", [], "--election", "2");
   expect(await told(trace)).not.toContain("nobody was elected since");
 });
 
-test("overlapping elections are told in the order of time, and an epoch only after its decision", async () => {
+test("overlapping elections are described in chronological order, and an epoch only after its decision", async () => {
   const text = await told(await traceOf("one-way", []));
   expect(text.match(/Epoch 1 begins/g)).toHaveLength(1);
   expect(text).not.toContain("then to (3, 0)");
@@ -56,7 +56,7 @@ test.each([
   ["en", "The same 5 times more, until 2026-11-22 17:14:59,932."],
   ["zh-CN", "同样的经过又重复了5次，直到2026-11-2217:14:59,932。"],
   ["zh-TW", "同樣的經過又重複了5次，直到2026-11-2217:14:59,932。"],
-])("parts that say the same are summed up: %s", async (language, words) => {
+])("repeated parts are summarized: %s", async (language, words) => {
   expect(await told(await traceOf("wiped-majority", []), language)).toContain(words);
 });
 
@@ -64,11 +64,11 @@ test.each([
   ["en", "by the members known here it is none"],
   ["zh-CN", "按这里已知的成员，尚未过半"],
   ["zh-TW", "按這裡已知的成員，尚未過半"],
-])("a quorum that the members do not explain is called that: %s", async (language, words) => {
+])("a decision whose supporters are not a quorum of the known members is flagged: %s", async (language, words) => {
   expect(await told(await traceOf("members-disagree", []), language)).toContain(words);
 });
 
-test("a message before the trace is one error", async () => {
+test("a stray message before the trace causes a single error", async () => {
   const { code, err } = await run(["explain", "-"], { stdin: "zk-elect: note: 1 of 2\n{}\n" });
   expect({ code, lines: err.trim().split("\n").length }).toEqual({ code: 2, lines: 1 });
   expect(err).toContain("2>&1");
@@ -79,7 +79,7 @@ test("the election epoch of a log is named as logs print it", async () => {
   expect(text).toContain("Election epoch 1 (n.round in logs; 选举轮次) · LOOKING: S1 and S3");
 });
 
-describe("a server that comes when another leads already", () => {
+describe("a server that starts when there is already a leader", () => {
   const begins = (
     zxid: string,
     epoch: string,
@@ -96,25 +96,25 @@ describe("a server that comes when another leads already", () => {
     ["a newer write", "0x100000005", "0x1", "S3 higher zxid (5 > 3), but too late for the election"],
     ["a newer epoch", "0x200000001", "0x2", "S3 higher epoch (2 > 1), but too late for the election"],
     ["an older write", "0x100000001", "0x1", "S3 too late for the election"],
-  ])("is told by its own vote: %s", async (_, zxid, epoch, expected) => {
+  ])("gets a reason that matches its own vote: %s", async (_, zxid, epoch, expected) => {
     const text = await explained(begins(zxid, epoch) + joins);
     expect(text).toContain(expected);
     expect(text).toContain("S1 FOLLOWING; the trace does not show its vote");
   });
 
-  test("loses to the vote that is reported to it", async () => {
+  test("is compared with the vote that the other servers report", async () => {
     const log = begins("0x100000005", "0x1") + joins;
     expect(await explained(log, "--why-not", "3")).toContain("its vote beats the one that won (zxid 1:5 > 1:3)");
     // What it had is not known.
     expect(await explained(log, "--why-not", "1")).not.toContain("S1 began with");
   });
 
-  test("looks still where the log ends before it has found that one", async () => {
+  test("is described as still LOOKING if the log ends before it joins", async () => {
     expect(await explained(begins("0x100000005", "0x1"))).toContain("S3 still LOOKING when the trace ends");
   });
 });
 
-describe("a log without votes shows what its server does, and calls nobody down", () => {
+describe("a log without votes shows its server's state, and describes no server as down", () => {
   const line = (text: string) => `2024-05-06 10:00:00,100 [myid:2] - INFO  [QuorumPeer:QuorumPeer@1] - ${text}\n`;
   const cause = "java.net.ConnectException: Connection refused\n";
   const unreachable = `${line("Exception when following the leader")}${cause}`;
@@ -132,7 +132,7 @@ describe("a log without votes shows what its server does, and calls nobody down"
       "S4 is LOOKING. ",
     ],
     ["reaches nobody", `${line("Cannot open channel to 3 at election address zk3/10.0.0.3:3888")}${cause}`, nothing],
-  ])("%s", async (_, log, expected) => {
+  ])("for a server that %s", async (_, log, expected) => {
     const { out } = await run(["explain", "a.log"], { files: { "a.log": log } });
     expect(out.replace(/\s+/g, " ")).toContain(expected);
     expect(out).not.toMatch(/down|There is no leader/);
@@ -141,14 +141,14 @@ describe("a log without votes shows what its server does, and calls nobody down"
   });
 });
 
-test("of a leader whose election is not in its log nothing is made up", async () => {
+test("no election is invented for a leader whose log does not contain one", async () => {
   const line = (text: string) => `2024-05-06 10:00:00,100 [myid:2] - INFO  [QuorumPeer:QuorumPeer@1] - ${text}\n`;
   const log = `${line("LEADING")}${line("Shutdown called. For the reason Not sufficient followers synced")}`;
   const { out } = await run(["explain", "a.log"], { files: { "a.log": log } });
   expect(out).toBe("S2 leads when this part of the logs begins, and no election follows.\n");
 });
 
-test("pasted notifications are read as a log, of the server whose vote comes first", async () => {
+test("pasted notifications are read as the log of the server whose vote comes first", async () => {
   const heard = (sid: number, state: string, leader: number, zxid: number) =>
     `Notification: my state:LOOKING; n.sid:${sid}, n.state:${state}, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x1, n.zxid:0x10000000${zxid}, message format version:0x2, n.config version:0x0\n`;
   const log = heard(3, "LOOKING", 3, 5) + heard(1, "FOLLOWING", 2, 3) + heard(2, "LEADING", 2, 3);
@@ -159,7 +159,7 @@ test("pasted notifications are read as a log, of the server whose vote comes fir
   expect(out).toContain("S3  still LOOKING when the trace ends");
 });
 
-describe("a majority that has agreed and does not decide", () => {
+describe("a majority that agrees but has not decided", () => {
   const log = (...later: Said[]) =>
     logOf(3, [0, "New election. My id = 3, proposed zxid=0x0"], heard(0.1, 3), heard(0.2, 1, "LOOKING", 3), ...later);
 
@@ -174,7 +174,7 @@ describe("a majority that has agreed and does not decide", () => {
       log([9, "Notification time out: 6400"]),
       "S3 has 2 of 3 votes, but no server decides",
     ],
-  ])("%s", async (_, text, expected) => {
+  ])("is explained as one that %s", async (_, text, expected) => {
     const files = { "a.log": text, "zoo.cfg": cfg([1, 2, 3]) };
     const trace = await run(["trace", "a.log", "--config", "zoo.cfg"], { files });
     const { out } = await run(["explain", "-"], { stdin: trace.out });

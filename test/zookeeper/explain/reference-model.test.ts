@@ -7,7 +7,7 @@ import { linesOf } from "./build-trace.ts";
 import { isQuorum } from "./checker/quorums.ts";
 import { Reading, supportersOf } from "./checker/reference-model.ts";
 
-test("states, votes, tallies and decisions are those of the trace", property, () => {
+test("the reference model's states, votes, tallies and decisions match the trace", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const reading = new Reading(linesOf(cluster));

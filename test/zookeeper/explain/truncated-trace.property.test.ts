@@ -35,14 +35,14 @@ function seams(lines: readonly TraceLine[], time: "first" | "last"): number[] {
   return [...new Map((time === "last" ? ends : ends.toReversed()).map((end) => [between(end), end])).values()];
 }
 
-describe("a trace that is cut short", () => {
+describe("the explanation of a truncated trace is true", () => {
   // The scenarios take turns at the first and the last time.
-  test.each(builtins)("between any two kinds of events of $name", ({ name, lines }) => {
+  test.each(builtins)("if $name is cut between any two kinds of event", ({ name, lines }) => {
     const time = builtins.findIndex((one) => one.name === name) % 2 === 0 ? "first" : "last";
     for (const end of seams(lines, time)) checkCut(lines.slice(0, end));
   });
 
-  test("anywhere in any simulation", property, () => {
+  test("if any simulation is cut at any point", property, () => {
     fc.assert(
       fc.property(runOf(), fc.nat(), ({ cluster }, cut) => {
         const lines = linesOf(cluster);
@@ -148,9 +148,9 @@ function untoldVotes(lines: readonly TraceLine[]): number[] {
   return lines.flatMap((line, at) => (line.type === "vote" && !told.has(at + 1) ? [at + 1] : []));
 }
 
-describe("a trace that has not all", () => {
+describe("the explanation of a trace with missing events", () => {
   for (const [way, keeps] of Object.entries(ways)) {
-    test(`but ${way}, claims nothing that is not there`, property, () => {
+    test(`claims nothing unsupported if the trace has ${way}`, property, () => {
       fc.assert(
         fc.property(
           runOf(),
@@ -166,7 +166,7 @@ describe("a trace that has not all", () => {
     });
   }
 
-  test("but any of its events, is explained all the same", property, () => {
+  test("claims nothing unsupported if random events are missing", property, () => {
     fc.assert(
       fc.property(runOf(), fc.infiniteStream(fc.nat(9)), ({ cluster }, chance) => {
         checkThere(without(linesOf(cluster), "log", () => (chance.next().value ?? 0) > 0));
@@ -175,7 +175,7 @@ describe("a trace that has not all", () => {
     );
   });
 
-  test("tells every vote that is there, whether or not what brought it about is", property, () => {
+  test("covers every vote, even if the notification that caused it is missing", property, () => {
     fc.assert(
       fc.property(runOf(), fc.infiniteStream(fc.boolean()), ({ cluster }, chance) => {
         const lines = without(
@@ -189,7 +189,7 @@ describe("a trace that has not all", () => {
     );
   });
 
-  test("says what cannot be known", property, () => {
+  test("reports which information is missing", property, () => {
     for (const { lines } of builtins) {
       const [header] = lines;
       if (header?.type !== "trace") throw new Error("no header");

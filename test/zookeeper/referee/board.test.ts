@@ -54,7 +54,7 @@ test("the board of a random run is true", async () => {
   expect(faults.slice(0, 20)).toEqual([]);
 });
 
-test("the board is true also with weights, groups, wiped disks and steps that are cut short", property, () => {
+test("the board is also true with weights, groups, wiped disks and interrupted steps", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       expect(faultsIn(linesOf(cluster))).toEqual([]);
@@ -71,7 +71,7 @@ test.each(recorded)("the board of the recording %s and of its cuts is true", asy
   expect(faults.slice(0, 5)).toEqual([]);
 });
 
-describe("the referee finds a fault that is put into a true board", async () => {
+describe("the referee detects a fault injected into a correct board", async () => {
   const simulate = async (flags: string) => {
     const { out } = await run(["simulate", ...flags.split(" "), "--json"]);
     const revive = (_: string, value: unknown) =>

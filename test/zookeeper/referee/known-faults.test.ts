@@ -29,7 +29,7 @@ const withoutTwoLeaders = ({ answer, steps }: Explained) => ({
 
 const slow = (seed: number) => simulate(`--servers 3 --latency 1-600 --seed ${seed}`);
 
-test("a server's vote changes are given in the wrong order", async () => {
+test("the referee catches this fault: a server's vote changes are given in the wrong order", async () => {
   const lines = await simulate("--servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3 --latency 1-20 --seed 2");
   const faults = judge(lines, ({ steps, raw }) => {
     const at = steps.findLastIndex((one) => one.kind === "vote-changed" && one.sids.includes(4));
@@ -41,13 +41,13 @@ test("a server's vote changes are given in the wrong order", async () => {
   expect(faults).toMatch(/^vote-changed .*each server's changes are in order$/);
 });
 
-test("two LEADING servers are not reported", async () => {
+test("the referee catches this fault: two LEADING servers are not reported", async () => {
   const faults = judge(await slow(53), withoutTwoLeaders);
   expect(faults).toContain("omitted from the answer: two servers were LEADING together");
   expect(faults).toContain("omitted: 2,3 are LEADING together");
 });
 
-test("an elected server is said to wait for itself", async () => {
+test("the referee catches this fault: an elected server is said to wait for itself", async () => {
   const faults = judge(await slow(53), ({ steps }) => ({
     steps: steps.map((one) => {
       if (one.kind !== "elected" || one.leader !== 3) return one;
@@ -57,14 +57,14 @@ test("an elected server is said to wait for itself", async () => {
   expect(faults).toContain("not true that they chose this other server");
 });
 
-test("the time without a serving leader is not summed up", async () => {
+test("the referee catches this fault: the time without a serving leader is not summed up", async () => {
   const faults = judge(await slow(53), ({ steps }) => ({
     steps: steps.map((one) => (one.kind === "serves" ? { ...one, afterMs: undefined } : one)),
   }));
   expect(faults).toContain("not true that the time until the first leader serves is given");
 });
 
-test("the winner of an election is confused with the final leader", async () => {
+test("the referee catches this fault: the winner of an election is confused with the final leader", async () => {
   const lines = await slow(1);
   const answerNamesS3 = ({ answer }: Explained) => ({
     answer: answer.map((one) => (one.kind === "leads" ? { ...one, leader: 3 } : one)),
@@ -76,20 +76,20 @@ test("the winner of an election is confused with the final leader", async () => 
   expect(judge(lines, stepsEndWithS3)).toContain("omitted: S2 becomes LEADING");
 });
 
-test("a wait that restarted is given as one long wait", async () => {
+test("the referee catches this fault: a wait that restarted is given as one long wait", async () => {
   const faults = judge(await slow(1), ({ text }) => ({
     text: text.replace(/The 200 ms wait .*? so it takes 541 ms/, "They wait 541 ms for a better vote"),
   }));
   expect(faults).toContain("not true that a wait is about as long as finalizeWait");
 });
 
-test("a crash is reported that is not in the input", async () => {
+test("the referee catches this fault: a crash is reported that is not in the input", async () => {
   const lines = await simulate("--servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,1 --leader 3 --fail 3,5");
   const faults = judge(lines, ({ text }) => ({ text: `${text} A server had written that epoch and crashed.` }));
   expect(faults).toContain("not true that a crash during synchronization is in the trace");
 });
 
-test("a caption counts the follower of another leader, or takes cut-off servers for down", () => {
+test("the referee catches this fault: a caption counts the follower of another leader, or takes cut-off servers for down", () => {
   const lines = linesOf(builtin("partition") as Cluster);
   const captions = captionsOf(lines);
   expect(checkCaptions(captions, lines)).toEqual([]);
@@ -99,7 +99,7 @@ test("a caption counts the follower of another leader, or takes cut-off servers 
   expect(checkCaptions(miscounted, lines).join()).toContain("not true that exactly these are LOOKING");
 });
 
-test("a server whose log starts later is called down, or said not to lead", async () => {
+test("the referee catches this fault: a server whose log starts later is called down, or said not to lead", async () => {
   const logs = logsOf("leader-crash");
   const tail = (file: string) => {
     const text = logs[file] ?? "";
@@ -119,7 +119,7 @@ test("a server whose log starts later is called down, or said not to lead", asyn
   expect(judge(lines, nobodyLeads)).toContain("not true that the trace names no leader");
 });
 
-test("logs with two leaders are explained with one", async () => {
+test("the referee catches this fault: logs with two leaders are explained with one", async () => {
   const { lines } = await traced(logsOf("deposed-leader"), { config: configOf("deposed-leader") });
   expect(judge(lines, withoutTwoLeaders)).toContain("omitted from the answer: two servers were LEADING together");
 });

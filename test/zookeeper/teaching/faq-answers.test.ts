@@ -4,7 +4,7 @@ import { en as rules } from "../../../src/zookeeper/locales/en/rules.ts";
 import { terms } from "../../../src/zookeeper/teaching/content/terms.ts";
 import { faqAnswers } from "../../../src/zookeeper/teaching/faq/answers.ts";
 
-test("answers name only meanings that a word can have", () => {
+test("the FAQ patterns use only meanings that the vocabulary defines", () => {
   const known = new Set([en, terms, rules.questions].flatMap(Object.keys)).add("epoch");
   const named = faqAnswers.flatMap(({ asked, besides = "" }) =>
     [...asked, besides].flatMap((one) => one.split(/[ |]/)),

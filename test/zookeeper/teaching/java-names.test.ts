@@ -22,13 +22,13 @@ function exists(name: string): boolean {
   return members.has(name) || members.get(name.slice(0, dot))?.has(name.slice(dot + 1)) === true;
 }
 
-test("the list has the classes of the election", () => {
+test("the list of Java members contains the election classes", () => {
   expect(members.size).toBeGreaterThan(60);
   expect(exists("FastLeaderElection.lookForLeader")).toBe(true);
   expect(exists("FastLeaderElection.lookForFollower")).toBe(false);
 });
 
-test("every name of the walk and of the glossary is one of the real classes", () => {
+test("every Java name in the source tour and the glossary exists in ZooKeeper", () => {
   const named = (Object.keys(terms) as (keyof typeof terms)[]).flatMap((id) => termOf(id).java ?? []);
   expect([...sourceTourNames, ...named].filter((name) => !exists(name))).toEqual([]);
 });
@@ -38,7 +38,7 @@ const qualified = /\b((?:[A-Z]\w*\.)*[A-Z]\w*)\.([a-z]\w*)\b/g;
 /** What every thread has, and the ends of file names. */
 const always = new Set(["start", "join", "java", "class", "ts"]);
 
-test("so is everything that is named as Class.member in what ZooKeeper's protocol says", () => {
+test("every Class.member named in src/zookeeper exists in ZooKeeper", () => {
   const folder = join(root, "src/zookeeper");
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts"));
   const unknown = files.flatMap((file) =>

@@ -80,7 +80,7 @@ function wrongAbout({ choices, before, leads, unheard }: LeaderQuestion, reading
 
 const text = (value: unknown) => JSON.stringify(value, (_, part) => (typeof part === "bigint" ? String(part) : part));
 
-test("every answer of a thousand random elections is what a naive reader derives", () => {
+test("the quiz answers for 1,000 random elections match independently derived answers", () => {
   const kinds = new Set<string>();
   fc.assert(
     fc.property(fc.nat(2 ** 32 - 1), (seed) => {
@@ -94,7 +94,7 @@ test("every answer of a thousand random elections is what a naive reader derives
   expect([...kinds].sort()).toEqual(["clock", "data", "decision", "epoch", "last-write", "leader", "needed", "vote"]);
 });
 
-test("so it is of any election, whatever happens to its servers and its network", property, () => {
+test("the quiz answers are right for any run, including server and network faults", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       expect(wrongIn(run(cluster))).toEqual([]);
@@ -109,7 +109,7 @@ const scenarios = builtinScenarios().flatMap(({ name }) => {
 });
 
 describe.each(scenarios)("$name", ({ cluster }) => {
-  test("has questions, with the right answers", () => {
+  test("has at least two questions, and their answers are right", () => {
     const ran = run(cluster);
     expect(wrongIn(ran)).toEqual([]);
     expect(selectQuestions(ran.questions, 6).length).toBeGreaterThanOrEqual(2);
@@ -118,7 +118,7 @@ describe.each(scenarios)("$name", ({ cluster }) => {
 
 const folder = "fixtures/logs";
 
-test("the last election of real logs has right answers", async () => {
+test("the quiz answers are right for the last election in real logs", async () => {
   const asked = await Promise.all(
     readdirSync(folder).map(async (name) => {
       const { out } = await runIn(".", ["trace", `${folder}/${name}`]);
@@ -135,7 +135,7 @@ test("the last election of real logs has right answers", async () => {
   expect(asked.filter((questions) => questions > 0).length).toBeGreaterThan(30);
 });
 
-test("the run that is named against each mistake shows it to be one", () => {
+test("the scenario named for each mistake disproves that mistake", () => {
   const unshown = (Object.keys(refutingScenarios) as Mistake[]).filter((mistake) => {
     const cluster = builtin(refutingScenarios[mistake]);
     const questions = cluster ? run(cluster).questions : [];

@@ -30,8 +30,8 @@ function initialVotes(told: Told): Map<number, { zxid: bigint; peerEpoch: number
   return new Map(votes.map(({ sid, vote, electionEpoch }) => [sid, { ...vote, electionEpoch }]));
 }
 
-describe("what is often said is wrong:", () => {
-  test("the logical clock decides", () => {
+describe("simulations disprove the misconceptions", () => {
+  test("a higher logical clock does not win an election", () => {
     const told = shown("clock-decides");
     const initial = initialVotes(told);
     expect([...initial].map(([sid, { electionEpoch }]) => [sid, electionEpoch])).toEqual([
@@ -49,7 +49,7 @@ describe("what is often said is wrong:", () => {
     expect(initial.get(3)?.zxid).toBeLessThan(initial.get(2)?.zxid ?? 0n);
   });
 
-  test("only zxid and sid count", () => {
+  test("a higher peerEpoch beats a higher zxid and sid", () => {
     const told = shown("zxid-and-sid-only");
     const [second, third] = [2, 3].map((sid) => initialVotes(told).get(sid));
     expect(told.result.leader).toBe(2);
@@ -59,7 +59,7 @@ describe("what is often said is wrong:", () => {
     expect([second, third].map((vote) => (vote?.zxid ?? 0n) >> 32n)).toEqual([1n, 1n]);
   });
 
-  test("the epoch rises with each vote", () => {
+  test("changing a vote does not increase the epoch", () => {
     const told = shown("epoch-per-vote");
     const votes = told.of("vote", ({ sid }) => sid === 1);
     expect(votes.map(({ vote, electionEpoch }) => [vote.leader, electionEpoch, vote.peerEpoch])).toEqual([
@@ -70,7 +70,7 @@ describe("what is often said is wrong:", () => {
     expect(told.result.servers.map(({ currentEpoch }) => currentEpoch)).toEqual([1, 1, 1, 1, 1]);
   });
 
-  test("a vote has the epoch of whoever cast it", async () => {
+  test("a vote carries the epoch of the proposed server, not of its sender", async () => {
     const told = await simulated({
       servers: [
         { sid: 1, epoch: 1 },
@@ -82,7 +82,7 @@ describe("what is often said is wrong:", () => {
     expect(adopted.map(({ vote }) => vote.peerEpoch)).toEqual([4]);
   });
 
-  test("the largest sid always wins", () => {
+  test("a higher zxid beats the highest sid", () => {
     const told = shown("largest-sid");
     const initial = initialVotes(told);
     expect([...initial.keys()]).toEqual([3, 4, 5]);
@@ -91,7 +91,7 @@ describe("what is often said is wrong:", () => {
     for (const sid of [4, 5]) expect(initial.get(sid)?.zxid).toBeLessThan(initial.get(3)?.zxid ?? 0n);
   });
 
-  test("a late server with a larger zxid takes over", () => {
+  test("a late server with a higher zxid follows the existing leader", () => {
     const told = shown("late-takeover");
     const late = initialVotes(told);
     for (const sid of [1, 2, 3, 4]) expect(late.get(5)?.zxid).toBeGreaterThan(late.get(sid)?.zxid ?? 0n);
@@ -103,7 +103,7 @@ describe("what is often said is wrong:", () => {
     expect(told.of("vote", ({ t, sid }) => t >= told.began(1) && sid !== 5)).toEqual([]);
   });
 
-  test("what the leader lacks stays on a late server", async () => {
+  test("a late server discards the writes that the leader lacks", async () => {
     const told = await simulated({
       servers: [1, 2, 3, 4, 5].map((sid) => ({ sid, zxid: sid === 5 ? 9 : 8 })),
       epoch: 1,
@@ -112,7 +112,7 @@ describe("what is often said is wrong:", () => {
     expect(initialVotes(told).get(5)?.zxid).toBe(8n);
   });
 
-  test("an even number cannot elect", async () => {
+  test("an even number of servers can elect a leader", async () => {
     const told = shown("even-number");
     const decided = told.of("decide", ({ sid, leader, via }) => sid === leader && via === "quorum");
     expect(decided.map(({ leader, electionEpoch, supporters }) => [leader, electionEpoch, supporters.length])).toEqual([
@@ -130,7 +130,7 @@ describe("what is often said is wrong:", () => {
     [3, [3, 2], null],
     [4, [4], 3],
     [4, [4, 3], null],
-  ])("of %d servers, %j may fail and leave leader %s", async (servers, failing, leader) => {
+  ])("with %d servers, the failure of %j leaves leader %s", async (servers, failing, leader) => {
     const steps = failing.map((sid) => ({ fail: [sid] }));
     expect((await simulated({ servers, leader: servers, steps })).result.leader).toBe(leader);
   });
@@ -141,7 +141,7 @@ test("the leader's zxids have the new epoch in the upper half, and a counter fro
   expect([...initialVotes(told)].slice(0, 2).map(([, { zxid }]) => zxid)).toEqual([0x7_0000_0002n, 0x7_0000_0002n]);
 });
 
-test.each(languages)("the waits that the page names in %s are those of the servers", (language) => {
+test.each(languages)("the wait times on the rules page in %s match the servers' defaults", (language) => {
   const text = (id: string) => buildRulesData(rulesMessagesOf(language)).rules.find((rule) => rule.id === id)?.text;
   const { finalizeWait, minNotificationInterval, maxNotificationInterval } = defaultTiming;
   expect(text("finalizeWait")).toContain(`${finalizeWait} ms`);

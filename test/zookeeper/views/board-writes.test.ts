@@ -9,12 +9,12 @@ async function told(words: string, files: Record<string, string> = {}): Promise<
 
 const unconfirmed = "no client was told";
 
-test("what fewer than a quorum had was never confirmed", async () => {
+test("a lost write that only a minority had is described as never confirmed", async () => {
   expect(await told("--servers 5 --zxid 9,9,8,8,8 --start 3+4+5,1,2")).toContain(unconfirmed);
   expect(await told("--servers 5 --zxid 9,8,8,8,8 --leader 1 --fail 1 --restart 1")).toContain(unconfirmed);
 });
 
-test("what a quorum had may have been confirmed, whoever deletes it or keeps it", async () => {
+test("a lost write that a quorum had is described as possibly confirmed", async () => {
   for (const flags of [
     "--servers 5 --zxid 9,9,9,9,3 --epoch 1,1,1,1,2",
     "--servers 3 --zxid 8,8,7 --epoch 1,1,2",
@@ -26,24 +26,24 @@ test("what a quorum had may have been confirmed, whoever deletes it or keeps it"
   }
 });
 
-test("an ensemble that was made larger may lose what the old members had confirmed", async () => {
+test("the board notes that a lost write may have been committed before the ensemble grew", async () => {
   const text = await told("--servers 5 --zxid 1:3,1:3,1:2,0,0 --start 3,4,5,1,2");
   expect(text).toContain("If S4 and S5, which had no data, are new members, it was committed before that");
 });
 
-test("what an observer has was committed", async () => {
+test("a write that an observer has is described as committed", async () => {
   const servers =
     "[{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 3, zxid: 7 }, { sid: 4, zxid: 9, role: observer }]";
   const text = await told("my.yaml", { "my.yaml": `{ servers: ${servers} }` });
   expect(text).toContain("An observer gets only committed writes");
 });
 
-test("who has deleted a lost write since had it, too", async () => {
+test("a server that has deleted a lost write is listed among those that had it", async () => {
   const text = await told("--servers 5 --zxid 9,9,8,8,8 --leader 1 --fail 1,2 --restart 1");
   expect(text).toContain("Write 9 is lost: only S1 and S2 had it");
 });
 
-test("what a leader had committed and a newer epoch undoes is told as lost", async () => {
+test("committed writes that a newer epoch overrides are reported as lost", async () => {
   const text = await told("--servers 5 --leader 1 --zxid 9,9,9,9,3 --epoch 1,1,1,1,2 --fail 1");
   expect(text).toContain("Writes 4 to 9 are lost, though clients were told that they succeeded");
 });

@@ -27,7 +27,7 @@ function traceOf(lines: readonly TraceLine[]): Trace {
   };
 }
 
-test("a step alone is told as if the story ended with it", property, () => {
+test("a single step is described as if the scenario ended with it", property, () => {
   const toldOf = (cluster: Cluster, step: number) => {
     const told = { words: en, signs: symbolsFor(false), title: "The whole story", step };
     return renderElectionBoard(new TraceView(traceOf(linesOf(cluster))), told).filter(({ kind }) => kind !== "board");
@@ -45,7 +45,7 @@ test("a step alone is told as if the story ended with it", property, () => {
   );
 });
 
-test("a step alone has no title, no writes and no outage of others, in any format", async () => {
+test("a single step omits the title and the writes and outages of other steps, in every format", async () => {
   const first = await shown("simulate deposed-leader --step 1");
   expect(first).toContain("2 writes, on S3 alone: S3 stays the leader.");
   expect(first).not.toMatch(/deletes|could not write|S5 becomes/);
@@ -75,7 +75,7 @@ function columnsOf(line: string): number {
   return [...line].reduce((sum, character) => sum + (/[\u2e80-\uffef]/.test(character) ? 2 : 1), 0);
 }
 
-test("who has been looking since before is named where others begin anew in its election", async () => {
+test("the board names a server that was already LOOKING when others join its election", async () => {
   const steps = "[{ fail: [3] }, { fail: [2] }, { restart: [2, 3] }]";
   const { out } = await run(["simulate", "my.yaml"], {
     files: { "my.yaml": `{ servers: 3, leader: 3, steps: ${steps} }` },
@@ -98,7 +98,7 @@ test("each side of a split network has its own count, and the highest comes firs
   expect(await shown(`${split} 1,2/4,5/3`)).toContain("S2: 2");
 });
 
-test("the vote that is explained is the winner's, and why a better one lost is told", async () => {
+test("the legend uses the winner's vote, and the board explains why a better vote lost", async () => {
   const split = await shown("simulate partition");
   expect(split).toContain("(5, 8) is a vote for S5");
   expect(split).toContain("Why not S2, whose zxid is higher? It was cut off");
@@ -109,7 +109,7 @@ test("the vote that is explained is the winner's, and why a better one lost is t
   expect(weights).toContain("Why not S3, whose sid is higher? Its weight is 0");
 });
 
-test("where nobody wrote, no write is newer, and who wins after any write is told", async () => {
+test("if nothing was written, no write is called newer, and the board says which server would win after a write", async () => {
   for (const command of ["simulate", "explain"]) {
     const text = (await shown(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
     expect(text).not.toMatch(/newest last write|: newer last write/);
@@ -117,13 +117,13 @@ test("where nobody wrote, no write is newer, and who wins after any write is tol
   }
 });
 
-test("a leader to which nothing happens is shown, with what shows an election", async () => {
+test("a scenario with a leader and no steps shows the leader, and suggests how to cause an election", async () => {
   expect(await shown("simulate --servers 5 --leader 3")).toMatch(/at first +FOLLOWING +FOLLOWING +LEADING/);
   expect(await shown("explain --servers 5 --leader 3")).toContain("--fail 3");
   expect(await shown("quiz --servers 5 --leader 3")).toContain("no election to ask about");
 });
 
-test("what decides is on the board, however little room there is", async () => {
+test("the board shows the deciding epochs even if its columns are narrow", async () => {
   expect(await shown("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,2")).toContain("(5,7,e2)");
   const short = await shown("simulate --servers 7 --zxid 8,8,8,7,7,7,7 --epoch 1,1,1,2,2,2,2");
   expect(short).toMatch(/epoch +1 +1 +1 +2 +2 +2 +2\n/);
@@ -148,19 +148,19 @@ test("no leader is said to have served in epoch 0", async () => {
   expect(await shown("simulate --servers 3 --phases")).toContain("highest acceptedEpoch of a quorum (S1,S3) is 0");
 });
 
-test("in Chinese, several writes are several", async () => {
+test("Chinese text uses the plural for several writes", async () => {
   const text = (await shown("simulate --servers 3 --zxid 5,5,9 --start 1,2,3 --lang zh")).replace(/\s+/g, "");
   expect(text).toContain("删除zxid为6到9的事务：其他服务器都没有这些事务");
 });
 
-test("where columns are narrow, the words of a label stay whole", async () => {
+test("narrow columns do not break the words of a row label", async () => {
   const text = await shown(
     "simulate --servers 9 --zxid 8,8,8,7,7,7,6,6,6 --start 1+2+3+4+5+6+7+8+9 --fail 9 --lang zh",
   );
   expect(text).toContain("第 2 轮交换");
 });
 
-test("why a server that comes back does not lead is told where it comes back", async () => {
+test("the step in which a server returns explains why it does not lead", async () => {
   const text = async (words: string) => (await shown(words)).replace(/\s+/g, " ");
   const again = "simulate --servers 3 --leader 1 --fail 1 --restart 1";
   expect(await text(again)).toContain("Why does S1 not lead again? It came back after S3 was elected");

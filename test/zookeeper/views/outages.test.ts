@@ -23,7 +23,7 @@ async function told(trace: string, ...more: string[]): Promise<[string | undefin
   ];
 }
 
-test("a pause is told with its parts, and with what noticing it took", async () => {
+test("an outage caused by a pause is broken down, including the detection timeout", async () => {
   expect(await told(await simulated("[{ pause: [5] }]", "--json"))).toEqual([
     "Clients could not write for 10,207 ms.",
     [
@@ -32,14 +32,14 @@ test("a pause is told with its parts, and with what noticing it took", async () 
   ]);
 });
 
-test("several times are told each, and together", async () => {
+test("several outages are listed in the explanation and summarized on the board", async () => {
   expect(await told(await simulated("[{ fail: [5] }, { fail: [4] }]", "--json"))).toEqual([
     "Clients could not write for 207 ms, 2 times.",
     [4, 3].map((leader) => `Clients could not write for 207 ms: 2 for the votes, 200 wait, 5 until S${leader} serves.`),
   ]);
 });
 
-test("service that comes back without an election is told, too", async () => {
+test("an outage that ends without an election is reported", async () => {
   const trace = await simulated("[{ pause: [1, 2, 3], for: 500 }, { resume: [3] }]", "--json");
   expect(await told(trace)).toEqual([
     "Clients could not write for 500 ms.",
@@ -47,7 +47,7 @@ test("service that comes back without an election is told, too", async () => {
   ]);
 });
 
-test("of what a trace does not show nothing is said", async () => {
+test("no duration is given for an outage whose end is not in the trace", async () => {
   const whole = await simulated("[{ fail: [5] }]", "--json");
   const cut = whole.slice(0, whole.indexOf('{"type":"decide"'));
   expect(await told(cut)).toEqual([undefined, []]);
@@ -63,7 +63,7 @@ test.each([
   ["partition", "for at least 364 ms: 18 for the votes, 202 wait, 144 until S4 serves."],
   // Whoever led before had never come to serve.
   ["slow-snapshot", undefined],
-])("of real servers: %s", async (name, text) => {
+])("the outage in the real logs %s is reported as far as they show it", async (name, text) => {
   const { out } = await runIn(root, ["trace", `fixtures/logs/${name}`, "--json"]);
   const [board, story] = await told(out);
   expect(story).toEqual(text === undefined ? [] : [`Clients could not write ${text}`]);

@@ -26,12 +26,12 @@ test.each([
     "--servers 3 --zxid 1:3,1:3,2:8",
     "S1 and S2 the writes that they were missing (zxid 2:1 to 2:8)",
   ],
-])("writes are named with their epoch where another has the same number: %s", async (_, flags, words) => {
+])("zxids are shown with their epoch if their counters are ambiguous: %s", async (_, flags, words) => {
   expect(await said("simulate", flags)).toContain(words);
   expect(await said("explain", flags)).toContain(words);
 });
 
-test("who waits for a server that died before it led does not look again", async () => {
+test("a follower of a server that died before leading becomes LOOKING again only if that server stays down", async () => {
   const after = (steps: string) =>
     said("explain", "c.yaml", { "c.yaml": `{ servers: 3, leader: 1, steps: ${steps} }` });
   const isBackInTime = "[{ fail: [1], for: 100 }, { fail: [3], for: 200 }, { restart: [1, 3] }]";
@@ -47,11 +47,11 @@ test.each([
   ["--servers 5 --leader 5 --pause 1 --fail 5 --resume 1", "S1 paused: the others could not hear it"],
   // S2 hears both sides.
   ["--servers 5 --leader 1 --partition 1,2/2,3,4,5", "S1-S4 same zxid, lower sid"],
-])("a vote that nobody heard lost by no number: %s", async (flags, words) => {
+])("a server loses by its vote only if the others could receive that vote: %s", async (flags, words) => {
   expect(await said("explain", flags)).toContain(words);
 });
 
-test("everybody that lacked writes is named, in one sentence where they lacked different ones", async () => {
+test("all servers that lacked writes are named, in one sentence even if they lacked different writes", async () => {
   const flags = "--servers 5 --zxid 9,5,6,7,8";
   const words = "S1 sent S2-S5 the writes that they were missing, up to 4 each.";
   expect(await said("simulate", flags)).toContain(words);
@@ -59,7 +59,7 @@ test("everybody that lacked writes is named, in one sentence where they lacked d
   expect(await said("explain", `${flags} --lang zh-CN`)).toContain("S2-S5 最多缺少 4 个事务");
 });
 
-test("the vote that is explained is one that a cell shows", async () => {
+test("the legend's example vote appears in a cell of the board", async () => {
   const members = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `server.${sid}=zk${sid}:2888:3888`);
   const groups = ["group.1=1:2:3", "group.2=4:5:6", "group.3=7:8:9", "weight.9=0"];
   const flags = "zoo.cfg --zxid 8 --leader 8 --fail 1,2,4,8";

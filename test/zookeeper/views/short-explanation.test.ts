@@ -19,8 +19,8 @@ async function explained(lines: readonly TraceLine[], ...options: string[]): Pro
 const told = async (description: object, ...options: string[]) =>
   explained(linesOf(await readScenario(JSON.stringify(description), "test")), ...options);
 
-describe("the story of any simulation", () => {
-  test("names the leader that the trace ends with, and who voted for it", property, async () => {
+describe("the short explanation of any simulation", () => {
+  test("names the final leader, and only servers that voted for it as its voters", property, async () => {
     await fc.assert(
       fc.asyncProperty(runOf(), async ({ cluster }) => {
         const lines = linesOf(cluster);
@@ -41,30 +41,30 @@ describe("the story of any simulation", () => {
   });
 });
 
-test("a better vote that comes while a majority waits is what the wait is for", async () => {
+test("a better vote that arrives during the wait for a decision is reported", async () => {
   const servers = [8, 8, 9].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, steps: [{ start: [1, 2], for: 100 }, { start: [3] }] });
   expect(text).toMatch(/S\d counts a quorum for S2, but a better vote arrives \d+ ms later, before it decides/);
 });
 
-test("a server that has accepted a newer epoch than the leader's cannot follow it, which is told once", async () => {
+test("a server with a newer epoch than the leader's is reported once as unable to follow", async () => {
   const servers = ["1:1", "1:1", "2:1"].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { wait: 100 }] });
   expect(text.match(/S3 has a newer epoch or newer data than S1, cannot follow it/g)).toHaveLength(1);
   expect(text).not.toContain("not a quorum");
 });
 
-test("of a leader that was paused for a moment it says why nobody replaced it", async () => {
+test("the explanation says why a briefly paused leader was not replaced", async () => {
   const text = await told({ servers: 5, leader: 5, steps: [{ pause: [5], for: 5000 }, { resume: [5] }] });
   expect(text).toContain("Followers start an election only after 10,000 ms of silence (syncLimit 5 × tickTime 2000)");
 });
 
-test("an ensemble of one elects itself, in the singular", async () => {
+test("a single server that elects itself is described in the singular", async () => {
   const text = await told({ servers: 1 });
   expect(text).toContain("S1 starts. It votes for itself: (1, 0). Its own vote is a quorum.");
 });
 
-test("where half of the servers cannot reach the others, nobody leads, and nobody lost by its vote", async () => {
+test("an even split has no leader, and no server is said to lose by its vote", async () => {
   const text = await told({
     servers: 4,
     leader: 4,
@@ -87,14 +87,14 @@ test("a server that was down and is back is not called down", async () => {
   expect(text).toContain("S3 down during the election, and came back later");
 });
 
-test("servers that came too late for different reasons are told apart", async () => {
+test("late servers with different advantages get separate reasons", async () => {
   const servers = [8, 8, 8, 9, 8].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, steps: [1, 2, 3, 4, 5].map((sid) => ({ start: [sid] })) });
   expect(text).toContain("S4 higher zxid (9 > 8), but too late for the election");
   expect(text).toContain("S5 same zxid, higher sid (5 > 3), but too late for the election");
 });
 
-test("a trace that is cut short says so", async () => {
+test("the explanation of a truncated trace says that it is truncated", async () => {
   const lines = linesOf(await readScenario("servers: 5", "test"));
   const text = await explained(lines.slice(0, 40));
   expect(text).toMatch(/^No server leads where the trace is cut off\./);
@@ -102,7 +102,7 @@ test("a trace that is cut short says so", async () => {
   expect(text).not.toContain("Why");
 });
 
-test("a long list leaves out votes, but no leader", async () => {
+test("a shortened list leaves out votes, but keeps every elected leader", async () => {
   const network = { latency: [1, 600], seed: 7 };
   const steps = [{ start: [1, 2, 3, 4, 5] }, { pause: [1] }, { resume: [1] }, { pause: [2] }, { resume: [2] }];
   const lines = linesOf(
@@ -114,13 +114,13 @@ test("a long list leaves out votes, but no leader", async () => {
   expect(text.match(/becomes LEADING/g)).toHaveLength(leaders.length);
 });
 
-test("--step tells that step alone", async () => {
+test("--step explains only that step", async () => {
   const { out } = await run(["explain", "repeated-failures", "--step", "3"]);
   expect(out).toContain("Leader S5 fails.");
   expect(out).not.toContain("S4 fails");
 });
 
-describe("the story of a built-in scenario fits the screen", () => {
+describe("the short explanation of a built-in scenario fits the screen", () => {
   const cases = zookeeperScenarios.flatMap(({ name }) => ["en", "zh-CN", "zh-TW"].map((lang) => ({ name, lang })));
 
   test.each(cases)("$name, $lang", async ({ name, lang }) => {

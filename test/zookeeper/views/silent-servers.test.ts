@@ -27,7 +27,7 @@ test.each([
   ],
   ["leader-crash", "Leader S3 goes down: S5 becomes the leader.", "Leader S3 goes down.", "S3 down"],
   ["removed-member", "Leader S2 goes down: there is no leader.", "S2 down"],
-])("why there was an election, and who had no part in it: %s", async (folder, ...texts) => {
+])("the cause of the election and the absent servers are reported for %s", async (folder, ...texts) => {
   const told = await fixture(folder);
   for (const text of texts) expect(told).toContain(text);
 });
@@ -58,7 +58,7 @@ function frozenMajority(...later: readonly object[]): string {
   return lines.map((line) => `${JSON.stringify(line)}\n`).join("");
 }
 
-test("followers that do not notice that their leader is gone are silent, and lose by no number", async () => {
+test("followers that never react to the loss of their leader are described as silent", async () => {
   const told = await toldOf(frozenMajority());
   expect(told).toContain("Leader S3 loses its majority: there is no leader.");
   expect(told).toContain("S1 and S2 are frozen or cut off");
@@ -66,7 +66,7 @@ test("followers that do not notice that their leader is gone are silent, and los
   expect(told).toContain("S1, S2 silent: the others heard nothing from them");
 });
 
-test("who votes seconds later has a row of its own, and the time until then is no time for votes", async () => {
+test("a server that votes seconds later gets its own row, and the delay does not count as voting time", async () => {
   const ofServer = (sid: number, t: number) => ({ sid, t, electionEpoch: 2 });
   const quorum = { vote, supporters: [1, 3] };
   const trace = frozenMajority(
@@ -87,13 +87,13 @@ test("who votes seconds later has a row of its own, and the time until then is n
   expect(told).toContain("4,000 until enough servers were back, 20 for the votes, 200 wait, 80 until S3 serves");
 });
 
-test("servers that are started one after another have a row each", async () => {
+test("servers that start one after another get one row each", async () => {
   const told = await fixture("cold-start-sequential");
   expect(told).toMatch(/\(1, 0\) off off off off S1: 1 .*\(1, 0\) \(2, 0\) off off off 1 each /);
   expect(told).toMatch(/\(2, 0\) \(2, 0\) \(3, 0\) off off S2: 2, S3: 1 /);
 });
 
-test("a follower that is well looks at once", async () => {
+test("a follower that becomes LOOKING at once is not described as frozen", async () => {
   const looks = {
     type: "state",
     t: 20,
@@ -106,13 +106,13 @@ test("a follower that is well looks at once", async () => {
   expect(await toldOf(frozenMajority(looks))).toContain("S1 is frozen or cut off");
 });
 
-test("of a part of the logs in which nobody is elected it says just that", async () => {
+test("a part of the logs without an election shows the existing leader, and no server as down", async () => {
   const told = await fixture("follower-restarts", "--election", "3");
   expect(told).toContain("S3 leads when this part of the logs begins");
   expect(told).not.toMatch(/S2 down/);
 });
 
-test("who leads beside the leader when a part of the logs begins is not heard any more", async () => {
+test("a second LEADING server at the start of a part of the logs is shown as silent", async () => {
   const leaders = frozenMajority()
     .replace('"leader":3', '"leader":2')
     .replace(/("sid":2,.*?)"FOLLOWING"/, '$1"LEADING"');
