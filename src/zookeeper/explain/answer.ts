@@ -12,7 +12,7 @@ import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 export function buildAnswer(ledger: ElectionTracker): Answer {
   const { header, result } = ledger;
   const leader = findFinalLeader(ledger);
-  if (leader === null) return noneOf(ledger);
+  if (leader === null) return buildNoLeaderAnswer(ledger);
   const won = ledger.electionOf(leader);
   const resultLines = result ? [result.line] : [];
   if (!won) {
@@ -34,7 +34,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     return { kind: "reported", leader, told, events: [returned.line, ...resultLines] };
   }
   const { servers } = won.cluster;
-  const field = fieldOf(won, servers);
+  const field = compareInitialVotes(won, servers);
   const cast = field.sids.flatMap((sid) => won.standings.get(sid)?.initial?.line ?? []);
   return {
     kind: "elected",
@@ -44,7 +44,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    by: settledBy(
+    by: findDecidingField(
       field,
       event.supporters.filter((sid) => {
         // Skip a supporter that was counted but has since changed its vote: it is in the trace, but not in the field.
@@ -72,7 +72,7 @@ function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker
 }
 
 /** Compares the initial votes of all servers that ended up with the winner's vote. */
-function fieldOf({ decide, standings }: WonElection, servers: readonly TraceServer[]): Field {
+function compareInitialVotes({ decide, standings }: WonElection, servers: readonly TraceServer[]): Field {
   const { vote, leader, electionEpoch } = decide.event;
   const able = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
   const ownOf = ({ sid, vote: holds, decision, own, before }: VoteTracker) => {
@@ -107,14 +107,14 @@ function highest<T>(items: readonly T[], number: (item: T) => bigint): T[] {
  * Returns the vote field that separated the winner from its closest rival, or null if a supporter's initial vote is
  * unknown.
  */
-function settledBy({ sids, highestEpoch, highestZxid }: Field, supporters: readonly number[]) {
+function findDecidingField({ sids, highestEpoch, highestZxid }: Field, supporters: readonly number[]) {
   if (!supporters.every((sid) => sids.includes(sid))) return null;
   if (sids.length < 2) return "only";
   if (highestEpoch.length < 2) return "peerEpoch";
   return highestZxid.length < 2 ? "zxid" : "sid";
 }
 
-function noneOf(ledger: ElectionTracker): Answer {
+function buildNoLeaderAnswer(ledger: ElectionTracker): Answer {
   const { header, standings, result } = ledger;
   const up = header.cluster.servers
     .filter((server) => server.role === "participant" && standings.get(server.sid)?.state !== "DOWN")

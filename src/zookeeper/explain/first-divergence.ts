@@ -47,9 +47,9 @@ export function finalLeaderOf({ answer }: Explanation): number | null {
  */
 export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
   const votes = [castsOf(observersOf(one)), castsOf(observersOf(other))] as const;
-  const pairs = pairsOf(one.parts, other.parts);
+  const pairs = pairParts(one.parts, other.parts);
   for (const pair of pairs) {
-    const found = divergenceIn(pair, votes) ?? divergenceIn(pair, [settledOf, settledOf], votes);
+    const found = divergenceIn(pair, votes) ?? divergenceIn(pair, [decisionsOf, decisionsOf], votes);
     if (found) return found;
   }
   const leaders = [finalLeaderOf(one), finalLeaderOf(other)] as const;
@@ -74,12 +74,12 @@ interface Pair {
 }
 
 /** Pairs the parts of two runs that describe the same step. A part without a counterpart is paired with undefined. */
-function pairsOf(ones: readonly Part[], others: readonly Part[]): Pair[] {
+function pairParts(ones: readonly Part[], others: readonly Part[]): Pair[] {
   const pairs: Pair[] = [];
   let [a, b] = [0, 0];
   while (a < ones.length || b < others.length) {
     const [one, other] = [ones[a], others[b]];
-    const alone = one && other && !isSame(one, other) ? standsAlone(ones.slice(a), others.slice(b)) : undefined;
+    const alone = one && other && !isSameStep(one, other) ? findExtraPart(ones.slice(a), others.slice(b)) : undefined;
     const parts = [alone === "other" ? undefined : one, alone === "one" ? undefined : other] as const;
     pairs.push({ parts, down: [downAfter(parts[0], ones[a - 1]), downAfter(parts[1], others[b - 1])] });
     if (alone !== "other") a++;
@@ -93,18 +93,18 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
 }
 
 /** Given two parts that do not match, returns which run has the extra part. It looks one part ahead in each run. */
-function standsAlone(
+function findExtraPart(
   [one, nextOne]: readonly Part[],
   [other, nextOther]: readonly Part[],
 ): "one" | "other" | undefined {
-  const isOther = one !== undefined && nextOther !== undefined && isSame(one, nextOther);
-  const isOne = other !== undefined && nextOne !== undefined && isSame(nextOne, other);
+  const isOther = one !== undefined && nextOther !== undefined && isSameStep(one, nextOther);
+  const isOne = other !== undefined && nextOne !== undefined && isSameStep(nextOne, other);
   if (isOne === isOther) return undefined;
   return isOne ? "one" : "other";
 }
 
 /** Checks whether two parts start with the same kind of step. Steps that list servers must also share a server. */
-function isSame(one: Part, other: Part): boolean {
+function isSameStep(one: Part, other: Part): boolean {
   if (!one.step || !other.step) return one.step === other.step;
   const [kind = "", value] = Object.entries(one.step.action)[0] ?? [];
   const against = other.step.action[kind];
@@ -124,7 +124,7 @@ interface Act {
 /** Extracts the value by which two actions are compared. */
 type Aspect = (act: Act) => string | number | null;
 
-const forWhom: Aspect = ({ leader }) => leader;
+const chosenLeader: Aspect = ({ leader }) => leader;
 
 /** Returns the rule that made a server change its vote, or null for any other action. */
 const ruleOf: Aspect = ({ deed }) =>
@@ -157,7 +157,7 @@ function castsOf(observers: ReadonlySet<number>): ActsOf {
 }
 
 /** Lists each server's decisions in a part. */
-function settledOf({ facts }: Part): Acts {
+function decisionsOf({ facts }: Part): Acts {
   const acts = new Map<number, Act[]>();
   for (const fact of facts) {
     if (fact.kind !== "decided" && fact.kind !== "joined") continue;
@@ -178,13 +178,13 @@ function divergenceIn(
   pair: Pair,
   actsOf: readonly [ActsOf, ActsOf],
   votes: readonly [ActsOf, ActsOf] = actsOf,
-  aspect: Aspect = forWhom,
+  aspect: Aspect = chosenLeader,
 ): FirstDivergence | undefined {
   const [one, other] = pair.parts;
   const [ones, others]: [Acts, Acts] = [one ? actsOf[0](one) : new Map(), other ? actsOf[1](other) : new Map()];
   let first: { act: Act; sid: number; acts: Unlike } | undefined;
   for (const sid of sortUnique([...ones.keys(), ...others.keys()])) {
-    const acts = firstUnlike(ones.get(sid) ?? [], others.get(sid) ?? [], aspect);
+    const acts = findFirstMismatch(ones.get(sid) ?? [], others.get(sid) ?? [], aspect);
     const act = acts && earlier(...acts);
     if (act && (!first || act.t < first.act.t)) first = { act, sid, acts };
   }
@@ -193,7 +193,7 @@ function divergenceIn(
   // An action from a later round had not happened yet at this point.
   const deed = (side: 0 | 1): ServerAction => {
     const own = acts[side];
-    return own && own.round === act.round ? own.deed : nothing(sid, act.t, pair, side, votes[side]);
+    return own && own.round === act.round ? own.deed : describeInaction(sid, act.t, pair, side, votes[side]);
   };
   return {
     kind: "server",
@@ -206,7 +206,7 @@ function divergenceIn(
 
 type Unlike = readonly [Act | undefined, Act | undefined];
 
-function firstUnlike(ones: readonly Act[], others: readonly Act[], aspect: Aspect): Unlike | undefined {
+function findFirstMismatch(ones: readonly Act[], others: readonly Act[], aspect: Aspect): Unlike | undefined {
   for (let at = 0; at < Math.max(ones.length, others.length); at++) {
     const [one, other] = [ones[at], others[at]];
     if ((one && aspect(one)) !== (other && aspect(other))) return [one, other];
@@ -221,7 +221,7 @@ function earlier(one: Act | undefined, other: Act | undefined): Act | undefined 
 }
 
 /** Describes a server that took no action in one run at time `t`, when it acted in the other run. */
-function nothing(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
+function describeInaction(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
   const part = parts[side];
   const cast =
     part &&

@@ -7,7 +7,7 @@ const verifier = "QuorumVerifier.containsQuorum";
 const verifiers = { votes: "QuorumMaj.containsQuorum", groups: "QuorumHierarchical.containsQuorum" };
 
 /** For each reason to become LOOKING, the Java methods in which a server first stops following or leading. */
-const leaving: Partial<Record<StateReason, readonly string[]>> = {
+const methodsBeforeLooking: Partial<Record<StateReason, readonly string[]>> = {
   "leader-lost": ["Learner.readPacket", "Follower.followLeader"],
   "leader-silent": ["Learner.readPacket", "Follower.followLeader"],
   "leader-unreachable": ["Learner.connectToLeader", "Follower.followLeader"],
@@ -23,13 +23,13 @@ const leaving: Partial<Record<StateReason, readonly string[]>> = {
  * @param unit whether this ensemble counts quorums in votes or in groups
  */
 export function javaReferencesOf(fact: Fact, unit: Support["unit"]): string[] {
-  const methods = [...before(fact), ...methodsOf[fact.kind]];
+  const methods = [...precedingMethods(fact), ...methodsOf[fact.kind]];
   return methods.map((name) => (name === verifier ? verifiers[unit] : name));
 }
 
-function before(fact: Fact): readonly string[] {
+function precedingMethods(fact: Fact): readonly string[] {
   if (fact.kind === "looking") {
-    const methods = leaving[fact.reason] ?? [];
+    const methods = methodsBeforeLooking[fact.reason] ?? [];
     if (fact.from !== "OBSERVING") return methods;
     return methods.map((name) => (name === "Follower.followLeader" ? "Observer.observeLeader" : name));
   }

@@ -41,7 +41,7 @@ type Against = Omit<Loss, "criterion">;
  * Returns the loss of a server that could not win with any vote: a non-member, an observer, or a server that is down or
  * has weight 0.
  */
-function unfit(
+function findDisqualification(
   { role, weight, member }: TraceServer,
   standing: VoteTracker | undefined,
   isDown: boolean,
@@ -74,18 +74,18 @@ function lossTo(
   const cast = state === "LOOKING" || isOfIt ? standing?.initial : undefined;
   const initial = crashed ? undefined : (cast ?? later.get(sid));
   const own = ownVote(initial);
-  const events = ascending(decide.line, ...(initial ? [initial.line] : []));
+  const events = sortLines(decide.line, ...(initial ? [initial.line] : []));
   const against = { sid, own, winner, comparison: comparisonOf(own, winner), events };
-  const unable = unfit(server, standing, state === "DOWN" && !initial, against);
+  const unable = findDisqualification(server, standing, state === "DOWN" && !initial, against);
   if (unable) return unable;
-  const cut = standing && cutOff(standing, leader, supporters, reach);
+  const cut = standing && findCut(standing, leader, supporters, reach);
   const isCompared =
     !cut || supporters.includes(sid) || wasHeard(sid, cut, initial?.line ?? 0, { leader, standings, reach });
   if (own && !isBetterVote(own, winner) && isCompared) return { ...against, criterion: lostBy(own, winner) };
   // A server that voted for the winner or follows it was not cut off, even if the trace lacks its initial vote.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
     return { ...against, criterion: "unknown" };
-  if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: ascending(...events, cut.line) };
+  if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
   if (!initial || !own) return { ...against, criterion: "unknown" };
   const latency = linkLatency(cluster, sid, leader);
   const began = initial.event.t;
@@ -140,7 +140,7 @@ function isOnOneSide(groups: NetworkReach["groups"], a: number, b: number): bool
 }
 
 /** Returns how a running server was prevented from reaching the leader, or undefined if it was not. */
-function cutOff(
+function findCut(
   standing: VoteTracker,
   leader: number,
   supporters: readonly number[],
@@ -170,24 +170,24 @@ function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer:
   const own = (isVoting && standing?.own) || null;
   const winner = best?.vote ?? null;
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
-  const against = { sid, own, winner, comparison: comparisonOf(own, winner), events: ascending(...lines) };
+  const against = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const isLed = ledger.header.source === "log" && answer.kind !== "none";
   // The selected part of the logs may continue after the last decision. A server that stops then was not down for the
   // election.
   const hasGone = isLed && (standing?.changed?.line ?? 0) > ledger.lastDecision && ledger.lastDecision > 0;
-  const unable = unfit(server, standing, standing?.state === "DOWN" && !hasGone, against);
+  const unable = findDisqualification(server, standing, standing?.state === "DOWN" && !hasGone, against);
   if (unable) return unable;
-  const joined = isLed ? joinedLate(standing, answer.leader) : undefined;
+  const joined = isLed ? explainLateJoin(standing, answer.leader) : undefined;
   if (joined) return joined;
   const tookOver = answer.kind === "unseen" && answer.tookOver && standing?.state !== "LOOKING";
   if (answer.kind === "in-office" || tookOver) return { ...against, criterion: "no-election" };
   if (answer.kind !== "none") return { ...against, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...against, criterion: "short" };
-  const cut = standing && cutOff(standing, winner.leader ?? sid, best?.supporters ?? [], ledger.reach);
+  const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], ledger.reach);
   // Votes were never compared across a partition or a cut link.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...against, criterion: lostBy(own, winner) };
-  if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: ascending(...lines, cut.line) };
+  if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };
   return { ...against, criterion: own ? "short" : "unknown" };
 }
 
@@ -195,17 +195,17 @@ function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer:
  * Explains the loss of a server that joined a leader whose election is not in the logs. Its vote is compared with the
  * vote that the other servers reported.
  */
-function joinedLate(standing: VoteTracker | undefined, leader: number): Loss | undefined {
+function explainLateJoin(standing: VoteTracker | undefined, leader: number): Loss | undefined {
   const { sid, own, initial, decision } = standing ?? {};
   if (sid === undefined || !own || !initial || decision?.event.via !== "joined") return undefined;
   if (decision.event.leader !== leader) return undefined;
   const { vote } = decision.event;
-  const events = ascending(initial.line, decision.line);
+  const events = sortLines(initial.line, decision.line);
   const against = { sid, own, winner: vote, comparison: comparisonOf(own, vote), events };
   return { ...against, criterion: "late", began: initial.event.t };
 }
 
 /** Sorts and deduplicates line numbers. It drops 0, which means "no line". */
-function ascending(...lines: number[]): number[] {
+function sortLines(...lines: number[]): number[] {
   return [...new Set(lines)].filter((line) => line > 0).sort((a, b) => a - b);
 }

@@ -16,13 +16,13 @@ export function buildPhaseFacts(
   notes: EventIndex,
 ): (DiscoveredFact | SynchronizedFact | AcknowledgedFact)[] {
   return [
-    ...section.epochs.flatMap((event) => discovered(event, section, notes)),
-    ...section.phases.flatMap((event) => synchronized(event, section, notes)),
-    ...section.phases.flatMap((event) => acknowledged(event, section, header, notes)),
+    ...section.epochs.flatMap((event) => buildDiscoveredFact(event, section, notes)),
+    ...section.phases.flatMap((event) => buildSynchronizedFact(event, section, notes)),
+    ...section.phases.flatMap((event) => buildAcknowledgedFact(event, section, header, notes)),
   ];
 }
 
-function discovered(event: EpochEvent, { epochs, phases }: Section, notes: EventIndex): DiscoveredFact[] {
+function buildDiscoveredFact(event: EpochEvent, { epochs, phases }: Section, notes: EventIndex): DiscoveredFact[] {
   const { sid, t, leader, file, epoch, heard } = event;
   if (file !== "acceptedEpoch" || sid !== leader || !heard) return [];
   const most = Math.max(...heard.map((one) => one.epoch));
@@ -44,12 +44,14 @@ function discovered(event: EpochEvent, { epochs, phases }: Section, notes: Event
   ];
 }
 
-function synchronized(event: PhaseEvent, { epochs, phases }: Section, notes: EventIndex): SynchronizedFact[] {
+function buildSynchronizedFact(event: PhaseEvent, { epochs, phases }: Section, notes: EventIndex): SynchronizedFact[] {
   const { sid, t, phase, detail } = event;
   const { leader, mode, why, from, zxid, discarded = [], received = [] } = detail;
   if (phase !== "synchronization" || sid === leader || mode === undefined) return [];
   const line = notes.lineOf(event);
-  const wrote = epochs.find((other) => isOf(other, leader) && other.sid === sid && notes.lineOf(other) > line);
+  const wrote = epochs.find(
+    (other) => isCurrentEpochOf(other, leader) && other.sid === sid && notes.lineOf(other) > line,
+  );
   // Logs show only later, at the start of broadcast, which truncated writes the reloaded snapshot still contains.
   const serves = phases.find(
     (other) => other.sid === sid && other.phase === "broadcast" && notes.lineOf(other) > line && other.detail.inTree,
@@ -65,7 +67,12 @@ function synchronized(event: PhaseEvent, { epochs, phases }: Section, notes: Eve
   ];
 }
 
-function acknowledged(event: PhaseEvent, section: Section, header: Header, notes: EventIndex): AcknowledgedFact[] {
+function buildAcknowledgedFact(
+  event: PhaseEvent,
+  section: Section,
+  header: Header,
+  notes: EventIndex,
+): AcknowledgedFact[] {
   const { sid, phase, detail } = event;
   const { leader, epoch } = detail;
   if (phase !== "synchronization" || sid !== leader || epoch === undefined) return [];
@@ -74,7 +81,7 @@ function acknowledged(event: PhaseEvent, section: Section, header: Header, notes
   );
   const until = begins ? notes.lineOf(begins) : Number.POSITIVE_INFINITY;
   const written = section.epochs.filter(
-    (other) => isOf(other, leader) && other.epoch === epoch && notes.lineOf(other) < until,
+    (other) => isCurrentEpochOf(other, leader) && other.epoch === epoch && notes.lineOf(other) < until,
   );
   if (written.length === 0) return [];
   const sids = sidsOf(written);
@@ -89,7 +96,7 @@ function acknowledged(event: PhaseEvent, section: Section, header: Header, notes
   ];
 }
 
-function isOf({ leader, file }: EpochEvent, of: number): boolean {
+function isCurrentEpochOf({ leader, file }: EpochEvent, of: number): boolean {
   return leader === of && file === "currentEpoch";
 }
 

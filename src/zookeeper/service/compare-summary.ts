@@ -63,7 +63,7 @@ export class ZooKeeperSummary {
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knownBefore);
     if (known.some((batch) => batchOutcomeOf(batch) === "committed-lost")) return "committed-lost";
     const lost = known.some((batch) => batchOutcomeOf(batch) === "lost");
-    const kept = known.some(carriedOn);
+    const kept = known.some(isCommittedByNewLeader);
     if (kept && lost) return "split";
     if (kept) return "kept";
     if (lost) return "lost";
@@ -72,7 +72,7 @@ export class ZooKeeperSummary {
 }
 
 /** Checks whether a later leader had this batch, and committed it when it started serving. */
-function carriedOn({ committed }: Batch): boolean {
+function isCommittedByNewLeader({ committed }: Batch): boolean {
   return committed?.type === "phase";
 }
 

@@ -179,7 +179,7 @@ export class EventIndex {
     if (event.by === "initial") this.#initial.set(sid, event);
     append(this.votes, sid, { line });
     const last = this.#lastReceived.get(sid);
-    const received = event.by !== "initial" && last && casts(last, event) ? last : undefined;
+    const received = event.by !== "initial" && last && canHaveCaused(last, event) ? last : undefined;
     if (received) this.#castOn.set(received, event);
     const tally = this.#reached.get(sid);
     // A newer election may have reset the server to its own initial vote, which no other server sent.
@@ -205,7 +205,7 @@ function mayChangeVote({ outcome, rule }: ReceiveEvent): boolean {
  * Checks whether a notification can have caused a vote. If events are missing, the latest notification may not be the
  * cause.
  */
-function casts({ outcome, rule, vote }: ReceiveEvent, cast: VoteEvent): boolean {
+function canHaveCaused({ outcome, rule, vote }: ReceiveEvent, cast: VoteEvent): boolean {
   return rule === undefined ? outcome === "adopted" && sameVote(vote, cast.vote) : cast.by === "electionEpoch";
 }
 

@@ -15,7 +15,7 @@ export interface QuorumCounts {
   readonly isSought?: true;
 }
 
-interface Told {
+interface QuorumAnswer {
   readonly answer: string;
   readonly why: string;
 }
@@ -25,7 +25,7 @@ export const en = {
   /**
    * Returns whether the ensemble survives the given failures, or else how many failures it survives, with the reason.
    */
-  told(counts: QuorumCounts): Told {
+  describe(counts: QuorumCounts): QuorumAnswer {
     const { servers, needed, mayFail, failed, isSought } = counts;
     if (failed !== undefined) return afterFailures(counts, failed);
     if (isSought) {
@@ -49,7 +49,7 @@ export const en = {
   },
 };
 
-function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: number): Told {
+function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: number): QuorumAnswer {
   const up = servers - failed;
   const left = up === 0 ? "None is left" : `${up} ${pluralForm(up, "is", "are")} left`;
   const why = `${left}, and ${needed} ${pluralForm(needed, "is", "are")} needed: more than half of ${servers}.`;

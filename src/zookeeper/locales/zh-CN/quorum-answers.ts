@@ -2,7 +2,7 @@ import type { QuorumAnswerMessages, QuorumCounts } from "../en/quorum-answers.ts
 
 /** The quorum answers, in simplified Chinese. */
 export const zhCN: QuorumAnswerMessages = {
-  told(counts) {
+  describe(counts) {
     const { servers, needed, mayFail, failed, isSought } = counts;
     if (failed !== undefined) return afterFailures(counts, failed);
     if (isSought) {

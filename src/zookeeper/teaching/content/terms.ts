@@ -361,21 +361,21 @@ export function extractCandidateNames(phrase: string): string[] {
   const parts = phrase.replaceAll("#", ".").split(/[(),/|，、（）]+/);
   const names = parts.flatMap((part) => {
     const identifiers = part.match(/[A-Za-z_][\w.]*/g) ?? [];
-    const words = runsIn(part.trim().split(/\s+/)).map((run) => run.join(" "));
+    const words = adjacentRuns(part.trim().split(/\s+/)).map((run) => run.join(" "));
     return [part, ...words, ...identifiers, ...identifiers.flatMap((name) => name.split(".").reverse())];
   });
   // Chinese has no spaces between words, so try every run of characters.
-  const chinese = (phrase.match(/\p{Script=Han}+/gu) ?? []).flatMap((text) => runsIn([...text]));
+  const chinese = (phrase.match(/\p{Script=Han}+/gu) ?? []).flatMap((text) => adjacentRuns([...text]));
   const all = [phrase, ...names, ...chinese.map((run) => run.join(""))];
   return [...new Set(all.map((name) => name.trim()))].filter((name) => name !== "");
 }
 
 /** The maximum length of a term's name, in words or Chinese characters. */
-const longestName = 8;
+const maxNameLength = 8;
 
 /** Returns every run of two or more adjacent items, longest first, up to the maximum length of a name. */
-function runsIn(all: readonly string[]): string[][] {
-  const longest = Math.min(all.length, longestName);
+function adjacentRuns(all: readonly string[]): string[][] {
+  const longest = Math.min(all.length, maxNameLength);
   return Array.from({ length: Math.max(0, longest - 1) }, (_, shorter) => longest - shorter).flatMap((length) =>
     Array.from({ length: all.length - length + 1 }, (_, at) => all.slice(at, at + length)),
   );

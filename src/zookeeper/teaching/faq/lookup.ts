@@ -25,10 +25,10 @@ import { parseQuorumQuestion } from "./quorum-questions.ts";
 import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
 
 /** Matches the number or heading mark in front of a question that was copied from a list. */
-const numbered = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
+const listNumber = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
 
 /** Matches text that looks like code: a call or a class member. */
-const code = /\w[(.#]\w|\w\(\)/;
+const looksLikeCode = /\w[(.#]\w|\w\(\)/;
 
 /** Building a dictionary takes longer than answering a question, so each one is kept. */
 const dictionaries = new Map<Language, Dictionary>();
@@ -41,32 +41,32 @@ const dictionaries = new Map<Language, Dictionary>();
 export function lookUpPage(phrase: string, language: Language): FaqPage {
   const own = buildPageForNames([phrase], language);
   if (own) return own;
-  const { called, found } = namesOfAll(language);
-  const question = phrase.replace(numbered, "");
+  const { called, found } = listAllNames(language);
+  const question = phrase.replace(listNumber, "");
   const systems = findOtherSystems(question);
-  const dictionary = dictionaries.get(language) ?? buildDictionary([...called, ...askingWords()], found);
+  const dictionary = dictionaries.get(language) ?? buildDictionary([...called, ...listQuestionWords()], found);
   dictionaries.set(language, dictionary);
   const words = tokenize(question, dictionary);
   if (systems.length > 0) {
-    const about = answerSystemQuestion(systems, question, [...called, ...found], [...called, ...askingWords()]);
+    const about = answerSystemQuestion(systems, question, [...called, ...found], [...called, ...listQuestionWords()]);
     const page = about && buildPageForEntry(about, language);
     if (page) return page;
     const nearest = buildPageForEntry({ terms: systems.flatMap(({ elects }) => elects) }, language);
     if (nearest && !isAboutUncoveredSystem(question)) return markAsClosestMatch(nearest, language);
   }
-  const page = pageAnswering(question, words, language) ?? pageWithin(phrase, words, language);
+  const page = findAnswerPage(question, words, language) ?? findPageForNameIn(phrase, words, language);
   if (page) return page;
   const nearest = isAboutUncoveredSystem(question) ? undefined : findClosestFaqEntry(words);
   const near = nearest && buildPageForEntry(nearest, language);
   if (near) return markAsClosestMatch(near, language);
   const known = [...new Set([...called, ...found].map(([name]) => name))];
-  throw new InputError([{ fault: unknownFault(phrase, words, known, language) }]);
+  throw new InputError([{ fault: buildUnknownTermError(phrase, words, known, language) }]);
 }
 
 /**
  * Returns the page that answers the whole question, preceded by quorum arithmetic if the question has server counts.
  */
-function pageAnswering(question: string, words: readonly Token[], language: Language): FaqPage | undefined {
+function findAnswerPage(question: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const card = findFaqEntry(words);
   const counts = isAboutUncoveredSystem(question) ? [] : parseQuorumQuestion(question);
   const counting = counts.length > 0 ? findQuorumFaqEntry(card, counts, words) : undefined;
@@ -75,14 +75,14 @@ function pageAnswering(question: string, words: readonly Token[], language: Lang
 }
 
 /** Lists the names (`called`) and search keywords (`found`) of all rules, terms and Java members, each with its id. */
-function namesOfAll(language: Language) {
+function listAllNames(language: Language) {
   const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
   const walked = sourceTourNames.map((name) => [memberOf(name), name] as const);
   return { called: [...rules.called, ...terms.called], found: [...rules.found, ...terms.found, ...walked] };
 }
 
 /** Lists the question vocabulary of all languages as pairs of word and meaning. */
-function askingWords() {
+function listQuestionWords() {
   return languages.flatMap((language) =>
     Object.entries(faqMessagesOf(language)).flatMap(([meaning, words]) =>
       words.split(/[,，、]/).map((word) => [word, meaning] as const),
@@ -94,40 +94,40 @@ function askingWords() {
  * Returns the page for the first known name inside a phrase. Applies only if the phrase looks like code, or if it has
  * neither question words nor unknown words.
  */
-function pageWithin(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
+function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const isQuestion = words.some(({ means }) => [...means].some((one) => Object.hasOwn(en, one)));
   const isKnown = words.every(({ means }) => means.size > 0);
-  if ((isQuestion || !isKnown) && !code.test(phrase)) return undefined;
+  if ((isQuestion || !isKnown) && !looksLikeCode.test(phrase)) return undefined;
   return extractCandidateNames(phrase)
     .map((name) => buildPageForNames([name], language))
     .find((page) => page !== undefined);
 }
 
 /** Builds the error for an unknown phrase, with the most similar known names as suggestions. */
-function unknownFault(
+function buildUnknownTermError(
   phrase: string,
   words: readonly Token[],
   known: readonly string[],
   language: Language,
 ): ErrorCode {
   const subjects = findSubjectTerms(words).map(({ text }) => text);
-  if (subjects.length > 0) return nearFault(phrase, subjects);
+  if (subjects.length > 0) return buildSuggestionError(phrase, subjects);
   const fault = unknownNameErrorCode("term", phrase, known);
   if (fault[0] !== "unknownOf") return fault;
-  const alike = sharingWords(phrase, known);
-  if (alike.length > 0) return nearFault(phrase, alike);
+  const alike = findNamesSharingWords(phrase, known);
+  if (alike.length > 0) return buildSuggestionError(phrase, alike);
   // There are too many names to print them all, so list only the main name of each term.
   const { rules, epochs } = buildRulesData(rulesMessagesOf(language));
   const terms = listGlossaryEntries(glossaryMessagesOf(language), [...rules, ...epochs]).map(({ term }) => term);
   return ["unknownOf", fault[1], fault[2], ["epoch", ...terms]];
 }
 
-function nearFault(phrase: string, names: readonly string[]): ErrorCode {
+function buildSuggestionError(phrase: string, names: readonly string[]): ErrorCode {
   return ["unknownNear", "term", quote(phrase), [...new Set(names)].slice(0, 3)];
 }
 
 /** Returns the known names that contain a word of the phrase. */
-function sharingWords(phrase: string, known: readonly string[]): readonly string[] {
+function findNamesSharingWords(phrase: string, known: readonly string[]): readonly string[] {
   const words = extractCandidateNames(phrase).filter((word) => word.length >= (/\p{Script=Han}/u.test(word) ? 2 : 5));
   return words.flatMap((word) => known.filter((name) => name.includes(word)));
 }

@@ -9,15 +9,15 @@ type Aspect = keyof FaqMessages;
 type Meaning = Aspect | TermId | "epoch";
 
 /** Meanings that may appear in any question without affecting which entry matches. */
-const anywhere: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
+const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
 
 /** Meanings that may appear in a question that only asks for a definition. */
-const meaning: readonly Aspect[] = ["filler", "how", "what", "needs", "and", "acts", "purpose", "differ"];
+const definitionMeanings: readonly Aspect[] = ["filler", "how", "what", "needs", "and", "acts", "purpose", "differ"];
 /**
  * Terms that appear in almost every question, so they say little about its subject. The least specific group comes
  * first.
  */
-const general: readonly (readonly string[])[] = [
+const generalTerms: readonly (readonly string[])[] = [
   ["server", "ensemble"],
   ["leader", "follower", "election", "vote", "Zab"],
   ["state", "role"],
@@ -27,7 +27,7 @@ const general: readonly (readonly string[])[] = [
 type Parts = readonly (readonly string[])[];
 
 /** Returns the entry with the longest pattern that matches the words and is accepted by `fits`. */
-function bestOf(
+function findBestEntry(
   words: readonly Token[],
   fits: (parts: Parts, besides: readonly string[]) => boolean,
 ): FaqEntry | undefined {
@@ -45,15 +45,15 @@ function bestOf(
 /** Returns the FAQ entry that covers every word of the question, or undefined if there is none. */
 export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (words.some(({ means }) => means.size === 0)) return undefined;
-  const best = bestOf(words, (parts, besides) =>
-    words.every((word) => canMean(word, [...parts.flat(), ...besides, ...anywhere])),
+  const best = findBestEntry(words, (parts, besides) =>
+    words.every((word) => canMean(word, [...parts.flat(), ...besides, ...neutralMeanings])),
   );
-  return best ?? definition(words);
+  return best ?? findDefinitionEntry(words);
 }
 
 /** The ids of the entries that may be printed below a computed quorum answer. */
-const aboutCounts: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
-const asksForCounts: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
+const quorumEntryIds: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
+const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
 
 /**
  * Returns the entry to print below a computed quorum answer, or undefined if the question is not about quorum sizes.
@@ -66,8 +66,8 @@ export function findQuorumFaqEntry(
   words: readonly Token[],
 ): FaqEntry | undefined {
   const id = card && ("question" in card ? card.question : "myth" in card ? card.myth : "");
-  const isAsked = words.some((word) => canMean(word, asksForCounts)) && !words.some((word) => canMean(word, ["who"]));
-  if (card ? !aboutCounts.includes(id ?? "") : !isAsked) return undefined;
+  const isAsked = words.some((word) => canMean(word, quorumMeanings)) && !words.some((word) => canMean(word, ["who"]));
+  if (card ? !quorumEntryIds.includes(id ?? "") : !isAsked) return undefined;
   if (counts.every(({ servers }) => servers <= 2)) return { myth: "two-at-least" };
   return card && id !== "two-at-least" ? card : { question: "service" };
 }
@@ -77,23 +77,25 @@ export function findQuorumFaqEntry(
  * question names. Returns undefined if the phrase is not a question or names no term.
  */
 export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefined {
-  if (!words.some((word) => canMean(word, asking))) return undefined;
-  const best = bestOf(words, (parts) => parts.length > 1 || isTelling(parts));
+  if (!words.some((word) => canMean(word, questionMeanings))) return undefined;
+  const best = findBestEntry(words, (parts) => parts.length > 1 || isSpecific(parts));
   const terms = [...new Set(findSubjectTerms(words).flatMap(({ means }) => termsAmong(means)))];
-  return best ?? (terms.length > 0 ? { terms: terms.slice(0, mostTerms) } : undefined);
+  return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
 }
 
 /** Meanings that are specific enough to identify the subject of a question by themselves. */
-const telling = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(" ");
+const specificMeanings = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(
+  " ",
+);
 
-function isTelling(parts: Parts): boolean {
-  return parts.flat().every((part) => telling.includes(part));
+function isSpecific(parts: Parts): boolean {
+  return parts.flat().every((part) => specificMeanings.includes(part));
 }
 
 /** The maximum number of terms shown as the closest match. A longer list would not help the reader. */
-const mostTerms = 3;
+const maxTerms = 3;
 /** Meanings that mark a phrase as a question. */
-const asking: readonly Aspect[] = [
+const questionMeanings: readonly Aspect[] = [
   "why",
   "what",
   "how",
@@ -107,9 +109,10 @@ const asking: readonly Aspect[] = [
 ];
 
 /** Returns the glossary terms to show if the question only asks for their definitions. */
-function definition(words: readonly Token[]): FaqEntry | undefined {
+function findDefinitionEntry(words: readonly Token[]): FaqEntry | undefined {
   const subjects = findSubjectTerms(words);
-  const isAsked = (word: Token) => subjects.includes(word) || canMean(word, [...meaning, ...general.flat()]);
+  const isAsked = (word: Token) =>
+    subjects.includes(word) || canMean(word, [...definitionMeanings, ...generalTerms.flat()]);
   const terms = [...new Set(subjects.map(({ means }) => termsAmong(means).join(" ")))];
   if (terms.length === 0 || (terms.length > 1 && !isList(words)) || !words.every(isAsked)) return undefined;
   return { terms: [...new Set(terms.flatMap((one) => one.split(" ")))] };
@@ -122,8 +125,8 @@ function definition(words: readonly Token[]): FaqEntry | undefined {
 export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
   const named = words.filter(({ means }) => termsAmong(means).length > 0);
   const tests = [
-    (word: Token) => !canMean(word, meaning),
-    ...(isList(words) ? general.slice(0, 1) : general).map(
+    (word: Token) => !canMean(word, definitionMeanings),
+    ...(isList(words) ? generalTerms.slice(0, 1) : generalTerms).map(
       (ids) => (word: Token) => !termsAmong(word.means).every((id) => ids.includes(id)),
     ),
   ];

@@ -54,19 +54,19 @@ const systems: readonly OtherSystem[] = [
  * Meanings that a system's glossary terms cover. Questions about anything else, such as duration or data loss, get no
  * exact answer.
  */
-const answered: readonly (keyof FaqMessages | TermId)[] = [
+const coveredMeanings: readonly (keyof FaqMessages | TermId)[] = [
   ...(["filler", "what", "how", "why", "when", "who", "differ", "and", "purpose", "needs", "acts"] as const),
   ...(["elects", "joins", "fails", "handles", "prevents"] as const),
   ...(["election", "server", "ensemble", "leader", "follower", "role", "vote", "majority", "split-brain"] as const),
 ];
 
 /** Matches systems that the glossary does not cover. An answer about ZooKeeper would be wrong for them. */
-const untold =
+const uncoveredSystems =
   /\b(?:redis|sentinel|nacos|eureka|hbase|hadoop|hdfs|namenode|yarn|spark|flink|storm|solr|mongo(?:db)?|mysql|mariadb|galera|postgres(?:ql)?|patroni|cassandra|rocketmq|rabbitmq|activemq|pulsar|nats|dubbo|kubernetes|k8s|vault|nomad|cockroach(?:db)?|tidb|tikv|clickhouse|doris|chubby|ceph|akka|hazelcast|ignite|bookkeeper)\b/i;
 
 /** Checks whether a phrase names a system that the glossary does not cover. */
 export function isAboutUncoveredSystem(phrase: string): boolean {
-  return untold.test(phrase);
+  return uncoveredSystems.test(phrase);
 }
 
 /** Checks whether the whole string is the name of another system, such as "kafka". */
@@ -104,7 +104,7 @@ export function answerSystemQuestion(
   const means = (ids: readonly string[]) => words.filter((word) => ids.some((id) => word.means.has(id)));
   const ids = Object.keys(terms);
   const versions = words.filter(({ text }) => /^\d/.test(text));
-  if (new Set([...means([...answered, ...ids, "Zab"]), ...versions]).size < words.length) return undefined;
+  if (new Set([...means([...coveredMeanings, ...ids, "Zab"]), ...versions]).size < words.length) return undefined;
   const named = ids.filter((id) => means([id]).length > 0);
   const isCompared = means(["Zab"]).length > 0 && means(["differ", "and"]).length > 0;
   const question = isCompared ? asked.find(({ differs }) => differs !== undefined)?.differs : undefined;

@@ -48,7 +48,7 @@ export function buildPageForNames(names: readonly string[], language: Language):
   const place = ids.length === 0 ? findTourStop(name) : undefined;
   if (entries.length === 0 && !place && Object.values(about).every((found) => found.length === 0)) return undefined;
   const myths = ids.length === 1 ? listMyths(mythMessagesOf(language), ids[0]) : [];
-  return pageWith({ about, entries, place, myths }, language);
+  return buildPage({ about, entries, place, myths }, language);
 }
 
 /** Builds the page for an FAQ entry, including related content. */
@@ -56,19 +56,19 @@ export function buildPageForEntry(card: FaqEntry, language: Language): FaqPage |
   if ("terms" in card) {
     const page = buildPageForNames(card.terms, language);
     const first = card.question && buildPageForEntry({ question: card.question }, language);
-    return page && first ? joined(first, page) : page;
+    return page && first ? joinPages(first, page) : page;
   }
   if ("myth" in card) {
     const myths = listMyths(mythMessagesOf(language)).filter(({ id }) => id === card.myth);
-    return pageWith({ about: findRulesForTerm(rulesMessagesOf(language)), entries: [], myths }, language);
+    return buildPage({ about: findRulesForTerm(rulesMessagesOf(language)), entries: [], myths }, language);
   }
   const id = "question" in card ? card.question : card.misunderstanding;
   const found = findRulesForTerm(rulesMessagesOf(language), id);
   const questions = found.questions.filter((one) => one.id === id);
-  return pageWith({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);
+  return buildPage({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);
 }
 
-function joined(first: FaqPage, { blocks, data }: FaqPage): FaqPage {
+function joinPages(first: FaqPage, { blocks, data }: FaqPage): FaqPage {
   const questions = [...first.data.questions, ...data.questions.filter(({ id }) => id !== first.data.questions[0]?.id)];
   return { blocks: [...first.blocks, ...blocks], data: { ...data, questions } };
 }
@@ -79,8 +79,8 @@ export function prependQuorumAnswers(
   { blocks, data }: FaqPage,
   language: Language,
 ): FaqPage {
-  const { told } = quorumAnswerMessagesOf(language);
-  const counted = counts.map((one): Counted => ({ ...one, ...told(one), ...commandFor(one) }));
+  const { describe } = quorumAnswerMessagesOf(language);
+  const counted = counts.map((one): Counted => ({ ...one, ...describe(one), ...commandFor(one) }));
   return {
     blocks: [
       ...counted.flatMap(({ answer, why, command }): Block[] => [
@@ -94,11 +94,11 @@ export function prependQuorumAnswers(
 }
 
 /** The largest ensemble for which a command is suggested. Longer lists of sids are hard to read. */
-const mostShown = 15;
+const maxServersInCommand = 15;
 
 /** Builds a `simulate` command in which the servers with the highest ids fail, including the leader. */
 function commandFor({ servers, mayFail, failed = mayFail }: QuorumCounts): Pick<Counted, "command"> {
-  if (servers > mostShown) return {};
+  if (servers > maxServersInCommand) return {};
   const last = Array.from({ length: failed }, (_, at) => servers - failed + 1 + at);
   const failing = failed > 0 ? ` --leader ${servers} --fail ${last.join()}` : "";
   return { command: `zk-elect simulate --servers ${servers}${failing}` };
@@ -118,7 +118,7 @@ interface Found {
   readonly myths: readonly MythEntry[];
 }
 
-function pageWith({ about, entries, place, myths }: Found, language: Language): FaqPage {
+function buildPage({ about, entries, place, myths }: Found, language: Language): FaqPage {
   const rules = rulesMessagesOf(language);
   // Leave out rules that a glossary entry already shows.
   const rest = { ...about, rules: about.rules.filter((rule) => !entries.some(({ id }) => id === rule.id)) };

@@ -24,7 +24,9 @@ const numerals: readonly (readonly string[])[] = [
 const measure = String.raw`\s*(?:台|臺|个|個)?(?:的)?`;
 const noun = `(?:[- ]*(?:zookeeper|zk|voting|more|other|of them|of the))?[- ]*(?:servers?|nodes?|machines?|members?|instances?|hosts?|peers?|voters?|服务器|伺服器|节点|節點|机器|機器|实例|執行個體)`;
 /** Matches the text after a number that counts servers, as in "5 servers", "5-node" or 「5 台」. */
-const counted = new RegExp(String.raw`^(?:\s*(?:or|and|vs|和|或|还是|還是)\s*\d+)?(?:${measure}${noun}|\s*[台臺])`);
+const afterServerCount = new RegExp(
+  String.raw`^(?:\s*(?:or|and|vs|和|或|还是|還是)\s*\d+)?(?:${measure}${noun}|\s*[台臺])`,
+);
 const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
 /** Matches a word for failing, unless the count of failed servers follows it, as in 「3 台挂了 2 台」. */
 const failure =
@@ -33,55 +35,56 @@ const failure =
 /**
  * Matches the text after a number that counts failed servers. It does not match "3 is down", where 3 is a server id.
  */
-const fails = new RegExp(
+const afterFailedCount = new RegExp(
   String.raw`^${outOf}(?:(?:${measure}${noun}|\s*[台臺])\s*(?:is|are|has|have|were|go|goes|both|all|都|同时|同時|已经|已經)?\s*${failure}` +
     String.raw`|\s+(?:(?:are|have|go|both|all)\s+(?:down|failed|crashed|dead|offline|lost)|(?:fail|crash|die|failed|crashed|died|down|failures|crashes)\b|failure\b))`,
 );
 /** Matches the text before a number that counts failed servers, such as "tolerate". */
-const failing =
+const beforeFailedCount =
   /(?:\b(?:los(?:e|es|ing|t)|loss of|tolerat(?:e|es|ing)|surviv(?:e|es|ing)|withstand|handle|kill|stop|without)(?: up to| the (?:loss|failure|crash) of| any)?|(?:容忍|容许|容許|允许|允許|承受|宕|挂|掛|坏|壞|故障|停|死|失去)(?:机|機|掉|了|其中|任意)*)\s*$/;
 const isLatin = /[a-z]\s*$/;
 const left = new RegExp(
   String.raw`^${outOf}${measure}(?:${noun})?\s*(?:is|are|还|還)?\s*(?:still )?(?:left|alive|up\b|running|remain|online|available|healthy|存活|在线|在線|活着|正常)`,
 );
-const leaving = /(?:剩|剩下|剩余|剩餘|还有|還有)\s*$/;
+const beforeRemainingCount = /(?:剩|剩下|剩余|剩餘|还有|還有)\s*$/;
 /** Matches the text before the total number of servers, as in "of 7" or "a cluster of 5". */
-const ofAll =
+const beforeTotal =
   /(?:\b(?:of|than)(?: (?:a|the|my|our|all))?|(?:节点|節點|服务器|伺服器|机器|機器)?(?:数|數|数量|數量)[是为為]?)\s*$/;
 /** Matches the text before a number that is not a count: a server id, or part of a name, version or formula. */
-const named = /(?:[\w.:=+*/-]|第|每|(?:server|node|machine|id|port|version|服务器|伺服器|节点|節點|编号|編號)\s*)$/;
+const beforeNonCount =
+  /(?:[\w.:=+*/-]|第|每|(?:server|node|machine|id|port|version|服务器|伺服器|节点|節點|编号|編號)\s*)$/;
 /** Matches the text after a number that is part of a version, formula or address. */
-const goesOn = /^(?:[a-z+*/]|[.:]\d)/;
+const afterNonCount = /^(?:[a-z+*/]|[.:]\d)/;
 
 /** Matches observers, weights, groups and data centres. With these, a server count does not determine the quorum. */
 const isUneven = /observer|观察者|觀察者|weight|权重|權重|group|分组|分組|data ?cent|机房|機房/;
 const asksHowMany = /how many|number of|needed|need|require|minimum|size|几|幾|多少|需要|至少/;
 
 /** The largest number that is accepted as a server count. */
-const most = 1000;
+const maxServerCount = 1000;
 
 /**
  * Returns the quorum arithmetic for each ensemble size in a question. The list is empty if the question has no server
  * counts.
  */
 export function parseQuorumQuestion(question: string): readonly QuorumCounts[] {
-  const text = inDigits(question.toLowerCase());
+  const text = replaceNumberWords(question.toLowerCase());
   if (isUneven.test(text)) return [];
   const found = { all: new Set<number>(), failed: new Set<number>(), left: new Set<number>() };
   for (const { 0: digits, index } of text.matchAll(/\d+/g)) {
     const kind = kindOf(text.slice(0, index), text.slice(index + digits.length));
-    if (kind && Number(digits) <= most) found[kind].add(Number(digits));
+    if (kind && Number(digits) <= maxServerCount) found[kind].add(Number(digits));
   }
   return [...countsOf(found, asksHowMany.test(text))];
 }
 
 function kindOf(before: string, after: string): "all" | "failed" | "left" | undefined {
-  if (named.test(before) || goesOn.test(after)) return undefined;
-  if (failing.test(before) && (isLatin.test(before) || counted.test(after))) return "failed";
-  if (ofAll.test(before)) return "all";
-  if (fails.test(after)) return "failed";
-  if (leaving.test(before) || left.test(after)) return "left";
-  return counted.test(after) ? "all" : undefined;
+  if (beforeNonCount.test(before) || afterNonCount.test(after)) return undefined;
+  if (beforeFailedCount.test(before) && (isLatin.test(before) || afterServerCount.test(after))) return "failed";
+  if (beforeTotal.test(before)) return "all";
+  if (afterFailedCount.test(after)) return "failed";
+  if (beforeRemainingCount.test(before) || left.test(after)) return "left";
+  return afterServerCount.test(after) ? "all" : undefined;
 }
 
 function* countsOf(
@@ -90,16 +93,16 @@ function* countsOf(
 ): Generator<QuorumCounts> {
   const [lost, others] = [[...failed][0], [...left][0]];
   if (all.size === 0 && lost !== undefined && isHowMany && lost > 0) {
-    yield { ...needsOf(2 * lost + 1), isSought: true };
+    yield { ...quorumCountsFor(2 * lost + 1), isSought: true };
   }
   for (const servers of [...all].filter((count) => count > 0)) {
     const gone = lost ?? (others === undefined ? undefined : servers - others);
     const isGone = all.size === 1 && gone !== undefined && gone > 0 && gone <= servers;
-    yield { ...needsOf(servers), ...(isGone && { failed: gone }) };
+    yield { ...quorumCountsFor(servers), ...(isGone && { failed: gone }) };
   }
 }
 
-function needsOf(servers: number): QuorumCounts {
+function quorumCountsFor(servers: number): QuorumCounts {
   const needed = majorityOf(servers);
   return { servers, needed, mayFail: servers - needed };
 }
@@ -107,7 +110,7 @@ function needsOf(servers: number): QuorumCounts {
 /**
  * Replaces the number words from one to eleven with digits. Chinese numerals are replaced only if they count servers.
  */
-function inDigits(text: string): string {
+function replaceNumberWords(text: string): string {
   return numerals.reduceRight((all, [english = "", ...chinese], at) => {
     const digits = String(at + 1);
     const signs = new RegExp(

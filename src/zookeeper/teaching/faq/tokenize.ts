@@ -46,7 +46,7 @@ export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
   const parts = piecesOf(`${phrase.replace(/[\s?？。.!！]+$/, "")} ?`);
   const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {
-    const { length, means } = longestAt(parts, at, dictionary);
+    const { length, means } = findLongestMatch(parts, at, dictionary);
     const [first, last] = [parts[at], parts[at + length - 1]];
     const text = phrase.slice(first?.at, last && last.at + last.text.length);
     if (first?.text !== "?") words.push({ text, means });
@@ -56,10 +56,10 @@ export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
 }
 
 /** The maximum length of a dictionary entry, in words or Chinese characters. */
-const longest = 8;
+const maxEntryLength = 8;
 
-function longestAt(parts: readonly Piece[], at: number, dictionary: Dictionary) {
-  for (let length = Math.min(longest, parts.length - at); length > 0; length--) {
+function findLongestMatch(parts: readonly Piece[], at: number, dictionary: Dictionary) {
+  for (let length = Math.min(maxEntryLength, parts.length - at); length > 0; length--) {
     const texts = parts.slice(at, at + length).map(({ text }) => text);
     const forms = new Set([texts.join(" "), texts.map(stem).join(" ")]);
     const means = new Set([...forms].flatMap((form) => [...(dictionary.get(form) ?? [])]));

@@ -86,7 +86,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The ids of the questions and misconceptions that are left off the main page, and shown only when looked up. */
-const belowTerms: readonly string[] = [
+const lookupOnlyIds: readonly string[] = [
   ...["winner", "when", "duration", "why-leader", "epoch-use", "first-start", "epoch-change", "tie", "during"],
   ...["noticed", "for-clients", "consistency", "zab-raft", "zab-paxos"],
   ...["older", "choose", "who-leads", "requests", "more-servers", "two-sites", "grow", "uneven", "same-id"],
@@ -154,10 +154,12 @@ export function renderRulesPage(texts: RulesMessages): Block[] {
     { kind: "title", text: texts.title },
     ...texts.first.map((text): Block => ({ kind: "entry", text })),
     { kind: "heading", text: texts.asked, note: texts.notTrue.note },
-    ...questions.filter(({ id }) => !belowTerms.includes(id)).flatMap(questionBlocks),
+    ...questions.filter(({ id }) => !lookupOnlyIds.includes(id)).flatMap(questionBlocks),
     ...epochBlocks(texts),
     { kind: "heading", text: texts.notTrue.title, note: "zk-elect rules --myths" },
-    ...misunderstandings.filter(({ id }) => !belowTerms.includes(id)).flatMap((one) => wrongBlocks(one, texts)),
+    ...misunderstandings
+      .filter(({ id }) => !lookupOnlyIds.includes(id))
+      .flatMap((one) => misconceptionBlocks(one, texts)),
     { kind: "heading", text: texts.more, note: "zk-elect rules epoch" },
   ];
 }
@@ -193,7 +195,7 @@ export function renderTermRules(
     ...rules.map(({ term: label, text }): Block => ({ kind: "entry", label, text })),
     ...(epochs.length > 0 ? epochBlocks(texts) : []),
     ...(misunderstandings.length > 0 ? [{ kind: "heading", text: texts.notTrue.title } as const] : []),
-    ...misunderstandings.flatMap((one) => wrongBlocks(one, texts)),
+    ...misunderstandings.flatMap((one) => misconceptionBlocks(one, texts)),
   ];
 }
 
@@ -221,7 +223,7 @@ function questionBlocks({ question, answer, command }: Question): Block[] {
   ];
 }
 
-function wrongBlocks({ claim, truth, command }: Misunderstanding, { quoted }: RulesMessages): Block[] {
+function misconceptionBlocks({ claim, truth, command }: Misunderstanding, { quoted }: RulesMessages): Block[] {
   return [
     { kind: "subheading", text: quoted(claim), note: command },
     { kind: "line", text: truth },

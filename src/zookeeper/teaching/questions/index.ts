@@ -52,22 +52,22 @@ export function selectQuestions(
   const left = new Set(questions);
   const chosen: Question[] = [];
   while (chosen.length < most && left.size > 0) {
-    const next = [...left].reduce((best, one) => (worthOf(one, asked) > worthOf(best, asked) ? one : best));
+    const next = [...left].reduce((best, one) => (scoreQuestion(one, asked) > scoreQuestion(best, asked) ? one : best));
     left.delete(next);
     // Skip a question that only repeats an earlier one for another server.
-    if (chosen.some((other) => kindOf(other) === kindOf(next))) continue;
+    if (chosen.some((other) => signatureOf(other) === signatureOf(next))) continue;
     for (const key of keysOf(next)) asked.set(key, (asked.get(key) ?? 0) + 1);
     chosen.push(next);
   }
   return questions.filter((question) => chosen.includes(question));
 }
 
-function kindOf({ kind, choices }: Question): string {
+function signatureOf({ kind, choices }: Question): string {
   return [kind, ...choices.map(({ mistake }) => mistake ?? "")].sort().join();
 }
 
 function keysOf(question: Question): string[] {
-  return [question.kind, ...question.choices.flatMap(({ mistake }) => mistake ?? []), kindOf(question)];
+  return [question.kind, ...question.choices.flatMap(({ mistake }) => mistake ?? []), signatureOf(question)];
 }
 
 /** The priority of each kind of question. Kinds with higher weights are selected first. */
@@ -75,7 +75,7 @@ const weights: Record<Question["kind"], number> = {
   ...{ vote: 6, leader: 5, "last-write": 4, decision: 4, needed: 3, data: 3, epoch: 2, clock: 2 },
 };
 
-function worthOf(question: Question, asked: ReadonlyMap<string, number>): number {
+function scoreQuestion(question: Question, asked: ReadonlyMap<string, number>): number {
   const isNew = (key: string) => 1 / (1 + (asked.get(key) ?? 0));
   const mistakes = question.choices.flatMap(({ mistake }) => mistake ?? []);
   return weights[question.kind] * isNew(question.kind) + mistakes.reduce((sum, mistake) => sum + isNew(mistake), 0);

@@ -36,7 +36,7 @@ export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQu
       if (event.type !== "vote" || event.by !== "initial" || event.vote.leader === null) continue;
       own.set(event.sid, { vote: event.vote, electionEpoch: event.electionEpoch });
     }
-    const before = opening(segment);
+    const before = findFirstExchange(segment);
     const settled = segment.settled;
     if (before === undefined || !settled || settled.event.repeats !== undefined) return [];
     const candidates = [...own].flatMap(([sid, vote]) => {
@@ -45,7 +45,10 @@ export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQu
     });
     const asked = { before, lines: [settled.line] };
     const leads = view.leadersAt(before)[0]?.sid;
-    return [...neededIn(view, segment, before), ...leaderIn(view, settled, { ...asked, leads }, candidates, decided)];
+    return [
+      ...buildNeededQuestion(view, segment, before),
+      ...buildLeaderQuestion(view, settled, { ...asked, leads }, candidates, decided),
+    ];
   });
 }
 
@@ -53,7 +56,7 @@ export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQu
  * Returns the index of the first event in an election that depends on another server. The events before it can be shown
  * without revealing the answer.
  */
-function opening({ events, from }: ZooKeeperSegment): number | undefined {
+function findFirstExchange({ events, from }: ZooKeeperSegment): number | undefined {
   const isOwn = (event: TraceEvent) => {
     if (event.type === "receive") return event.from === event.sid;
     if (event.type === "vote") return event.by === "initial";
@@ -69,7 +72,7 @@ function opening({ events, from }: ZooKeeperSegment): number | undefined {
 
 const bySidOrNobody = (a: number | null, b: number | null) => (a ?? Infinity) - (b ?? Infinity) || (a === b ? 0 : 1);
 
-function leaderIn(
+function buildLeaderQuestion(
   view: ZooKeeperView,
   settled: Occurrence<SettledEvent>,
   asked: Pick<LeaderQuestion, "before" | "lines" | "leads">,
@@ -118,7 +121,7 @@ function leaderIn(
 }
 
 /** Builds the question of how many votes are needed. It is asked only if some voters are down. */
-function neededIn(view: ZooKeeperView, segment: ZooKeeperSegment, before: number): NeededQuestion[] {
+function buildNeededQuestion(view: ZooKeeperView, segment: ZooKeeperSegment, before: number): NeededQuestion[] {
   const { cluster } = view.trace.header;
   const { unit, need, of } = supportOf(cluster, []);
   const tally = view.ofType("tally", segment)[0];

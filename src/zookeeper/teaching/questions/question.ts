@@ -170,7 +170,7 @@ export function buildChoices<Value>(
     if (value === undefined || choices.some((choice) => order(choice.value, value) === 0)) continue;
     choices.push({ value, mistake });
   }
-  return choices.length < 2 ? undefined : choices.slice(0, mostChoices).sort((a, b) => order(a.value, b.value));
+  return choices.length < 2 ? undefined : choices.slice(0, maxChoices).sort((a, b) => order(a.value, b.value));
 }
 
-const mostChoices = 4;
+const maxChoices = 4;

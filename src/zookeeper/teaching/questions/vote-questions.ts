@@ -5,7 +5,7 @@ import { buildChoices, type IncomingVote, type VoteQuestion } from "./question.t
 import { mistakenVotes } from "./vote-rules.ts";
 
 /** The maximum number of received votes in one question. */
-const mostHeard = 3;
+const maxReceivedVotes = 3;
 
 /** Tracks one server's vote and collects the votes that it receives, in order to build a question from them. */
 class Listener {
@@ -53,7 +53,8 @@ class Listener {
    * already.
    */
   hears({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
-    if (!this.#since || this.#heard.length === mostHeard || this.#heard.some((one) => one.from === from)) return false;
+    if (!this.#since || this.#heard.length === maxReceivedVotes || this.#heard.some((one) => one.from === from))
+      return false;
     this.#heard.push({ from, vote, electionEpoch, index });
     return true;
   }

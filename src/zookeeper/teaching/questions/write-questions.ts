@@ -11,10 +11,10 @@ import {
   type Mistake,
 } from "./question.ts";
 
-const fates: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
+const outcomeOrder: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
 
 /** For each sync reason: the right outcome, and the wrong outcomes with the mistakes that lead to them. */
-const asked: Partial<
+const outcomesByReason: Partial<
   Record<SyncReason, readonly [LearnerDataOutcome, readonly (readonly [Mistake, LearnerDataOutcome])[]]>
 > = {
   behind: [
@@ -52,12 +52,12 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
   return view.ofType("phase").flatMap(({ event, index, line }) => {
     const { sid, phase, detail } = event;
     const { leader, why, from } = detail;
-    const [right, wrong] = (phase === "synchronization" && why && asked[why]) || [];
+    const [right, wrong] = (phase === "synchronization" && why && outcomesByReason[why]) || [];
     const leaderZxid = writes.of(leader, index)?.zxid;
     // Truncated writes can remain in the data tree (ZOOKEEPER-1549). The quiz does not ask about that case.
     if (right === "drops" && !detail.discarded?.length) return [];
     if (!right || !wrong || from === undefined || leaderZxid === undefined || from === leaderZxid) return [];
-    const order = (a: LearnerDataOutcome, b: LearnerDataOutcome) => fates.indexOf(a) - fates.indexOf(b);
+    const order = (a: LearnerDataOutcome, b: LearnerDataOutcome) => outcomeOrder.indexOf(a) - outcomeOrder.indexOf(b);
     const choices = buildChoices(right, wrong, order);
     if (!choices) return [];
     return [{ kind: "data", sid, leader, zxid: from, leaderZxid, choices, before: index, lines: [line] }];

@@ -15,7 +15,7 @@ import type { Question } from "../questions/question.ts";
 /**
  * If a board has more rows than this, only its last step is shown, so that the question and the board fit one screen.
  */
-const mostRows = 8;
+const maxRows = 8;
 
 /** Chooses one notation for the votes and zxids in all questions about an election. */
 export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): BoardNotation {
@@ -46,8 +46,8 @@ export function renderBoardBefore(view: ZooKeeperView, index: number, context: B
   const isShown = ({ cause }: Frame) => cause.kind !== "nobody";
   const all = chapters.map((chapter) => ({ ...chapter, frames: chapter.frames.filter(isShown) }));
   const rows = all.reduce((sum, { frames }) => sum + frames.length, 0);
-  const shown = rows <= mostRows ? all : selectStep(all.at(-1)?.segment.number ?? 0, all);
-  const frames = splitFirstRounds(shown, mostRows);
+  const shown = rows <= maxRows ? all : selectStep(all.at(-1)?.segment.number ?? 0, all);
+  const frames = splitFirstRounds(shown, maxRows);
   if (frames.length === 0) return [];
   const { words } = context;
   const legend = words.sentences(

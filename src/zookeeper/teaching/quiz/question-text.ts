@@ -44,7 +44,7 @@ interface Words {
 
 const keys = ["a", "b", "c", "d"];
 /** The maximum number of servers for which the board can show votes with their epochs. */
-const widestWithEpochs = 4;
+const maxServersWithEpochs = 4;
 
 export function renderQuestionTexts(
   view: ZooKeeperView,
@@ -53,7 +53,7 @@ export function renderQuestionTexts(
 ): RenderedQuestion[] {
   const notation = chooseQuizNotation(view, questions);
   return questions.map((asked) => {
-    const question = turned(asked);
+    const question = rotateChoices(asked);
     const texts = textsOf(question, view, notation, words.quiz);
     const right = question.choices.findIndex(({ mistake }) => mistake === undefined);
     const why = (mistake: Mistake, at: number) =>
@@ -75,7 +75,7 @@ export function renderQuestionTexts(
 }
 
 /** Rotates the choices, because in sorted order the right one would often be in the middle. */
-function turned<Q extends Question>(question: Q): Q {
+function rotateChoices<Q extends Question>(question: Q): Q {
   const { choices, before } = question;
   const first = before % choices.length;
   return { ...question, choices: [...choices.slice(first), ...choices.slice(0, first)] };
@@ -99,12 +99,12 @@ function textsOf(question: Question, view: ZooKeeperView, notation: BoardNotatio
     case "leader": {
       const { leads, votes, choices } = question;
       // With many servers, votes with epochs are too wide for the board, so the question lists them instead.
-      const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > widestWithEpochs;
+      const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
       const told = isWide ? votes.map((vote) => formatBoardVote(vote, notation)) : [];
       return {
         text: words.leader(leads, told),
         choices: choices.map(({ value }) => (value === null ? words.nobody : `S${value}`)),
-        because: leaderBecause(question, view, notation, words),
+        because: explainLeaderAnswer(question, view, notation, words),
       };
     }
     case "needed": {
@@ -171,7 +171,7 @@ function voteTexts(question: VoteQuestion, notation: BoardNotation, words: QuizM
   const anew = newest > electionEpoch ? [words.anew(sid, newest, write(initial))] : [];
   const over = (votes: readonly Vote[]) => {
     const worse = distinct(votes).filter((vote) => isBetterVote(right, vote));
-    const texts = worse.map((vote) => ({ vote: write(vote), sign: signOf(right, vote, notation) }));
+    const texts = worse.map((vote) => ({ vote: write(vote), sign: formatComparison(right, vote, notation) }));
     return worse.length === 0 ? undefined : words.wins(anew.length > 0 ? write(right) : undefined, texts);
   };
   const wins = over([holds, ...heard.map(({ vote }) => vote)]) ?? words.older(sid);
@@ -188,7 +188,7 @@ function distinct(votes: readonly Vote[]): Vote[] {
 }
 
 /** Formats the comparison that decides between two votes, such as `zxid 8 > 7`. */
-function signOf(better: Vote, worse: Vote, notation: BoardNotation): string {
+function formatComparison(better: Vote, worse: Vote, notation: BoardNotation): string {
   const field = firstDifference(better, worse);
   if (field === "peerEpoch") return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;
   if (field === "zxid")
@@ -196,7 +196,7 @@ function signOf(better: Vote, worse: Vote, notation: BoardNotation): string {
   return `sid ${better.leader} > ${worse.leader}`;
 }
 
-function leaderBecause(
+function explainLeaderAnswer(
   { choices, leads, before, unheard }: Extract<Question, { kind: "leader" }>,
   view: ZooKeeperView,
   notation: BoardNotation,

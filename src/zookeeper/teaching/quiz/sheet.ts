@@ -20,12 +20,12 @@ export function renderQuestion({ board, text, choices }: RenderedQuestion, progr
 }
 
 /** Returns the text of the right choice without its final full stop, for use inside a sentence. */
-function rightOf({ choices, answer }: RenderedQuestion): string {
+function rightChoiceText({ choices, answer }: RenderedQuestion): string {
   return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
 }
 
 /** Returns the explanation for a chosen answer: why it is wrong, or else why the right answer is right. */
-function whyOf({ because }: RenderedQuestion, chosen: ToldChoice | undefined, { board }: Words): string[] {
+function explainChoice({ because }: RenderedQuestion, chosen: ToldChoice | undefined, { board }: Words): string[] {
   if (chosen?.why !== undefined) return [chosen.why];
   return because === undefined ? [] : [board.ends(because)];
 }
@@ -39,7 +39,7 @@ export function renderFeedback(question: RenderedQuestion, key: string | undefin
   return [
     {
       kind: "line",
-      text: words.board.sentences([say(rightOf(question)), ...whyOf(question, chosen, words)]),
+      text: words.board.sentences([say(rightChoiceText(question)), ...explainChoice(question, chosen, words)]),
     },
     ...(command === undefined ? [] : [{ kind: "line", text: words.quiz.see(command), tone: "quiet" } as const]),
   ];
@@ -74,7 +74,7 @@ export function renderQuizSheet(
       return {
         kind: "entry",
         label: `${at + 1} ${answer}`,
-        text: board.sentences([board.ends(rightOf(question)), ...why]),
+        text: board.sentences([board.ends(rightChoiceText(question)), ...why]),
       };
     }),
     ...(open ? [{ kind: "entry", text: quiz.openSmallest(open.sid, open.smallest) } as const] : []),

@@ -6,7 +6,7 @@ import { formatBoardVote } from "../common/notation.ts";
 import type { SceneContext } from "./scene.ts";
 
 /** The largest ensemble for which each server's counted votes are shown. With more servers, they are unreadable. */
-const mostServers = 9;
+const maxServers = 9;
 
 /**
  * Returns the votes that each server has counted by the end of a frame (its recvset): its own vote, and the latest vote
@@ -21,7 +21,7 @@ export function findCountedVotes(
   { view, context: { notation } }: SceneContext,
 ): readonly (readonly KnownVote[])[] | undefined {
   const { election, holdings, depth = Number.POSITIVE_INFINITY } = frame;
-  if (!election || holdings.size > mostServers) return undefined;
+  if (!election || holdings.size > maxServers) return undefined;
   const counted = new Map<number, Map<number, Vote>>();
   const decided = new Set<number>();
   for (let index = election.from; index < election.to; index++) {

@@ -32,7 +32,7 @@ export function describeAnswer(
     case "unseen":
       return answer.tookOver ? words.tookOver(answer.leader) : words.unseen(answer.leader);
     case "none":
-      return nobodyText(answer, parts, messages, words);
+      return describeNoLeader(answer, parts, messages, words);
   }
 }
 
@@ -51,7 +51,7 @@ export function findWinnerSupporters({ support, supporters, field }: Extract<Ans
   };
 }
 
-function nobodyText(
+function describeNoLeader(
   answer: Extract<Answer, { kind: "none" }>,
   parts: readonly Part[],
   messages: TableMessages,
@@ -88,14 +88,14 @@ export function describeLoss(
   const numbers = comparison && (many ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
   const sign = (isRule ? numbers : formatComparison(comparison, { notation, messages })) ?? "";
   // findUncomparedField examines the second vote, so swap the votes to put the loser's second.
-  const ahead = comparison && isRule ? findUncomparedField(turned(comparison)) : undefined;
+  const ahead = comparison && isRule ? findUncomparedField(swapVotes(comparison)) : undefined;
   const best = answer.kind === "none" ? answer.best?.support : undefined;
-  const since = criterion === "down" ? sinceOf(loss.sid, explanation) : undefined;
+  const since = criterion === "down" ? findStatusSince(loss.sid, explanation) : undefined;
   return words.loss({ loss, sign, ahead, votes: best, since, better: comparison !== undefined && isAhead(comparison) });
 }
 
 /** For a server that was down during the election, returns whether it has restarted since or was never started. */
-function sinceOf(
+function findStatusSince(
   sid: number,
   { parts = [], source }: Partial<Pick<Explanation, "parts" | "source">>,
 ): "restarted" | "unstarted" | undefined {
@@ -115,7 +115,7 @@ function isAhead(comparison: Comparison): boolean {
   return own > other;
 }
 
-function turned({ rule, peerEpoch, zxid, sid }: NonNullable<Loss["comparison"]>) {
+function swapVotes({ rule, peerEpoch, zxid, sid }: NonNullable<Loss["comparison"]>) {
   return {
     rule,
     peerEpoch: [peerEpoch[1], peerEpoch[0]],

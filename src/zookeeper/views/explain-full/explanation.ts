@@ -25,7 +25,7 @@ export function renderFullExplanation(
   signs: Symbols,
 ): Block[] {
   const { parts } = explanation;
-  const story = eachNoteOnce(storyBlocks(parts, { explanation, selection, messages, words, signs }));
+  const story = dropRepeatedNotes(storyBlocks(parts, { explanation, selection, messages, words, signs }));
   const unknown = unknownBlocks(explanation.unknown, words);
   if (selection.round !== undefined) return isCut(explanation) ? [...story, ...unknown] : story;
   return [
@@ -35,12 +35,12 @@ export function renderFullExplanation(
     ...story,
     ...otherBlocks(explanation, selection, messages, words),
     ...unknown,
-    ...(selection.source ? wayBlocks(words) : []),
+    ...(selection.source ? notificationPathBlocks(words) : []),
   ];
 }
 
 /** Keeps each note about Java methods only on the first entry that has it. */
-function eachNoteOnce(blocks: readonly Block[]): Block[] {
+function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   const seen = new Set<string>();
   return blocks.map((block) => {
     if (block.kind !== "entry" || block.note === undefined) return block;
@@ -155,7 +155,7 @@ export function describeUnknown(what: Unknown, { unknown }: ExplainMessages): st
   }
 }
 
-function wayBlocks({ headings, way }: ExplainMessages): Block[] {
+function notificationPathBlocks({ headings, way }: ExplainMessages): Block[] {
   const entries = way.map(([name, text], at): Block => {
     return { kind: "entry", label: String(at + 1), text: `${name}: ${text}` };
   });

@@ -23,7 +23,7 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
   const context: ExplainContext = { ...shared, notation: chooseVoteNotation(votesOf(all)) };
   const rounds = [...new Set(facts.flatMap((fact) => roundOf(fact) ?? []))];
   const shown = rounds.filter((round) => isInRounds(round, selection));
-  const blocks = told(
+  const blocks = groupRounds(
     shown.sort((a, b) => a - b),
     part,
   ).flatMap((together) =>
@@ -49,7 +49,7 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
 /**
  * Groups the rounds that are shown together. Replies and leftover votes that a joining server receives form one group.
  */
-function told(rounds: readonly number[], part: Part): number[][] {
+function groupRounds(rounds: readonly number[], part: Part): number[][] {
   if (!isJoinOnlyRound(part)) return rounds.map((round) => [round]);
   const own = rounds.filter((round) =>
     part.facts.every((fact) => roundOf(fact) !== round || fact.kind === "initial-vote"),
@@ -147,7 +147,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   const observers = new Set(explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
   const leaders = new Set(decided.map(({ leader }) => leader));
   const epoch = factsOfKind(part.facts, "established").find(
-    (fact) => leaders.has(fact.sid) && fact.sids.includes(fact.sid) && follows(fact, decided, part),
+    (fact) => leaders.has(fact.sid) && fact.sids.includes(fact.sid) && resultsFromDecisions(fact, decided, part),
   )?.epoch;
   return [
     ...countedTexts(decided, context),
@@ -161,7 +161,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
 /**
  * Checks whether an established epoch results from these decisions, and not from a later election of the same leader.
  */
-function follows({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
+function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
   const last = events.at(-1) ?? 0;
   const before = factsOfKind(part.facts, "decided").filter(
     (fact) => fact.leader === sid && (fact.events[0] ?? 0) < last,

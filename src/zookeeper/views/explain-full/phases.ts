@@ -16,14 +16,14 @@ export function describePhases(
   context: ExplainContext,
 ): ExplanationEntry[] {
   return [
-    ...factsOfKind(facts, "discovered").flatMap((fact) => discovered(fact, part, before, context)),
-    ...factsOfKind(facts, "refused").map((fact) => refused(fact, context)),
-    ...synchronized(factsOfKind(facts, "synchronized"), context),
-    ...acknowledged(part, facts, context),
+    ...factsOfKind(facts, "discovered").flatMap((fact) => describeDiscovery(fact, part, before, context)),
+    ...factsOfKind(facts, "refused").map((fact) => describeRefusal(fact, context)),
+    ...describeSynchronization(factsOfKind(facts, "synchronized"), context),
+    ...describeAcknowledgements(part, facts, context),
   ];
 }
 
-function discovered(
+function describeDiscovery(
   fact: DiscoveredFact,
   part: Part,
   before: readonly Part[],
@@ -40,7 +40,7 @@ function discovered(
   return rises ? entry(words.zab.epochRaised(epoch, sids, most)) : [];
 }
 
-function refused(
+function describeRefusal(
   { sid, from, currentEpoch, zxid, own }: RefusedFact,
   { words, notation }: ExplainContext,
 ): ExplanationEntry {
@@ -55,16 +55,19 @@ function refused(
 /**
  * Describes how learners are synchronized, grouping identical cases. Learners that are already up to date are left out.
  */
-function synchronized(facts: readonly SynchronizedFact[], context: ExplainContext): ExplanationEntry[] {
+function describeSynchronization(facts: readonly SynchronizedFact[], context: ExplainContext): ExplanationEntry[] {
   const same = ({ leader, mode, why, from, zxid, discarded, inTree, received, written }: SynchronizedFact) =>
     [leader, mode, why, from, zxid, discarded, inTree, received, written].join(" ");
   return groupBy(facts, same).flatMap((group): ExplanationEntry[] => {
-    const text = broughtText(group, context);
+    const text = describeLearnerSync(group, context);
     return text === "" ? [] : [{ text, kinds: ["synchronized"] }];
   });
 }
 
-function broughtText(group: readonly [SynchronizedFact, ...SynchronizedFact[]], context: ExplainContext): string {
+function describeLearnerSync(
+  group: readonly [SynchronizedFact, ...SynchronizedFact[]],
+  context: ExplainContext,
+): string {
   const { words, notation } = context;
   const [{ leader, mode, why, from, zxid, discarded, inTree = [], received, written }] = group;
   const sids = sidsOf(group);
@@ -101,7 +104,11 @@ function modeText(
 }
 
 /** Describes a NEWLEADER quorum that is still missing, or that is reached in a later part than the election. */
-function acknowledged(part: Part, facts: readonly Fact[], { words, selection }: ExplainContext): ExplanationEntry[] {
+function describeAcknowledgements(
+  part: Part,
+  facts: readonly Fact[],
+  { words, selection }: ExplainContext,
+): ExplanationEntry[] {
   const short = factsOfKind(facts, "acknowledged").flatMap(
     ({ sid, epoch, sids, support, established }): ExplanationEntry[] => {
       if (established) return [];

@@ -170,7 +170,7 @@ function changes(sids: readonly number[], facts: readonly Fact[], context: Expla
   const told = ({ vote, comparison }: VoteLostFact) =>
     joined.some(({ received, comparison: by }) => sameVote(received, vote) && by?.rule === comparison?.rule);
   const lost = distinct(factsOfKind(facts, "vote-lost").filter((fact) => !told(fact))).map((fact) =>
-    lostOf(fact, held, context),
+    formatLostVote(fact, held, context),
   );
   if (changed.length > 0) {
     // Skip a change that leaves the vote as it was, which happens when a server restarts the election.
@@ -179,7 +179,7 @@ function changes(sids: readonly number[], facts: readonly Fact[], context: Expla
     );
     const steps = others.map(({ vote, comparison }) => toComparedVote(vote, comparison, context));
     return [
-      ...(steps.length > 0 ? [words.changes(sids, steps, behindOf(changed))] : []),
+      ...(steps.length > 0 ? [words.changes(sids, steps, findIgnoredAdvantage(changed))] : []),
       ...(lost.length > 0 ? [words.alsoLost(lost)] : []),
     ];
   }
@@ -191,7 +191,7 @@ function changes(sids: readonly number[], facts: readonly Fact[], context: Expla
 /**
  * Formats a received vote that lost. It names the winning vote only if the server does not hold that vote at the end.
  */
-function lostOf(
+function formatLostVote(
   { vote, against, comparison }: VoteLostFact,
   held: Vote | undefined,
   context: ExplainContext,
@@ -205,7 +205,7 @@ function lostOf(
  * Returns a field in which a server's own vote was higher than the first vote it adopted, although that field did not
  * decide.
  */
-function behindOf(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
+function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;
   return first?.comparison && first.was?.leader === first.sid ? findUncomparedField(first.comparison) : undefined;
 }

@@ -24,7 +24,7 @@ export function describePartStart(
     ...stepTexts(part, context),
     ...crashes(part, facts, context),
     ...lookingTexts(part, looking, before, context),
-    ...turnedAway(part, looking, before, context),
+    ...describeRejectedFollowers(part, looking, before, context),
     ...stillLooking(facts, context),
   ];
   const isElection = factsOfKind(part.facts, "joined").length < factsOfKind(part.facts, "looking").length;
@@ -80,7 +80,7 @@ function lookingTexts(
  * Describes servers that cannot follow their leader because their acceptedEpoch is higher. Servers that are refused for
  * newer data are described with the phases.
  */
-function turnedAway(
+function describeRejectedFollowers(
   part: Part,
   looking: readonly LookingFact[],
   before: readonly Part[],

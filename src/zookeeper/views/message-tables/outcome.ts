@@ -137,11 +137,11 @@ function lookingSince(section: Section): number {
 /** Describes why servers are still LOOKING, with the support that each of their votes reached. */
 function undecidedTexts(section: Section, header: Header, context: SectionContext): string[] {
   const { messages } = context;
-  const away = section.proposals.filter(({ sid }) => turnedAwayBy(sid, section) !== undefined);
+  const away = section.proposals.filter(({ sid }) => findRejectingLeader(sid, section) !== undefined);
   const proposals = section.proposals.filter((proposal) => !away.includes(proposal));
   const counted = proposals.filter(({ tally }) => tally !== undefined);
   if (away.length > 0) {
-    const texts = away.flatMap(({ sid }) => turnedAwayText(sid, section, messages));
+    const texts = away.flatMap(({ sid }) => rejectionText(sid, section, messages));
     const others = { ...section, proposals };
     return [...texts, ...undecidedTexts(others, header, context)];
   }
@@ -154,7 +154,7 @@ function undecidedTexts(section: Section, header: Header, context: SectionContex
 }
 
 /** Returns the leader that a server cannot follow, because the server has accepted a higher epoch than the leader's. */
-function turnedAwayBy(sid: number, { looking, states, standings }: Section): number | undefined {
+function findRejectingLeader(sid: number, { looking, states, standings }: Section): number | undefined {
   if (!looking.some((event) => event.sid === sid && event.reason === "leader-behind")) return undefined;
   const accepted = standings.get(sid)?.acceptedEpoch ?? 0;
   const leads = (other: number) => states.get(other) === "LEADING";
@@ -163,8 +163,8 @@ function turnedAwayBy(sid: number, { looking, states, standings }: Section): num
   );
 }
 
-function turnedAwayText(sid: number, section: Section, messages: TableMessages): string[] {
-  const leader = turnedAwayBy(sid, section);
+function rejectionText(sid: number, section: Section, messages: TableMessages): string[] {
+  const leader = findRejectingLeader(sid, section);
   if (leader === undefined) return [];
   const { standings } = section;
   const [accepted, epoch] = [standings.get(sid)?.acceptedEpoch ?? 0, standings.get(leader)?.currentEpoch ?? 0];

@@ -54,7 +54,9 @@ export function renderMessageTables(
   let splitSaid = false;
   let isNamed = false;
   let isMarkTold = false;
-  const started = new Set(header.source === "log" ? header.cluster.servers.map(({ sid }) => sid) : upAtFirst(header));
+  const started = new Set(
+    header.source === "log" ? header.cluster.servers.map(({ sid }) => sid) : initiallyRunning(header),
+  );
   sections.forEach((section, index) => {
     for (const sid of startedIn(section)) started.add(sid);
     const steps = sections.filter((other) => other.step).length;
@@ -74,8 +76,8 @@ export function renderMessageTables(
       splitSaid ||= context.notation.split;
     }
     const rounds = section.rounds.filter(({ round }) => isSelected(round, selection));
-    const hearing = { ...context, isOld: oldVotes(section, sections[index - 1]?.states ?? new Map()) };
-    for (const round of joinsOnly(section) ? withoutRounds(rounds) : rounds) {
+    const hearing = { ...context, isOld: createStaleVoteCheck(section, sections[index - 1]?.states ?? new Map()) };
+    for (const round of joinsOnly(section) ? mergeReplyRounds(rounds) : rounds) {
       blocks.push(...roundBlocks(round, section, selection, hearing));
     }
     blocks.push(...renderSectionOutcome(section, header, context));
@@ -113,7 +115,7 @@ export function renderMessageTables(
   return blocks;
 }
 
-function upAtFirst({ cluster }: Header): number[] {
+function initiallyRunning({ cluster }: Header): number[] {
   return [...initialServerStates(cluster)].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
 }
 
@@ -195,15 +197,15 @@ function joinsOnly({ decisions }: Section): boolean {
 /**
  * Merges everything that a late server receives into one table. Replies and leftover votes do not belong to any round.
  */
-function withoutRounds([first, ...rest]: readonly Round[]): Round[] {
+function mergeReplyRounds([first, ...rest]: readonly Round[]): Round[] {
   if (!first) return [];
-  const [next, ...later] = first.rows.some(isHearing) ? [first, ...rest] : rest;
+  const [next, ...later] = first.rows.some(hasReceivedVotes) ? [first, ...rest] : rest;
   const own = next === first ? [] : [first];
   if (!next) return own;
   return [...own, { ...next, rows: mergeRows([next, ...later].flatMap(({ rows }) => rows)), casts: false }];
 }
 
-function isHearing({ heard, heardCount }: Row): boolean {
+function hasReceivedVotes({ heard, heardCount }: Row): boolean {
   return heard.length > 0 || heardCount > 0;
 }
 
@@ -213,7 +215,7 @@ function isHearing({ heard, heardCount }: Row): boolean {
  *
  * @param before each server's state at the start of the section
  */
-function oldVotes(
+function createStaleVoteCheck(
   { looking, decisions }: Section,
   before: ReadonlyMap<number, ServerState>,
 ): ReceivedVoteContext["isOld"] {
@@ -232,7 +234,7 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const rows = servers ? round.rows.filter((row) => servers.includes(row.sid)) : round.rows;
   if (rows.length === 0) return [];
   const shown = { ...round, rows };
-  const first = !round.rows.some(isHearing);
+  const first = !round.rows.some(hasReceivedVotes);
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
   const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;

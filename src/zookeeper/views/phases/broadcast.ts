@@ -41,7 +41,7 @@ export function renderServingTable({ leader, members }: LeaderAttempt, context: 
  * Renders the table of a section's writes: which servers have logged them by its end, and whether they are committed.
  */
 export function renderWritesTable(section: Section, context: ZabContext): Block[] {
-  const written = alikeInARow(
+  const written = mergeSimilarBatches(
     section.batches.filter((batch) => isWrittenIn(section, batch)),
     context,
   );
@@ -115,7 +115,7 @@ function leaderOf({ proposed, committed }: Batch): number | undefined {
 }
 
 /** Merges consecutive batches that have the same leader, outcome and voters. */
-function alikeInARow(batches: readonly Batch[], { cluster }: ZabContext): Batch[] {
+function mergeSimilarBatches(batches: readonly Batch[], { cluster }: ZabContext): Batch[] {
   const keyOf = (batch: Batch) => `${leaderOf(batch)} ${batchOutcomeOf(batch)} ${votersAmong(cluster, batch.servers)}`;
   const found: Batch[] = [];
   for (const batch of batches) {

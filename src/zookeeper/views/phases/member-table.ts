@@ -18,7 +18,7 @@ export interface Column {
 }
 
 /** The maximum length of a row label, in characters. If a label is longer, the label column wraps. */
-const maxGroup = 12;
+const maxLabelLength = 12;
 
 /**
  * Builds a table with one row per server, leaving out empty columns. In a large ensemble, servers with identical cells
@@ -53,7 +53,7 @@ export function buildMemberTable(
   return {
     head: [condensed ? messages.columns.servers : messages.columns.server, ...shown.map(({ head }) => head)],
     rows: rows.map(({ cells }, at) => [[{ text: names[at] ?? "" }], ...cells.filter((_, column) => used[column])]),
-    flexible: names.some((name) => name.length > maxGroup) ? 0 : wraps || undefined,
+    flexible: names.some((name) => name.length > maxLabelLength) ? 0 : wraps || undefined,
     ...(joining?.joins && {
       joins: { column: place(joining.head), into: place(joining.joins.into), head: joining.joins.head },
     }),

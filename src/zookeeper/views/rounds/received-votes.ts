@@ -40,7 +40,7 @@ export function describeReceivedVote(
   const vote = formatRoundVote(event.vote, notation, messages.noVote);
   const { text, tone } = isUncounted(event, tally)
     ? ({ text: messages.agreesLate, tone: "agreed" } as const)
-    : judgement(heard, notation, messages);
+    : describeOutcome(heard, notation, messages);
   const sent = `S${event.from} ${vote}`;
   return { text: `${sent} ${isOld(event) ? messages.old(text) : text}`, tone, breakAt: sent.length };
 }
@@ -66,7 +66,7 @@ function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: 
   return otherEpoch === undefined ? { text, tone } : { text, tone, breakAt: reported().length + 1 };
 }
 
-function judgement(
+function describeOutcome(
   { event, against }: ReceivedVote,
   notation: RoundNotation,
   messages: TableMessages,
@@ -81,7 +81,7 @@ function judgement(
     case "peerEpoch":
     case "zxid":
     case "sid":
-      return { text: compared(event.by, won, event.vote, against, notation, messages), tone };
+      return { text: describeComparison(event.by, won, event.vote, against, notation, messages), tone };
     case "electionEpoch":
       if (!event.rule) return { text: messages.olderElection(event.electionEpoch), tone };
       return { text: messages.newerElection(event.electionEpoch, ofNewer(event.rule)), tone };
@@ -95,12 +95,12 @@ function judgement(
   function ofNewer(rule: Rule): string {
     if (rule === "equal") return messages.agrees;
     if (rule === "weight") return messages.weightless;
-    return compared(rule, won, event.vote, against, notation, messages);
+    return describeComparison(rule, won, event.vote, against, notation, messages);
   }
 }
 
 /** Formats the deciding comparison of two votes, such as "wins, zxid 8 > 7". */
-function compared(
+function describeComparison(
   rule: "peerEpoch" | "zxid" | "sid",
   won: boolean,
   vote: Vote,

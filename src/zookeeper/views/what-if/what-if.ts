@@ -20,7 +20,7 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   const { before, after, text, parting } = whatIf;
   const { outcome, columns } = words.whatIf;
   const { asItIs, changed, long } = columns;
-  const fits = text.length <= longestHead;
+  const fits = text.length <= maxHeadingLength;
   const here = columnOf(before, words);
   const there = columnOf(after, words);
   const names = [...new Set([...here.keys(), ...there.keys()])];
@@ -84,7 +84,7 @@ function stateChanges({ result: before }: ExplainedRun, { result: after }: Expla
 
 const none = "-";
 /** The maximum length of the changes in a column heading. A longer one would make the table wider than 80 columns. */
-const longestHead = 30;
+const maxHeadingLength = 30;
 
 function rowOf(name: string, here: string, there: string): Cell[] {
   return [[{ text: name }], [{ text: here }], [{ text: there, ...(here !== there && { tone: "changed" as const }) }]];
