@@ -37,22 +37,22 @@ import { findLeaderChanges } from "../report/leader-changes.ts";
 import { decideVerdict } from "../report/verdict.ts";
 import { ConfigStore } from "./config-store.ts";
 
-/** The ids in what stands before messages. */
+/** Returns the server ids in the `[myid:N]` prefixes of the lines. */
 function writersIn({ text }: TailBuffer): Set<number> {
   return new Set(Array.from(text.matchAll(/\[myid[:=](\d{1,15})\]/g), ([, id]) => Number(id)));
 }
 
 /**
- * Takes what logs say line by line, and configurations and myid files as they are; then says what is wrong. Of the
- * lines it keeps the first and the last of each kind, so that logs may be of any length. Records of one server must
- * come in the order in which it wrote them; those of several may come in any.
+ * Collects log records, configurations and other input, and then runs the diagnosis. It keeps only the first and last
+ * line of each kind, so logs may have any length. The records of one server must be added in order; those of different
+ * servers may be interleaved.
  */
 export class Collector {
-  /** Of a piece of a rolled log the stream of its first piece; of all others their own. */
+  /** Maps each piece of a rolled log to the stream of its first piece. Any other stream maps to itself. */
   readonly #streams = new Map<number, number>();
-  /** By stream, as the lives and the clocks are. */
+  /** The server logs by stream. `#lives` and `#clocks` use the same keys. */
   readonly #logs = new Map<number, ServerLog>();
-  /** The log of each server that has its last record. */
+  /** For each sid, the log that has the server's most recent record. */
   readonly #latest = new Map<number, ServerLog>();
   /** The logs by the file in which they end; built on demand, and dropped when a record is added. */
   #byLastFile: Map<string, ServerLog[]> | undefined;
@@ -63,30 +63,34 @@ export class Collector {
   readonly #data = new Map<number, ZxidTracker>();
   readonly #echoed = new Map<number, Member>();
   readonly #lists = new MemberTracker();
-  /** What was given beside logs. */
+  /** The input other than logs: configurations, myid files and data files. */
   readonly given = new ConfigStore();
   readonly #answers: StatusResponse[] = [];
   readonly #clients: ClientLog[] = [];
   readonly #expired: ExpiredSession[] = [];
   readonly #besides: Observations[] = [];
-  /** Lines that no server wrote: of a program beside it, or of a shell that went on. */
+  /** The positions (`file:line`) of lines that another program or a shell wrote into a server's log. */
   readonly #foreign = new Set<string>();
   #isFromWindows = false;
   readonly #assumed: Assumed[] = [];
-  /** Logs in which nothing is said of elections, and their ends. */
+  /** The logs that have no election messages, with their last lines. */
   readonly #quiet: { readonly file: string; readonly tail: TailBuffer; readonly sid: number | undefined }[] = [];
-  /** The ends of all other logs. */
+  /** The last lines of the logs that have election messages. */
   readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
-  /** Servers that write in a log, whatever they say. */
+  /** The sids that appear in the line prefixes of any log. */
   readonly #writers = new Set<number>();
   #endMs = Number.NEGATIVE_INFINITY;
   #isExcerpt = false;
 
-  /** @param isRival whether another log of its server is written at the same time */
+  /**
+   * Adds one log record.
+   *
+   * @param isRival whether another log of the same server covers the same time
+   */
   add(read: LogRecord, isRival = false): void {
     this.#byLastFile = undefined;
     const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, isRival);
-    // That a process began anew counts only where its log says so; else it may have been off before.
+    // An inferred start is not evidence of a restart: the server may have been down before.
     if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.presence.add(read);
       return;
@@ -111,7 +115,7 @@ export class Collector {
     if (role) this.#echoed.set(entry.sid, { sid: entry.sid, role });
   }
 
-  /** With which stream the one is counted that begins with this record. */
+  /** Returns the stream that a new file belongs to: that of the log that it continues, or else its own. */
   #streamOf(first: LogRecord, isRival: boolean): number {
     const before =
       isRival || beginsProcess(first)
@@ -121,7 +125,7 @@ export class Collector {
     return before?.stream ?? first.stream;
   }
 
-  /** The first record of a log. */
+  /** Creates the state of a log from its first record. */
   #begin(record: LogRecord): ServerLog {
     const { stream, sid } = record;
     const log = new ServerLog(record, this.#latest.get(sid));
@@ -131,7 +135,10 @@ export class Collector {
     return log;
   }
 
-  /** Where a clock is put back while a server looks for others, its wait goes on; anything else begins another log. */
+  /**
+   * Returns the record's time, corrected if the clock was set back while the server was LOOKING. Any other backward
+   * jump starts a new clock.
+   */
   #steady(stream: number, { ms, entry }: LogRecord): number {
     const before = this.#clocks.get(stream);
     const goesOn = entry.kind === "unreachable" || entry.kind === "timeout";
@@ -142,7 +149,7 @@ export class Collector {
     return ms + clock.putBackMs;
   }
 
-  /** A log that a client wrote, and no server. */
+  /** Adds the log of a client. */
   addClient(log: ClientLog): void {
     this.#clients.push(log);
   }
@@ -151,24 +158,24 @@ export class Collector {
     this.#answers.push(...readStatusResponses(document));
   }
 
-  /** What a text shows beside logs. */
+  /** Adds what the readers found in text other than log lines. */
   addObservations(besides: Observations): void {
     this.#besides.push(besides);
     for (const { evidence } of [...besides.neighbours, ...besides.lostSettings])
       this.#foreign.add(`${evidence.file}:${evidence.line}`);
   }
 
-  /** That lines were taken for those of a server by a name alone. */
+  /** Records that a file was attributed to a server only by a name. */
   assume(assumed: Assumed): void {
     this.#assumed.push(assumed);
   }
 
-  /** That lines are left out of a log. */
+  /** Records that lines were omitted from a log. */
   addExcerpt(): void {
     this.#isExcerpt = true;
   }
 
-  /** A log of a server that says nothing of elections. */
+  /** Adds a server log that has no election messages. */
   addQuiet(file: string, tail: TailBuffer): void {
     const [sid, ...others] = writersIn(tail);
     this.#isFromWindows ||= tail.text.includes("\r\n");
@@ -177,9 +184,9 @@ export class Collector {
   }
 
   /**
-   * What the end of a log shows; to be told when all of it has been added.
+   * Adds the last lines of a log. Call this after all records of the log have been added.
    *
-   * @param isCut whether there was more of it
+   * @param isCut whether the log is longer than the tail
    */
   async addTail(file: string, tail: TailBuffer, zone: Zone, isCut: boolean): Promise<void> {
     this.#byLastFile ??= new Map(
@@ -199,9 +206,11 @@ export class Collector {
   }
 
   /**
-   * @param elections those that the same logs show; without them nothing is said of how often there were any
-   * @param isTold whether a finding is wanted, given whether what it tells of lasts to the end; what follows from one that is not is
-   *   left out, too
+   * Runs the rules on everything that was added.
+   *
+   * @param elections the elections in the same logs; without them, repeated elections are not reported
+   * @param isTold returns whether to report a finding; `lasts` tells whether the problem lasts until the end. The
+   * symptoms of an omitted finding are omitted too.
    */
   diagnose(
     elections: readonly ElectionSummary[],
@@ -211,7 +220,7 @@ export class Collector {
     const copies = findDuplicateLogs([...this.#logs.values()]);
     const copied = new Set(copies.map(({ copy }) => copy));
     const logs = [...this.#logs.values()].filter((log) => !copied.has(log));
-    // Who seeks a word seeks it in all logs.
+    // If every log looks like grep output, assume that lines are missing from all of them.
     if (logs.every(({ isSought }) => isSought)) for (const log of logs) log.leavesOut();
     const ensembles = groupLogsByEnsemble(logs);
     const repeated = new Set(copies.map(({ copy }) => copy.stream));
@@ -274,7 +283,7 @@ export class Collector {
       ...sourceFilesOf(facts.machines),
     ]);
     const variables = envVariablesBySetting(facts);
-    // Who has which address counts where there is nothing that it could be read with.
+    // Files that show only addresses count as checked input only if there is no other input.
     const starts = besides.thrown.filter(({ from }) => from === "start");
     const addressed = new Set([...besides.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
@@ -304,19 +313,22 @@ export class Collector {
     };
   }
 
-  /** When the last line was written, in ms since 1970. */
+  /** The time of the last log line, in ms since 1970. */
   get endMs(): number {
     return this.#endMs;
   }
 
-  /** Servers of which there are lines, and none that says anything of elections. */
+  /** The servers that wrote log lines, but no election messages. */
   get #quietOnes(): number[] {
     const known = new Set(sidsOf([...this.#logs.values()]));
     const all = [...this.#quiet.flatMap(({ sid }) => sid ?? []), ...this.#writers];
     return [...new Set(all)].filter((sid) => !known.has(sid));
   }
 
-  /** Ids that logs of several servers have by their names alone, as where numbers were put behind one name. */
+  /**
+   * Returns the sids that several servers' logs share only because of their names, for example after a number was
+   * appended to one file name.
+   */
   #misnamedIn(logs: readonly ServerLog[]): Set<number> {
     const isAssumed = ({ first, sid }: ServerLog) =>
       this.#assumed.some((one) => one.file === first.file && one.sid === sid);
@@ -324,7 +336,10 @@ export class Collector {
     return new Set(twins.map(([{ sid }]) => sid));
   }
 
-  /** A myid file says more than the name of a log: where there is one of each, they belong together. */
+  /**
+   * Replaces a sid that came from the log's name with the id in the myid file, if there is exactly one log and one myid
+   * file.
+   */
   #renamed(finding: Finding): Finding {
     const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;
     const id = this.given.myids[0]?.id;
@@ -335,14 +350,14 @@ export class Collector {
 
   #members(): Members {
     const logs = [...this.#logs.values()];
-    // That there are groups or weights, logs say; which, they do not.
+    // Logs show that there are groups or weights, but not their values.
     const isWeighted = this.#tallies.of("hierarchical").length > 0;
     const known = { echoed: this.#echoed, lists: this.#lists, logs, quiet: this.#quietOnes, isWeighted };
     return determineMembers(findLatestMemberList(this.given.configs), known);
   }
 }
 
-/** Whether it took a server away that has not come back. */
+/** Returns whether the finding is about a server that is still down at the end. */
 function lasts({ severity, past, sids }: Finding, facts: Facts): boolean {
   return severity !== "note" && !past && sids.some((sid) => isServerGone(sid, facts));
 }

@@ -1,4 +1,4 @@
-/** What a diagnosis finds, as data: which server, what, since when, shown by which lines. The words are elsewhere. */
+/** The fields that all findings share. Findings are plain data; their messages are next to the rules. */
 
 import type { AheadFinding, ClientFinding, CutOffFinding, HarmlessFinding, ProbeFinding } from "./findings/clients.ts";
 import type { ConfigFinding } from "./findings/configs.ts";
@@ -12,21 +12,24 @@ import type { ReplicationFinding } from "./findings/replication.ts";
 import type { StartupFinding } from "./findings/startup.ts";
 import type { StatusFinding } from "./findings/status.ts";
 
-/** A line that shows something. */
+/** An input line that supports a finding. */
 export interface Evidence {
   readonly file: string;
-  /** 1-based. */
+  /** The line number, starting at 1. */
   readonly line: number;
-  /** The log's own timestamp and the same in ms since 1970; null in a configuration. */
+  /**
+   * The timestamp as written in the log; `ms` is the same time in ms since 1970. Both are null for a line without a
+   * timestamp.
+   */
   readonly at: string | null;
   readonly ms: number | null;
-  /** What it says. */
+  /** The text of the line. */
   readonly text: string;
 }
 
 /**
- * `error`: servers cannot do their work, or the ensemble cannot. `warning`: something went wrong, or will at the next
- * failure. `note`: worth knowing, no problem.
+ * `error`: a server or the ensemble cannot work. `warning`: something went wrong, or will at the next failure. `note`:
+ * information, not a problem.
  */
 export type Severity = "error" | "warning" | "note";
 
@@ -40,11 +43,14 @@ export interface Common {
   readonly severity: Severity;
   /** How the finding is known. Every reported finding has it, except in documents from earlier releases. */
   readonly basis?: Basis;
-  /** On which servers it was seen, the first one first; empty where a configuration does not say whose it is. */
+  /** The servers on which the finding was seen, earliest first. Empty if the input does not identify the server. */
   readonly sids: readonly number[];
-  /** Lines that show it: the first of each server, and one of each kind. */
+  /** The lines to quote: the first of each server, and one of each kind. */
   readonly evidence: readonly Evidence[];
-  /** The first and last line of all, and how many there are; null where it is not in logs. */
+  /**
+   * The first matching log line; `last` is the last one, and `count` their number. Null if the finding is not from a
+   * log.
+   */
   readonly first: Evidence | null;
   readonly last: Evidence | null;
   readonly count: number;

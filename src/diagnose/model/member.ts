@@ -1,5 +1,3 @@
-/** A member of the ensemble. */
-
 /** A member as a configuration or a log describes it. */
 export interface Member {
   readonly sid: number;

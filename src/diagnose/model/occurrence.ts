@@ -4,14 +4,14 @@ import { hexZxid } from "../../zxid.ts";
 import type { Evidence } from "./finding.ts";
 import { isKnownSid } from "./server-id.ts";
 
-/** How often something was seen, first and last; of all between nothing is kept. */
+/** The first and last line of a repeated message, and its count. The lines in between are not kept. */
 export interface Occurrence {
   readonly first: Evidence;
   last: Evidence;
   count: number;
 }
 
-/** One more of them. */
+/** Adds a line to an occurrence, or starts a new occurrence. */
 export function countOccurrence(sighting: Occurrence | undefined, evidence: Evidence): Occurrence {
   if (!sighting) return { first: evidence, last: evidence, count: 1 };
   sighting.last = evidence;
@@ -19,7 +19,7 @@ export function countOccurrence(sighting: Occurrence | undefined, evidence: Evid
   return sighting;
 }
 
-/** The line of a record as evidence. */
+/** Converts a log record to evidence. */
 export function evidenceOf(record: LogRecord): Evidence {
   const { file, line, at, ms, cause } = record;
   const text = textOf(record.entry, record.sid);
@@ -28,12 +28,14 @@ export function evidenceOf(record: LogRecord): Evidence {
 
 const withoutColon = memoize((text) => text.replace(/:? *$/, ""));
 
-/** A line that is no record of a log, by its place from 0, as evidence. */
+/** Creates evidence for a line that is not a log record. `at` is its index, starting at 0. */
 export function evidenceAt(file: string, at: number, text = ""): Evidence {
   return { file, line: at + 1, at: null, ms: null, text: text.trim() };
 }
 
-/** What the line says, as far as it matters: of a failure word for word, of the rest as versions since 3.6 write it. */
+/**
+ * Returns the text to quote for an entry. A failure is quoted verbatim; other entries use the wording of 3.6 and later.
+ */
 function textOf(entry: Entry, sid: number): string {
   switch (entry.kind) {
     case "failure":

@@ -1,12 +1,15 @@
-/** The sid of a log that nothing tells the server of, as when it found no myid file. */
+/** The sid of a log whose server is unknown, for example because the server found no myid file. */
 export const unknownSid = -1;
 
-/** One for each such log, so that two of them are not taken for one server; it is told to nobody. */
+/**
+ * Returns a distinct negative sid for each unidentified log, so that two logs are not treated as one server. It is
+ * never printed.
+ */
 export function placeholderSid(stream: number): number {
   return unknownSid - stream;
 }
 
-/** Whether a server is known by its id. */
+/** Returns whether a sid is a real server id, and not a placeholder. */
 export function isKnownSid(sid: number): boolean {
   return sid > unknownSid;
 }

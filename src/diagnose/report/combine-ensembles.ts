@@ -1,10 +1,10 @@
-/** Diagnoses of several ensembles, each by itself, as one. */
+/** Combines the diagnoses of several ensembles. */
 
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/ensemble-names.ts";
 
-/** Nobody leads several ensembles. */
+/** A combined diagnosis has no single leader. */
 const nobody = {
   leader: null,
   elected: null,
@@ -16,8 +16,10 @@ const nobody = {
 };
 
 /**
- * @param diagnoses of each ensemble; one at least
- * @param files the logs of each
+ * Returns one diagnosis that contains those of all ensembles.
+ *
+ * @param diagnoses one per ensemble; at least one
+ * @param files the logs of each ensemble
  */
 export function combineEnsembles(diagnoses: readonly Diagnosis[], files: readonly (readonly string[])[]): Diagnosis {
   const [first] = diagnoses;
@@ -28,7 +30,7 @@ export function combineEnsembles(diagnoses: readonly Diagnosis[], files: readonl
   return {
     verdict: worstOf(diagnoses),
     service: nobody,
-    // One id is of several servers then.
+    // The same id may belong to a server in each ensemble.
     names: [],
     looked: {
       logs: sum(({ logs }) => logs),
@@ -46,7 +48,7 @@ export function combineEnsembles(diagnoses: readonly Diagnosis[], files: readonl
   };
 }
 
-/** Problems in one of them are worse than not to know of another. */
+/** Returns the worst verdict: problems, then inconclusive, then healthy. */
 function worstOf(diagnoses: readonly Diagnosis[]): Diagnosis["verdict"] {
   const verdicts = diagnoses.map(({ verdict }) => verdict);
   const of = (kind: Diagnosis["verdict"]["kind"]) => verdicts.find((verdict) => verdict.kind === kind);

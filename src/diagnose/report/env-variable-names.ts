@@ -1,16 +1,19 @@
-/** What a setting of zoo.cfg is called where an image writes that file from variables. */
+/** Rewrites zoo.cfg settings as container variables, for images that generate zoo.cfg. */
 import { imageSettingsFor } from "../../deployment/images.ts";
 import { findCommonSetup } from "../evidence/config/container-setup.ts";
 import type { Facts } from "../facts/facts.ts";
 
-/** The variables by the settings that they become; none where a zoo.cfg is there, which a person can write. */
+/** Returns the image's variable for each setting, or undefined if there is a zoo.cfg that the user can edit. */
 export function envVariablesBySetting(facts: Facts): Readonly<Record<string, string>> | undefined {
   const { configs } = facts;
   const isWritten = configs.some(({ origin, isOpen }) => origin === undefined || isOpen);
   return isWritten ? undefined : imageSettingsFor(findCommonSetup(facts, [])?.id ?? "");
 }
 
-/** `ZOO_INIT_LIMIT=10` in place of `initLimit=10`; a setting that never has a value keeps its name, with the variable behind it. */
+/**
+ * Replaces `initLimit=10` with `ZOO_INIT_LIMIT=10`. A setting that appears only without a value gets its variable in
+ * parentheses.
+ */
 export function replaceSettingsWithVariables(text: string, variables: Readonly<Record<string, string>> = {}): string {
   return Object.entries(variables).reduce((said, [setting, variable]) => {
     const value = new RegExp(`(?<![\\w.])${setting}=`, "g");

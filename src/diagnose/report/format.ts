@@ -8,26 +8,28 @@ import { diagnoseMessagesOf } from "./messages.ts";
 import { buildDiagnosisBlocks } from "./render.ts";
 
 type ToldToPrograms<T> = Omit<T, "findings" | "explained"> & {
-  /** Whether all is shown to be well: notes may stand there. */
+  /** Whether the input shows that the ensemble is healthy. There may still be notes. */
   readonly healthy: boolean;
-  /** The cause first, then by severity, and in time; last what only follows from others. */
+  /** Ordered with the cause first, then by severity, then by time. Findings that are only symptoms come last. */
   readonly findings: readonly (Finding & {
-    /** It only follows from others, and has no cure of its own. */
+    /** Present if the finding is only a symptom of other findings, and needs no separate fix. */
     readonly explained?: true;
   })[];
 };
 
-/** A diagnosis as `--json` has it. */
+/** The output of `diagnose --json`. */
 export interface DiagnosisDocument extends ToldToPrograms<Omit<Diagnosis, "ensembles">> {
   readonly type: "diagnosis";
   readonly version: 1;
-  /** Where the logs are of several ensembles, each by itself: all else is then what they have together. */
+  /**
+   * One diagnosis per ensemble, if the logs are from several ensembles. The other fields then combine these diagnoses.
+   */
   readonly ensembles?: readonly ToldToPrograms<EnsembleDiagnosis>[];
 }
 
 export type DiagnosisFormat = "text" | "markdown" | "json" | "github";
 
-/** A diagnosis as it is printed. */
+/** Renders a diagnosis in the given format. */
 export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, style: () => Style): string {
   if (format === "json") {
     const { ensembles, ...all } = diagnosis;
@@ -44,7 +46,7 @@ export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, s
   return renderBlocks(blocks, format, look);
 }
 
-/** The same for programs: what follows from another finding is among the others. */
+/** Converts a diagnosis to its JSON form, in which symptoms are listed in `findings` and marked as `explained`. */
 function documentOf<T extends Omit<Diagnosis, "ensembles">>(diagnosis: T): ToldToPrograms<T> {
   const { explained, findings, ...told } = diagnosis;
   const all = [...findings, ...explained.map((one) => ({ ...one, explained: true as const }))];

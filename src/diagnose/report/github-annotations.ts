@@ -8,8 +8,8 @@ import { describeFinding, sanitizeDeep } from "./render.ts";
 const levels: Record<Finding["severity"], string> = { error: "error", warning: "warning", note: "notice" };
 
 /**
- * A diagnosis as commands of a GitHub workflow, a line each: what they say stands beside the line of the file that shows
- * it ("Workflow commands for GitHub Actions").
+ * Renders a diagnosis as GitHub Actions workflow commands, one per line. GitHub shows each message next to the first
+ * quoted line.
  */
 export function renderGithubAnnotations(diagnosis: Diagnosis, words: DiagnoseMessages): string {
   const { findings, verdict, service, ensembles } = diagnosis;

@@ -1,25 +1,25 @@
-/** How long service was gone, and who leads since. */
+/** Finds the leader changes, and the length of each outage. */
 
 import type { ElectionSummary, LogPoint } from "../../logs/model/election-summary.ts";
 import { isReelection } from "../facts/reelections.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
 
 /**
- * Every loss of a leader, with the time to recovery: elections of which none brought service back belong together, and
- * the first of them is when it was lost.
+ * Returns every loss of a leader, with its recovery time. Consecutive elections count as one change until one of them
+ * restores service.
  *
- * @param logged servers whose logs are there: only a leader's own tells when a quorum was synchronised
+ * @param logged the servers that have a log; only the leader's own log shows when a quorum was synchronized
  */
 export function findLeaderChanges(elections: readonly ElectionSummary[], logged: ReadonlySet<number>): LeaderChange[] {
   const changes: LeaderChange[] = [];
   let before: number | null = null;
   let lost: LogPoint | undefined;
   let isLoss = false;
-  // Of supporters without a log nobody knows when they were synchronised: their leader does.
+  // If a supporter has no log, only the leader's log shows when it was synchronized.
   let isUnseen = false;
   for (const election of elections) {
     const { number, start, outcome, established, withoutServiceMs } = election;
-    // Whoever finds a leader loses nobody anything, unless that one had no quorum yet.
+    // Joining an existing leader is not an outage, unless that leader had no quorum yet.
     if (outcome.kind === "none" || outcome.kind === "unknown" || (outcome.kind === "joined" && !lost)) continue;
     lost ??= start;
     isLoss ||= isReelection(election);
@@ -27,7 +27,7 @@ export function findLeaderChanges(elections: readonly ElectionSummary[], logged:
     const { leader } = outcome;
     const isKnown = logged.size === 0 || logged.has(leader);
     if (!established && isKnown) continue;
-    // That a leader came back which others lost only its own log can show.
+    // Only the leader's own log can show that the same leader came back.
     if (isLoss && (isKnown || (before !== null && before !== leader))) {
       const outageMs = isUnseen ? undefined : withoutServiceMs;
       const recoveryMs = established ? (outageMs ?? established.ms - lost.ms) : null;

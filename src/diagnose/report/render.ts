@@ -8,7 +8,7 @@ import { rules } from "../rules/index.ts";
 import type { DiagnoseMessages } from "./en/index.ts";
 import { replaceSettingsWithVariables } from "./env-variable-names.ts";
 
-/** A diagnosis as blocks; of several ensembles each has a title of its own. */
+/** Builds the blocks of a report. If there are several ensembles, each gets a title. */
 export function buildDiagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
   const { ensembles } = diagnosis;
   if (!ensembles) return ensembleBlocks(diagnosis, words);
@@ -21,7 +21,7 @@ export function buildDiagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessag
   ];
 }
 
-/** Each finding with its lines, what it leads to and what to do; what was looked at comes last. */
+/** Builds the report of one ensemble: problems, notes, the summary, and the leader changes. */
 function ensembleBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
   const { findings, changes, variables } = diagnosis;
   const problems = findings.filter(({ severity }) => severity !== "note");
@@ -41,12 +41,12 @@ function ensembleBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] 
   );
 }
 
-/** Whether it is a line as it stands in a file. */
+/** Returns whether the block quotes an input line. */
 function isQuoted(block: Block): boolean {
   return block.kind === "entry" && block.whole === true;
 }
 
-/** More changes of leader than this are told by their number. */
+/** Maximum number of leader changes to list. More changes are summarized in one line. */
 const mostChanges = 10;
 
 function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): Block[] {
@@ -61,7 +61,7 @@ function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): B
   return [{ kind: "entry", text: words.changes(changes.length, when(first.at), when(last.at), longest) }];
 }
 
-/** Where nothing is wrong and yet not all is shown: why, and how to get what is missing. */
+/** Explains an inconclusive verdict, and how to get the missing evidence. */
 function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): Block[] {
   if (verdict.kind !== "undecided") return [];
   const { why, get } = words.doubt(sanitizeDeep(verdict.doubt), service);
@@ -71,10 +71,10 @@ function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): 
   ];
 }
 
-/** What was looked at, and who serves. */
+/** Builds the summary: the input that was checked, and the leader. */
 function closing({ verdict, looked, service, findings }: Diagnosis, problems: number, words: DiagnoseMessages): Block {
   if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
-  // Of two leaders neither is the one; and without logs nobody can be seen to lead.
+  // Name no leader if there are two, or if there are no logs.
   const isSeen =
     looked.servers.length > 0 &&
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
@@ -102,21 +102,24 @@ function fixLineBlock(line: string): Block {
   return step ? { kind: "entry", step: Number(step), text } : { kind: "entry", text: line.trimEnd() };
 }
 
-/** Longest text of a line that is shown. */
+/** Maximum length of a quoted line. */
 const maxText = 160;
-/** How much of that is left for an exception at its end. */
+/** The part of `maxText` that is reserved for an exception at the end of the line. */
 const maxThrown = 110;
 
 function lineText({ file, line, text }: Evidence): string {
   return `${file}:${line}  ${shortened(text)}`.trimEnd();
 }
 
-/** The packages of a class that is named with them. */
+/** Matches the package prefix of a Java class name. */
 const packages = /\b(?:[a-z][\w$]*\.){2,}(?=[A-Z])/g;
 
 const exception = /(?<![\w$.])[A-Z][\w$]*(?:Exception|Error)\b/g;
 
-/** The text of a line that is not too long; of one that ends with an exception the middle is left out, as that says why. */
+/**
+ * Shortens a line to `maxText`. If the line ends with an exception, removes the middle, because the exception gives the
+ * reason.
+ */
 function shortened(text: string): string {
   if (text.length <= maxText) return text;
   const plain = text.replace(packages, "");
@@ -135,7 +138,7 @@ export function describeFinding(
   finding: Finding,
   { findings, nameless, past, over }: DiagnoseMessages,
 ): Record<"what" | "effect" | "cure", string> {
-  // Each kind has sentences that take a finding of that kind: a relation that the compiler cannot follow.
+  // The compiler cannot see that the messages of each kind take a finding of that kind.
   const told = findings[finding.kind] as Record<"what" | "effect" | "cure", (finding: Finding) => string>;
   const one = finding.sids.length === 0 && finding.first !== null ? withNobody(finding) : finding;
   const say = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
@@ -147,13 +150,13 @@ export function describeFinding(
   return { what: say(told.what(one), true), effect: say(told.effect(one)), cure: say(told.cure(one)) };
 }
 
-/** A finding of a log that does not tell whose it is, with an id that no server has: `nameless` finds it again. */
+/** Gives a finding from an unidentified log a placeholder id, which `nameless` later replaces in the text. */
 function withNobody(finding: Finding): Finding {
   const nobody = { sids: [unknownSid] };
   return finding.kind === "no-quorum" ? { ...finding, ...nobody, looking: nobody.sids } : { ...finding, ...nobody };
 }
 
-/** The time of day, with the day where the two are not of one day. */
+/** Returns the two times of day, or the full timestamps if they are on different days. */
 function timesOf(first: string, last: string): [string, string] {
   const [from, to] = [dayOf(first), dayOf(last)];
   return from === to ? [timeOf(first), timeOf(last)] : [sanitize(first), sanitize(last)];
@@ -167,7 +170,7 @@ function dayOf(at: string): string {
   return at.replace(/[T ]?\d{2}:\d{2}:\d{2}.*$/, "");
 }
 
-/** The same with every text fit for a terminal: they come from files. */
+/** Returns a copy in which every string is safe to print in a terminal. The strings come from untrusted files. */
 export function sanitizeDeep<T>(value: T): T {
   if (typeof value === "string") return sanitize(value) as T;
   if (Array.isArray(value)) return value.map(sanitizeDeep) as T;

@@ -1,4 +1,4 @@
-/** What a diagnosis comes to: whether all is well, and where that cannot be said, why not. */
+/** Decides whether the ensemble is healthy, has problems, or cannot be judged from the input. */
 
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import { findLeaderByOpenPort } from "../analysis/host-ports.ts";
@@ -12,10 +12,10 @@ import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 
 /**
- * Nothing wrong is not enough: what was given must show a leader that a quorum follows to the end. Configurations alone are
- * judged by themselves.
+ * Returns the verdict. The absence of findings is not enough for "healthy": the input must show a leader that a quorum
+ * follows until the end. Input that has only configurations is judged by its findings.
  *
- * @param quiet logs of servers in which nothing is said of elections
+ * @param quiet the server logs that have no election messages
  */
 export function decideVerdict(
   facts: Facts,
@@ -25,7 +25,7 @@ export function decideVerdict(
 ): Verdict {
   if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
   const { logs, answers, tallies } = facts;
-  // That a server answers now does not say why a client got nowhere.
+  // A server's current status does not explain why a client failed earlier.
   const isTroubled = facts.clients.some(({ trouble }) => trouble !== "none");
   if (logs.length === 0 && (isTroubled || (facts.clients.length > 0 && answers.length === 0)))
     return { kind: "undecided", doubt: { why: "client" } };
@@ -49,7 +49,7 @@ export function decideVerdict(
   if (!isAnswered && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
     return { kind: "undecided", doubt: { why: "starting" } };
-  // One that has only just begun to may join the others yet, or never.
+  // A server that has only just started LOOKING may still join.
   const isOut = ({ sid, exit, until }: ServerLog) =>
     isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
   const searching = lastLogs(logs).filter((log) => log.looking && service.missing.includes(log.sid) && !isOut(log));
@@ -58,7 +58,7 @@ export function decideVerdict(
   const awaited = awaitedIn(lastLogs(logs), service);
   if (service.isSeen && !isAnswered && awaited.length > 0)
     return { kind: "undecided", doubt: { why: "awaited", sids: awaited } };
-  // Before it has a quorum no leader serves.
+  // A leader answers only once it has a quorum.
   const isLed = (logs.length === 0 || isAnswered) && answers.some(({ mode }) => mode === "leader");
   if (service.isSeen || isLed || isConfigured || isAlone) return { kind: "healthy" };
   if (quiet.length + facts.lives.length > 0 && logs.length === 0)
@@ -66,7 +66,10 @@ export function decideVerdict(
   return { kind: "undecided", doubt: doubtOf(facts, service) };
 }
 
-/** Whoever was called in vain up to a line after which all logs were cut: their first lines are as many. */
+/**
+ * Returns the servers that were still unreachable when the logs end, if all logs were cut to the same few lines after
+ * startup.
+ */
 function awaitedIn(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
   const [length, ...lengths] = new Set(current.map((log) => log.length));
   const isCut = current.length > 1 && lengths.length === 0 && length !== undefined && length <= maxFragmentLines;
@@ -74,13 +77,13 @@ function awaitedIn(current: readonly ServerLog[], { unlogged }: Leadership): rea
   return unlogged.filter((sid) => current.some(({ unreachable }) => unreachable.has(sid)));
 }
 
-/** QuorumPeerMain, and zkServer.sh before it. */
+/** Matches the first output of QuorumPeerMain or zkServer.sh. */
 const begins = /Reading configuration from: |JMX enabled by default/;
 
-/** log4j and SLF4J, where nothing tells them what to write. */
+/** Matches the warnings of log4j and SLF4J about a missing logging configuration. */
 const mute = /No appenders could be found for logger|SLF4J: (?:Failed to load class|No SLF4J providers)/;
 
-/** What a client says of a server that runs, beside what was typed there to start it. */
+/** Matches the message of a client that got a session, which may be mixed with the server's startup output. */
 const served = /Session establishment complete on server /;
 
 function quietDoubt(quiet: readonly TailBuffer[]): Doubt {
@@ -98,7 +101,7 @@ function doubtOf({ logs }: Facts, { leader, following }: Leadership): Doubt {
   if (logs.length === 0) return { why: "answers" };
   if (leader !== null) return { why: "one-view", leader };
   const current = lastLogs(logs);
-  // What a log says of its state counts, however short it is; and one that has warnings alone is short by nature.
+  // A log that shows a state counts however short it is. A log with only warnings is naturally short.
   const pieces = current.filter(
     ({ state, start, length, isFull }) =>
       state === undefined && !start && isFull && length !== undefined && length <= maxFragmentLines,

@@ -1,26 +1,32 @@
-/** Clients, and whoever else comes to a port. */
+/** Findings about clients, and about other programs that connect to a server. */
 import type { ForeignProtocol } from "./connections.ts";
 
-/** The log of a client, and what it says of these servers. */
+/** A client's log shows this trouble with these servers. */
 export interface ClientFinding {
   readonly kind: "client-log";
   readonly trouble: ClientTrouble;
   readonly servers: readonly string[];
-  /** What these speak, where it is another protocol; else null. */
+  /** The protocol that the servers respond with, if it is not ZooKeeper's. Otherwise null. */
   readonly speaks: ForeignProtocol | null;
-  /** Whether it had a session, and may keep it if it finds another server in time. */
+  /** Whether the client had a session, which it keeps if it reconnects in time. */
   readonly hadSession: boolean;
-  /** Present where it stood still: for how long, in ms. */
+  /** How long the client paused, in ms. Present only for a pause. */
   readonly pausedMs?: number;
-  /** Present where it did not, as the log of a server shows: how long a session lasts without its client, in ms. */
+  /** The session timeout in ms. Present if a server's log shows that the session expired. */
   readonly expiredMs?: number;
 }
 
 /**
- * `closed`: the server took the connection and ended it, as one does that has no leader; `silent`: it said nothing; `unreached`:
- * there was no connection, and no refusal. Why, only the servers know, or what stands between. All others the log of the client explains by itself: its answers are `too-long` for it, its port is one of
- * a `foreign` program, it is an `unknown-user`, it may not do what it asks (`forbidden`), only newer servers know that
- * (`too-new`), the name of its server is `unresolved`, or it stood still (`paused`).
+ * What a client's log shows. These values do not show the cause:
+ * - `leaderless`: no server leads; `refused`: the connection was refused; `unreached`: it was neither accepted nor
+ * refused
+ * - `closed`: the server closed the connection, as a server without a leader does; `silent`: the server did not respond
+ *
+ * These values do show the cause:
+ * - `too-long`: a response exceeds jute.maxbuffer; `foreign`: the port belongs to another protocol
+ * - `unknown-user`: authentication failed; `forbidden`: an ACL denies the request; `too-new`: the request needs a newer
+ * server
+ * - `unresolved`: the server's name does not resolve; `paused`: the client itself paused
  */
 export type ClientTrouble = "leaderless" | "refused" | "unreached" | "closed" | "silent" | "none" | ClientFault;
 
@@ -28,36 +34,42 @@ const clientFaults = ["too-long", "foreign", "unknown-user", "forbidden", "too-n
 
 export type ClientFault = (typeof clientFaults)[number];
 
-/** Whether the log of a client says what is wrong, and not only that something is: then it is a problem. */
+/** Returns whether the client's log shows the cause of the trouble. Only then is the finding a problem. */
 export function isClientFault(trouble: ClientTrouble): trouble is ClientFault {
   return clientFaults.some((one) => one === trouble);
 }
 
-/** A client that does not get to servers though they run; `listens`: their ports, where it calls others; else none. */
+/**
+ * A client cannot reach servers that are running. `listens` has the servers' ports if the client uses other ports, and
+ * is otherwise empty.
+ */
 export interface CutOffFinding {
   readonly kind: "client-cut-off";
   readonly trouble: ClientTrouble;
-  /** As the client calls them. */
+  /** The server addresses that the client uses. */
   readonly servers: readonly string[];
   readonly listens: readonly number[];
 }
 
-/** Clients that have seen newer data than the server has to which they come: both zxids of the first. */
+/** Clients have seen a newer zxid (`seen`) than the server has (`own`). Both values are from the first rejection. */
 export interface AheadFinding {
   readonly kind: "client-ahead";
   readonly seen: string;
   readonly own: string;
-  /** Present where that is the zxid at which an epoch begins: only a new leader has it. */
+  /** Present if `seen` is the first zxid of an epoch, which only a new leader has. */
   readonly begun?: true;
-  /** Whether the server runs alone, so that it never gets what they have seen. */
+  /** Present if the server is stand-alone, and so never receives the data that the clients have seen. */
   readonly alone?: true;
-  /** Whether it began with empty data. */
+  /** Present if the server started with empty data. */
   readonly fresh?: true;
 }
 
 /**
- * Clients that hang up; what a client asked for and does not get; sessions of clients that are gone; commands without a
- * session; calls to servers that had not started yet; an AdminServer that does not start, in an ensemble.
+ * Log messages that look like errors, but are harmless:
+ * - `hang-up`: a client disconnected; `refusal`: a client's request was denied; `expiry`: a departed client's session
+ * expired
+ * - `command`: a command came without a session; `early`: a peer had not started yet
+ * - `admin`: the AdminServer of an ensemble member did not start
  */
 export type Harmless = "hang-up" | "refusal" | "expiry" | "command" | "early" | "admin";
 
@@ -66,7 +78,10 @@ export interface HarmlessFinding {
   readonly what: Harmless;
 }
 
-/** Ports at which somebody connects and hangs up; that for clients where Netty logs it, before a server has a leader. */
+/**
+ * A port to which a program connects without sending data. `client` is reported only if Netty logs this while there is
+ * no leader.
+ */
 export type ProbedPort = "election" | "quorum" | "client";
 
 export interface ProbeFinding {

@@ -1,27 +1,35 @@
 import type { QuorumState } from "./quorum-state.ts";
 
-/** Connections. */
+/** Findings about connections between servers. */
 export type ConnectionFinding =
   | {
       readonly kind: "unreachable";
       readonly peer: number;
-      /** All that cannot be reached so; `peer` is the first. */
+      /** All servers that cannot be reached for this reason. `peer` is the first. */
       readonly peers: readonly number[];
       readonly address: string;
       readonly cause: ConnectCause;
-      /** Whether its own log shows that the peer ran all the while. */
+      /** Whether the peer's own log shows that it was running the whole time. */
       readonly peerRuns: boolean;
-      /** Where `peer` listens by its own log, if its name had another address for those that call it; else null. */
+      /**
+       * The address that `peer` listens on, if the callers resolved its name to a different address. Otherwise null.
+       */
       readonly movedTo: string | null;
-      /** Present where `peer` listens on that port, and these call another one. */
+      /** The port that `peer` listens on. Present if the callers use a different port. */
       readonly port?: number;
-      /** Present where `peer` listens on that very address, and is refused there: it is that of something before it. */
+      /**
+       * Present if `peer` listens on the very address that refuses connections. The address then belongs to something
+       * in front of it, such as a proxy.
+       */
       readonly fronted?: true;
-      /** Present where others do not call these back, as those do that have an old address: who waits, and for whom. */
+      /**
+       * Present if the servers in `by` do not connect back to those in `sids`, which suggests that they have an old
+       * address.
+       */
       readonly uncalled?: { readonly sids: readonly number[]; readonly by: readonly number[] };
-      /** Present where the firewalls of these are shown to be off, and where all or none of them answer a ping. */
+      /** Present if the input shows that the firewalls of the peers are off. */
       readonly unwalled?: true;
-      /** Their ports for other servers, as far as these are shown. */
+      /** The quorum and election ports of the peers, as far as the input shows them. */
       readonly open?: readonly number[];
       readonly pinged?: "all" | "none";
       readonly standing: QuorumState;
@@ -30,56 +38,66 @@ export type ConnectionFinding =
       readonly kind: "unresolved";
       readonly peer: number | null;
       readonly host: string;
-      /** All whose names do not resolve, and those names; `peer` and `host` are the first. */
+      /** All servers whose names do not resolve; `hosts` has those names. `peer` and `host` are the first. */
       readonly peers: readonly number[];
       readonly hosts: readonly string[];
-      /** Whether it is the name server that did not answer, so that the names may be right. */
+      /** Whether the DNS server did not respond, in which case the names may be right. */
       readonly unanswered: boolean;
       readonly standing: QuorumState;
     }
   | {
       readonly kind: "tls";
       readonly peer: number | null;
-      /** All to which it cannot open one, none where it refuses one itself; `peer` is the first. */
+      /**
+       * All servers to which a TLS connection fails. Empty if this server is the one that rejects connections. `peer`
+       * is the first.
+       */
       readonly peers: readonly number[];
       readonly address: string;
       readonly problem: TlsProblem;
-      /** Null where it is no certificate that is wrong. */
+      /** Null if the problem is not a certificate. */
       readonly certificate: Certificate | null;
       readonly standing: QuorumState;
     }
-  /** It heard nothing from a peer that was up; `mutual`: nor that from it. */
+  /** The server received nothing from a running peer. `mutual`: the peer received nothing from the server either. */
   | {
       readonly kind: "one-way";
       readonly peer: number;
-      /** All of whom it hears nothing; `peer` is the first. */
+      /** All servers from which nothing is received. `peer` is the first. */
       readonly peers: readonly number[];
       readonly mutual: boolean;
-      /** For how long at a stretch; null where it never heard it while it looked. */
+      /** The longest continuous silence in ms. Null if the server received nothing from the peer while LOOKING. */
       readonly silentMs: number | null;
-      /** Whether the peer heard it meanwhile. */
+      /** Whether the peer received this server's votes during that time. */
       readonly isHeard: boolean;
       readonly longestWaitMs: number;
     }
-  /** It ended, or was never there, and the others go on: `since` its last sign of life, by its own timestamp. */
+  /** A server stopped or never ran, while the others continue. `since` is the timestamp of its last activity. */
   | {
       readonly kind: "server-down";
       readonly since: string | null;
-      /** When it was last missed, where logs without INFO lines do not show whether it is back; null where it is gone to the end. */
+      /**
+       * When the server was last missed, if logs without INFO lines do not show whether it returned. Null if it is
+       * missing until the end.
+       */
       readonly until: string | null;
       readonly standing: QuorumState;
     }
-  /** 0.0.0.0 as its own election address; `peer` drops its connections, or null where only the address is seen. */
+  /**
+   * A server uses 0.0.0.0 as its own election address. `peer` drops its connections, or is null if only the address was
+   * seen.
+   */
   | {
       readonly kind: "wildcard-address";
       readonly peer: number | null;
-      /** All whose connections it drops; `peer` is the first. */
+      /** All peers whose connections are dropped. `peer` is the first. */
       readonly peers: readonly number[];
       readonly proven: boolean;
     }
   /**
-   * `speaks`: what that version shows to be spoken instead, `newer` a server of 3.6 or later with multiAddress.enabled,
-   * `much-newer` one of 3.4.6 or later to one before, `ipv6` an address that it cannot read; null where it is none that is known.
+   * A connection to the election port starts with bytes that the server does not understand. `speaks` is the likely
+   * sender: another protocol, a server of 3.6 or later with multiAddress.enabled (`newer`), a server of 3.4.6 or later
+   * that connects to an older one (`much-newer`), or a server with an IPv6 address (`ipv6`). It is null if unknown.
    */
   | {
       readonly kind: "bad-greeting";
@@ -87,12 +105,15 @@ export type ConnectionFinding =
       readonly speaks: ForeignProtocol | "newer" | "much-newer" | "ipv6" | null;
     };
 
-/** A certificate that others do not accept. */
+/** A certificate that other servers reject. */
 export interface Certificate {
-  /** Whose it is, and who refuses it, as far as it is shown. */
+  /** The servers that own the certificate; `by` has those that reject it. Either list is empty if unknown. */
   readonly of: readonly number[];
   readonly by: readonly number[];
-  /** The day on which it ended, or from which it is valid: "2026-12-19"; null where that is not what is wrong, or not said. */
+  /**
+   * The expiry date, such as "2026-12-19"; `begins` is the start date. Each is null unless it is the problem and the
+   * log shows it.
+   */
   readonly ends: string | null;
   readonly begins: string | null;
 }
@@ -100,9 +121,9 @@ export interface Certificate {
 /** Why TLS with clients fails. */
 export interface ClientTls {
   readonly problem: TlsProblem;
-  /** Who does not accept what the other one shows. */
+  /** The side that rejects the other side's certificate. */
   readonly by: "server" | "client";
-  /** As of {@link Certificate}. */
+  /** The expiry date; `begins` is the start date. Each is null unless it is the problem and the log shows it. */
   readonly ends: string | null;
   readonly begins: string | null;
   /** The innermost exception; null where the log has none. */
@@ -110,14 +131,15 @@ export interface ClientTls {
 }
 
 /**
- * `plain`: the other speaks no TLS; `untrusted`: one does not trust the certificate of the other; `name`: it is for another
- * host; `refused`: so says the other, which alone knows why; `time`: it is not valid now; `version`: no protocol or cipher that both know;
- * `missing`: it shows none.
+ * Why a TLS connection fails:
+ * - `plain`: the other side does not use TLS; `version`: there is no common protocol version or cipher
+ * - `untrusted`: a certificate is not trusted; `name`: it is for another host; `time`: it is not currently valid
+ * - `missing`: no certificate was presented; `refused`: the other side rejected it, and only that side logs why
  */
 export type TlsProblem = "plain" | "untrusted" | "refused" | "name" | "time" | "version" | "missing" | "other";
 
 /** Why a connection could not be opened. `other` also stands for a log that gives no reason. */
 export type ConnectCause = "refused" | "timeout" | "no-route" | "other";
 
-/** `text`: letters, which are no protocol that is known here. */
+/** A protocol other than ZooKeeper's. `text` is readable text of no known protocol. */
 export type ForeignProtocol = "http" | "tls" | "ssh" | "text";

@@ -1,24 +1,30 @@
-/** Data, and the logs themselves. */
+/** Findings about lost data, and about the log files themselves. */
 export type DataFinding =
-  /** It started with a lower zxid than it had; `holder` has newer data, or null where nobody is known to. */
+  /**
+   * A server restarted with a lower zxid than it had before. `holder` is a server with newer data, or null if none is
+   * known.
+   */
   | {
       readonly kind: "data-lost";
       readonly lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[];
       readonly holder: { readonly sid: number; readonly zxid: string } | null;
     }
-  /** It had data up to this zxid, and took those of a leader that was elected without them, with `taken`; 0x0: without any. */
+  /**
+   * A server replaced its data, up to zxid `had`, with that of a leader that was elected with zxid `taken` (0x0: with
+   * no data).
+   */
   | {
       readonly kind: "overwritten";
       readonly had: string;
       readonly leader: number;
       readonly taken: string;
-      /** Whether its log was cut back for that. */
+      /** Whether the server's transaction log was truncated. */
       readonly isCut: boolean;
     }
-  /** Logs of servers that have no time in common: the last of each, from its first line to its last. */
+  /** The logs do not overlap in time. `spans` has the period of each server's last log. */
   | {
       readonly kind: "other-times";
       readonly spans: readonly { readonly sid: number; readonly from: string; readonly to: string }[];
     }
-  /** Logs that say the same as others, and were left out. */
+  /** Logs that duplicate other logs, and were ignored. */
   | { readonly kind: "log-copy"; readonly files: readonly { readonly file: string; readonly of: string }[] };

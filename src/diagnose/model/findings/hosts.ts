@@ -1,35 +1,46 @@
 import type { QuorumState } from "./quorum-state.ts";
 
-/** What is shown of the machines on which servers run; `hosts`: those of which no server is known. */
+/** Findings from the output of commands on the hosts. `hosts` names the hosts whose server id is unknown. */
 export type MachineFinding =
-  /** Its firewall is on and does not open these ports, none where it is not shown which; `callers` cannot connect there. */
+  /**
+   * A host's firewall does not open `ports` (empty if the ports are unknown). The servers in `callers` cannot connect.
+   */
   | {
       readonly kind: "firewalled";
       readonly by: FirewallTool;
       readonly hosts: readonly string[];
       readonly ports: readonly number[];
-      /** Those for other servers, as far as these are shown. */
+      /** The quorum and election ports, as far as the input shows them. */
       readonly open: readonly number[];
       readonly callers: readonly number[];
-      /** All to which these cannot connect for a reason like that: where one machine has a firewall, so have the others. */
+      /**
+       * All servers that the callers cannot reach for a similar reason. If one host has a firewall, the others probably
+       * do too.
+       */
       readonly peers: readonly number[];
       readonly standing: QuorumState;
     }
-  /** Nobody listens at these ports; `isUp`: but clients are served at theirs, so it is the port for elections that is missing. */
+  /** No process listens on these ports. `isUp`: the client port is open, so only the election port is missing. */
   | {
       readonly kind: "not-listening";
       readonly hosts: readonly string[];
       readonly ports: readonly number[];
       readonly isUp: boolean;
     }
-  /** Its container does not let other hosts connect to these ports; `peers`: those that cannot be reached, where logs show it. */
+  /**
+   * A container does not publish these ports to other hosts. `peers` has the servers that the logs show to be
+   * unreachable.
+   */
   | {
       readonly kind: "unpublished";
       readonly hosts: readonly string[];
       readonly ports: readonly number[];
       readonly peers: readonly number[];
     }
-  /** Others call the machine `name` at an address that is none of its `own`; `peers`: the servers on it. */
+  /**
+   * Other servers reach the host `name` at the address `called`, which is not one of its `own`. `peers` has the servers
+   * on that host.
+   */
   | {
       readonly kind: "other-address";
       readonly name: string;
@@ -37,12 +48,12 @@ export type MachineFinding =
       readonly own: readonly string[];
       readonly peers: readonly number[];
     }
-  /** Nothing is left on these file systems. */
+  /** These file systems are full. */
   | { readonly kind: "disk-full"; readonly hosts: readonly string[]; readonly mounts: readonly string[] }
-  /** Who is to keep a server up starts it by a command that returns at once. */
+  /** A service manager starts the server with a command that returns immediately. */
   | { readonly kind: "unit-returns"; readonly by: "systemd" | "supervisor" }
-  /** No process of a server is among those of the machine. */
+  /** The host's process list has no ZooKeeper server. */
   | { readonly kind: "not-running"; readonly hosts: readonly string[] };
 
-/** What stands between a machine and others. */
+/** The tool that manages a host's firewall. */
 export type FirewallTool = "firewalld" | "ufw" | "iptables";

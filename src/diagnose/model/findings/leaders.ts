@@ -1,52 +1,61 @@
-/** Leaders. */
+/** Findings about leaders. */
 export type LeaderFinding =
   /**
-   * They lead at the same time; `hosts`: those of whom only the host is known; `both`: servers that each of them counts
-   * as its own.
+   * Several servers lead at the same time. `hosts` has the leaders whose id is unknown, and `both` has the servers that
+   * each leader counts as its follower.
    */
   | {
       readonly kind: "two-leaders";
       readonly leaders: readonly number[];
       readonly hosts: readonly string[];
       readonly both: readonly number[];
-      /** Configurations that make them two ensembles, the leaders that have them where that is clear, and whether only ports differ. */
+      /**
+       * The configuration `files` that split the servers into two ensembles, the leaders that use them (if known), and
+       * whether only the ports differ.
+       */
       readonly lists?: {
         readonly files: readonly string[];
         readonly sids: readonly number[];
         readonly ports: boolean;
       };
     }
-  /** It leads, but takes another for the leader that the configuration wants: allowedToCommit=false. */
+  /** The leader may not commit (allowedToCommit=false), because the configuration designates another leader. */
   | { readonly kind: "cannot-commit" }
-  /** A change of members that was asked for, and refused. */
+  /** A reconfiguration was refused. */
   | {
       readonly kind: "reconfig-refused";
       readonly why: (typeof reconfigRefusals)[number] | "quorum";
-      /** Present where servers ask for it as they start, and end when it is refused. */
+      /** Present if servers request the reconfiguration at startup, and exit when it is refused. */
       readonly joins?: true;
-      /** Those that look for a leader meanwhile, and lack them. */
+      /** Servers that are LOOKING meanwhile, because they lack the votes of the joining servers. */
       readonly waiting?: readonly number[];
     }
-  /** Followers that lost it again and again, where nothing else is logged. */
+  /** Followers lost their leader repeatedly, and the logs show no cause. */
   | {
       readonly kind: "leader-lost";
       readonly leader: number | null;
       readonly times: number;
-      /** Present where they lost it at the same moments, so that it is not their own network. */
+      /** Present if the followers lost the leader at the same moments, so that their own network is not the cause. */
       readonly together?: true;
     }
   | { readonly kind: "other-epoch"; readonly from: number }
-  /** A snapshot that is newer than what the leader had it cut back to: it holds what the others do not (ZOOKEEPER-1549). */
+  /**
+   * A server's snapshot is newer than the zxid that the leader truncated it to, so it has data that the others lack
+   * (ZOOKEEPER-1549).
+   */
   | { readonly kind: "diverged"; readonly snapshot: string; readonly truncated: string }
-  /** After the same transactions its data are not those of the leader, by their digests. */
+  /** A server's data digest differs from the leader's after the same transactions. */
   | { readonly kind: "digest" }
   /**
-   * For so long it did nothing but read or write its data, `dataMs` where lines say so; `left`: after it had left its leader, or
-   * its office, so that the others had to do without it.
+   * A server stalled for `ms`. `dataMs` is the part spent reading or writing data, if logged. `left`: this happened
+   * after the server stopped following or leading, so the other servers lacked its vote.
    */
   | { readonly kind: "standstill"; readonly ms: number; readonly dataMs: number | null; readonly left: boolean }
-  /** The JVM or its machine stood still. */
+  /** The JVM or its host paused. */
   | { readonly kind: "paused"; readonly longestMs: number };
 
-/** Why members may not be changed, whoever is up: `few` voting members would be left; with `groups` not one by one. */
+/**
+ * Reasons for refusing a reconfiguration that do not depend on which servers are up: it is disabled (`off`), not
+ * authorized (`auth`), would leave too `few` voters, or is incremental although there are `groups`.
+ */
 export const reconfigRefusals = ["off", "auth", "few", "groups"] as const;

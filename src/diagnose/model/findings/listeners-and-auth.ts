@@ -1,11 +1,11 @@
 import type { ForeignProtocol } from "./connections.ts";
 
-/** Addresses, and who is let in. */
+/** Findings about listening addresses and authentication. */
 export type ListenerOrAuthFinding =
   /**
-   * It listens for elections on the loopback interface alone, and the others are elsewhere. `reached`: present where it is another
-   * address than the loopback's, and others come to these. `unlisted`: a machine has its own name there, and no server line is
-   * shown that may have that name.
+   * A server listens for elections only on the loopback interface, although the other servers are on other hosts.
+   * `reached` is present if it listens on another address instead, and has the addresses that the others use.
+   * `unlisted`: the host's own name resolves to loopback, but no server line with that name was seen.
    */
   | {
       readonly kind: "loopback";
@@ -13,31 +13,33 @@ export type ListenerOrAuthFinding =
       readonly reached?: readonly string[];
       readonly unlisted?: true;
     }
-  /** It turns away connections that do not authenticate, those of `peer` where it is known whose they are. */
+  /** A server rejects connections that do not authenticate. `peer` is the rejected server, if known. */
   | {
       readonly kind: "sasl-refused";
       readonly peer: number | null;
       readonly addresses: readonly string[];
-      /** Whether the peer is an observer, which before 3.9.4 does not authenticate. */
+      /** Whether the peer is an observer. Before 3.9.4, an observer may not authenticate. */
       readonly observes: boolean;
-      /** Where it does, and no server line has the host of its Kerberos principal: that one. */
+      /** The peer's Kerberos principal, if it authenticates but no server line has the principal's host. */
       readonly principal: string | null;
-      /** Where it does authenticate, and that fails: why, in Java's words. */
+      /** The Java error message, if the peer tries to authenticate and fails. */
       readonly reason: string | null;
     }
-  /** Its log ends before it looks for a leader, and others go on. */
+  /** A server's log ends before its first election, while the other logs continue. */
   | { readonly kind: "start-unfinished"; readonly since: string }
-  /** Servers that are to authenticate with DIGEST-MD5, which FIPS mode does not allow; from 3.9 that is on. */
+  /** Servers are configured for DIGEST-MD5, which FIPS mode does not allow. FIPS mode is the default from 3.9. */
   | { readonly kind: "fips-digest" }
-  /** It connects to these, and cannot authenticate there; `reason` in Kerberos' words. */
+  /** A server cannot authenticate to `peers`. `reason` is the Kerberos error message. */
   | { readonly kind: "sasl-failed"; readonly peers: readonly number[]; readonly reason: string | null }
-  /** sslQuorum with these alone, and no portUnification: they cannot talk to the others. */
+  /**
+   * Only the servers in `with` set sslQuorum, and portUnification is off, so they cannot talk to those in `without`.
+   */
   | { readonly kind: "tls-differs"; readonly with: readonly number[]; readonly without: readonly number[] }
-  /** Its connections to these are taken, and end at once, before a vote comes. */
+  /** Connections to `peers` are accepted, but close before any vote arrives. */
   | { readonly kind: "ends-at-once"; readonly peers: readonly number[] }
-  /** A packet is longer than jute.maxbuffer allows, in bytes. */
+  /** A packet is longer than jute.maxbuffer allows. `length` is in bytes. */
   | { readonly kind: "too-long"; readonly length: number }
-  /** Somebody speaks another protocol to a port: `clients` where the log says who. */
+  /** A program sends another protocol to a ZooKeeper port. `clients` has its addresses, if logged. */
   | {
       readonly kind: "other-protocol";
       readonly speaks: ForeignProtocol;

@@ -1,21 +1,21 @@
-/** Processes: how they end, and what they run without. */
+/** Findings about how server processes end, and about what they lack. */
 export type ProcessFinding =
   /**
-   * It ended by itself: `said` is the last error of the process, `reason` what caused it in the end, both null where the
-   * log has no word of it, as is the exit `code`.
+   * A server exited by itself. `said` is its last error, `reason` is the root cause, and `code` is the exit code. Each
+   * is null if not logged.
    */
   | {
       readonly kind: "ended";
       readonly code: number | null;
       readonly said: string | null;
       readonly reason: string | null;
-      /** Whether it was one of its threads, without which the process may go on. */
+      /** Whether only a thread died, in which case the process may still be running. */
       readonly thread: boolean;
       readonly flaw: ExitCause | null;
     }
   /**
-   * An error that no rule knows; `reason`: the innermost exception below it. `serves`: present where the server had a leader, or
-   * led, and went on; else it is the last error of a log that shows nobody to serve.
+   * An error that no rule recognizes. `reason` is its innermost exception. `serves` is present if the server kept
+   * leading or following. Otherwise this is the last error in a log that shows no server serving.
    */
   | {
       readonly kind: "unknown-error";
@@ -23,77 +23,93 @@ export type ProcessFinding =
       readonly reason: string | null;
       readonly serves?: true;
     }
-  /** `about`: the file or user that it names, else ""; `reason`: the exception below it, where there is one. */
+  /**
+   * An error after which the server keeps running. `about` is the file or user that it names, or "". `reason` is its
+   * exception, if any.
+   */
   | { readonly kind: "mishap"; readonly what: RecoverableError; readonly about: string; readonly reason: string | null }
-  /** `reason`: what the JVM ran out of, in its words ("Java heap space"). */
+  /** The JVM ran out of memory. `reason` is its message, such as "Java heap space". */
   | { readonly kind: "out-of-memory"; readonly reason: string }
   /** A key store or trust store that cannot be used. */
   | { readonly kind: "key-store"; readonly reason: string }
-  /** It starts again and again, and no error goes before: `starts` of them within that time, in ms. */
+  /** A server restarts repeatedly without logging an error: `starts` times within `withinMs`. */
   | {
       readonly kind: "stopped-outside";
       readonly starts: number;
       readonly withinMs: number;
-      /** Whether each time it led. */
+      /** Whether the server was the leader each time. */
       readonly led: boolean;
-      /** Whether leaderServes=no, so that a leader answers as if it were ill. */
+      /** Whether leaderServes=no is set, which makes a leader look unhealthy to health checks. */
       readonly mute: boolean;
     }
-  /** Somebody else ended it, as the system says; `restarts`: how often it was started again, null where that is not said. */
+  /**
+   * The system reports that the server was stopped, or never started. `restarts` is the restart count, or null if
+   * unknown.
+   */
   | {
       readonly kind: "killed";
       readonly by: Killer;
       readonly restarts: number | null;
       readonly code: ExitCode | null;
-      /** As systemd calls its service, where that is who says it. */
+      /** The systemd unit, if systemd reported the problem. */
       readonly unit?: string;
-      /** The first that a list of pods shows, as kubectl takes it: `zk-1 -n kafka`. */
+      /** The first affected pod in a pod list, as kubectl arguments: `zk-1 -n kafka`. */
       readonly pod: string | null;
-      /** Its ensemble, by that list; null where it shows no other server, or logs show who serves. */
+      /**
+       * The pod's ensemble according to the pod list. Null if the list has no other server, or if the logs show which
+       * servers serve.
+       */
       readonly ensemble: PodEnsemble | null;
     }
-  /** Somebody killed it at a terminal, where its process, or the one that held that port, was it; null where that is not shown. */
+  /** A user killed the server from a terminal, by its `pid` or as the process on `port`. Each is null if not shown. */
   | { readonly kind: "killed-by-hand"; readonly pid: string | null; readonly port: number | null }
-  /** Another program, whose output stands beside that of ZooKeeper, ended for a reason of its own. */
+  /** Another program, whose output is mixed with ZooKeeper's, exited for its own reason. */
   | { readonly kind: "neighbour"; readonly name: string; readonly reason: string }
-  /** A command that was to start it started nothing; `call`: how that script does. */
+  /** A start command started no server. `call` is the correct way to call the script. */
   | { readonly kind: "not-started"; readonly why: FailedStartCause; readonly script: string; readonly call: string }
-  /** A rolling update ended a server `age` seconds after it had started another one; both by the names of their pods. */
+  /** A rolling update stopped the pod `ended` only `age` seconds after it started the pod `started`. */
   | { readonly kind: "hasty-update"; readonly started: string; readonly ended: string; readonly age: number }
-  /** It runs by itself, without an ensemble; `meant`: though something shows that it is to be of one; `hosts`: those of whom only the host is known. */
+  /**
+   * A server runs stand-alone. `meant`: the input shows that it should be in an ensemble. `hosts` has the servers whose
+   * id is unknown.
+   */
   | {
       readonly kind: "stand-alone";
       readonly meant: boolean;
       readonly hosts: readonly string[];
       /**
-       * Present where server lines are given that it has not read: in another `file` than the one that it reads, written there
-       * later, or set for a container whose image keeps the file that it has.
+       * Present if the input has server lines that the server did not read. They are in another `file` than the one
+       * `read` (`elsewhere`), were added after startup (`later`), or are set for a container whose image kept its
+       * existing file (`kept`).
        */
       readonly unread?: {
         readonly read: string;
         readonly file: string;
         readonly why: "elsewhere" | "later" | "kept";
       };
-      /** The servers that a client is to call, where nothing else tells of others. */
+      /** The servers in a client's connect string, if that is the only sign of other servers. */
       readonly listed?: readonly string[];
-      /** Variables by which the image of its container is told of the ensemble; `id` is "" where it has none. */
+      /** The image's variables for the server id and the server list. `id` is "" if the image has none. */
       readonly image?: { readonly id: string; readonly list: string };
     }
-  /** Its database is empty, which `db.autocreate=false` forbids: it may not vote. */
+  /** A server cannot vote, because its database is empty and `db.autocreate=false` is set. */
   | { readonly kind: "no-database" }
   | { readonly kind: "no-client-port" }
-  /** Its process may not open more files or connections. */
+  /** The process has reached its limit of open files and connections. */
   | { readonly kind: "open-files" }
-  /** The dynamic file that zoo.cfg names has nothing in it. */
+  /** The dynamic configuration file that zoo.cfg names is empty. */
   | { readonly kind: "empty-dynamic"; readonly file: string };
 
 /**
- * `memory`: it used more than it may; `probe`: it did not answer a liveness probe; `signal`: SIGKILL, of whomever; `pending`: it
- * never ran, as no node takes its pod; nor did it for want of its `image`, of a `volume`, or of what its `setup` names, such as a
- * ConfigMap; or it is `forbidden`, by a quota or policy.
- * `evicted`: its node had too little left; `node`: that does not answer; `unit`: systemd cannot run what its unit names;
- * `stopped`: in order, by a person or a program, and not started again. `crashed`: the JVM itself, `emulated` where its image is
- * for another CPU than its machine has; `uncalled`: its command is not there, or cannot be run.
+ * Why a server is not running:
+ * - `memory`: it exceeded its memory limit; `probe`: it failed a liveness probe; `signal`: it received SIGKILL
+ * - `itself`: it exited by itself; `stopped`: it was shut down cleanly, and not started again
+ * - `evicted`: its node ran out of resources; `node`: its node does not respond
+ * - `crashed`: the JVM crashed; `emulated`: the same, with an image for another CPU
+ * - `uncalled`: its command is missing or cannot be run
+ * - `pending`: no node accepts its pod; `forbidden`: a quota or policy forbids the pod
+ * - `image`, `volume`, `setup`: its image, a volume, or something like a ConfigMap is not available
+ * - `unit`: systemd cannot run the command in its unit
  */
 export type Killer =
   | ("memory" | "probe" | "signal" | "itself" | "evicted" | "node" | "stopped" | "crashed" | "emulated" | "uncalled")
@@ -102,37 +118,37 @@ export type Killer =
 /** Why a container was never started. */
 export type NotStartedCause = "pending" | "forbidden" | "image" | "volume" | "setup" | "unit";
 
-/** With which codes ZooKeeper ends for a reason that each of them names (ExitCode, from 3.5). */
+/** The exit codes of ZooKeeper that identify a reason (ExitCode, from 3.5). */
 export const exitCodes = [2, 3, 4, 10, 12, 13, 14] as const;
 
 export type ExitCode = (typeof exitCodes)[number];
 
 /**
- * What is at fault where a process ends, as far as there is a cure for it: classes of several versions, or an old Java; what it
- * has next is not what the leader commits (`out-of-step`); or the program itself (`bug`).
+ * Causes of an exit that have a specific fix: classes from several versions (`jars`), an old Java (`old-java`), a
+ * commit that does not match the next pending transaction (`out-of-step`), or a bug in ZooKeeper (`bug`).
  */
 export type ExitCause = "jars" | "old-java" | "out-of-step" | "bug";
 
 /**
- * What errors are a sign of after which a server goes on, by the signatures of these.
+ * Errors after which a server keeps running:
  *
- * - `members-unwritten`: it cannot write its list of members; `members-stale`: others have an older one than it
+ * - `members-unwritten`: it cannot write its member list; `members-stale`: other servers have an older list
  * - `epoch-unwritten`: it cannot write its epoch
- * - `log-damaged`, `snapshot-damaged`: one of its files ends too soon
- * - `init-short`: followers came, and were not synchronised in time; `syncs-limited`: too many come at once
- * - `unpurged`: old files are not removed; `user-unknown`: somebody authenticates as nobody whom it knows
- * - `settings-lost`: a shell could not read a file with settings, and it runs without them
- * - `no-login`: clients want to authenticate by SASL, for which it has no login of its own
- * - `keys-unread`: it cannot read its keys for TLS, as after they were changed; `keys-unwatched`: it does not see such changes
- * - `login-ended`: it does not renew its ticket of Kerberos
- * - `learner-strange`: who connects to its quorum port is no follower of its release
- * - `auth-unloaded`: a class by which clients authenticate is not there; `auth-refused`: some fail to, by a scheme
- * - `ensemble-strange`: clients want another ensemble
- * - `log-uncut`: what the leader discards stays on its disk; `log-short`: its logs end before its snapshot does
- * - `proposal-missed`: it has not got a transaction that the leader commits
- * - `snapshots-skipped`: its disk is too slow for them; `quota-exceeded`: clients write more than somebody allowed
- * - `answer-misread`: its release answers old clients so that some lose the thread
- * - `vote-unread`: it cannot read what another server sends in elections
+ * - `log-damaged`, `snapshot-damaged`: a data file ends too early
+ * - `init-short`: followers did not synchronize in time; `syncs-limited`: too many synchronize at once
+ * - `unpurged`: old files are not purged; `user-unknown`: a client authenticates as an unknown user
+ * - `settings-lost`: a shell could not read a settings file, so the server runs without those settings
+ * - `no-login`: clients try SASL, but the server has no SASL login
+ * - `keys-unread`: it cannot reload its TLS keys; `keys-unwatched`: it cannot watch them for changes
+ * - `login-ended`: it no longer renews its Kerberos ticket
+ * - `learner-strange`: a connection to its quorum port is not from a compatible follower
+ * - `auth-unloaded`: an authentication provider class is missing; `auth-refused`: clients fail to authenticate
+ * - `ensemble-strange`: clients ask for another ensemble
+ * - `log-uncut`: it cannot truncate its transaction log; `log-short`: its logs end before its snapshot
+ * - `proposal-missed`: it missed a transaction that the leader commits
+ * - `snapshots-skipped`: its disk is too slow for snapshots; `quota-exceeded`: clients exceed a quota
+ * - `answer-misread`: old clients misread the responses of this release
+ * - `vote-unread`: it cannot parse another server's election messages
  */
 export const recoverableErrorNames = [
   ...(["members-unwritten", "members-stale", "epoch-unwritten", "log-damaged", "snapshot-damaged"] as const),
@@ -152,26 +168,27 @@ export const recoverableErrorNames = [
 
 export type RecoverableError = (typeof recoverableErrorNames)[number];
 
-/** The pods of one ensemble, by a list that shows more than one. */
+/** The pod counts of one ensemble, from a pod list that shows more than one pod. */
 export interface PodEnsemble {
-  /** "" where nothing says. */
+  /** "" if unknown. */
   readonly namespace: string;
   readonly ready: number;
   readonly of: number;
 }
 
 /**
- * Why a command started nothing. `usage`: its script only said how it is called; `path`: Windows cannot run what the script
- * calls; `unknown`: nor the script itself.
+ * Why a start command started nothing. `usage`: the script only printed its usage. `path`: Windows cannot run the
+ * program that the script calls. `unknown`: the shell cannot find the script.
  */
 export type FailedStartCause = "usage" | "path" | "unknown";
 
-/** Programs that start a server, and watch it. */
+/** Programs that start and monitor a server. */
 export type Supervisor = "Exhibitor" | "Supervisor" | "Monit";
 
 /**
- * What such a program logs of so many `servers`. `nameless`: the `list` of those that it manages has a host without its name;
- * `together`: it stopped too many at once, so that nobody served `from` then `to` then; `down`: they do not serve in the end.
+ * A problem with `servers` servers in a supervisor's log. `nameless`: its server `list` has an entry without a host
+ * name. `together`: it stopped too many servers at once, which caused an outage between `from` and `to`. `down`: the
+ * servers are not serving at the end.
  */
 export interface SupervisedFinding {
   readonly kind: "supervised";

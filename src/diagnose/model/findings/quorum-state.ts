@@ -1,13 +1,13 @@
 import type { Support } from "../../../trace/cluster/quorum.ts";
 
-/** How the ensemble stands when these servers are missing. */
+/** The state of the quorum if the servers in `without` are missing. */
 export interface QuorumState {
   readonly without: readonly number[];
-  /** The participants that are left. */
+  /** The remaining voting servers. */
   readonly left: readonly number[];
   readonly support: Support;
-  /** Those of the missing that may be a quorum by themselves, for all that the logs show; else none. */
+  /** The missing servers, if they may form a quorum among themselves. Otherwise empty. */
   readonly elsewhere: readonly number[];
-  /** Who leads these, where that is shown. */
+  /** The leader of the servers in `elsewhere`, if known. */
   readonly leader: number | null;
 }

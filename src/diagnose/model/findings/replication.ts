@@ -2,7 +2,7 @@ import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { ClientTls, ConnectCause } from "./connections.ts";
 
-/** Elections and what follows them. */
+/** Findings about elections, synchronization and replication. */
 export type ReplicationFinding =
   | {
       readonly kind: "no-quorum";
@@ -10,34 +10,37 @@ export type ReplicationFinding =
       readonly missing: readonly { readonly sid: number; readonly why: MissingCause }[];
       readonly support: Support;
       readonly ms: number;
-      /** Those of whom no log tells that they do not serve, where they could be a quorum; else none. */
+      /** Servers that may be serving as far as the logs show, if they could form a quorum. Otherwise empty. */
       readonly perhaps: readonly number[];
-      /** Present where others run that are no members, and so have no vote; `isStatic`: members are what zoo.cfg says. */
+      /**
+       * Present if other servers are running but have no vote, because they are not members. `isStatic`: the members
+       * come only from zoo.cfg.
+       */
       readonly voteless?: { readonly sids: readonly number[]; readonly isStatic: boolean };
-      /** Of those that are missing, as above. */
+      /** Present if the input shows that the firewalls of the missing servers are off. */
       readonly unwalled?: true;
-      /** Their ports for other servers, as far as these are shown. */
+      /** The quorum and election ports of the missing servers, as far as the input shows them. */
       readonly open?: readonly number[];
       readonly pinged?: "all" | "none";
     }
-  /** LOOKING though there is a leader, or leading without a quorum while another one has it. */
+  /** A server is LOOKING although there is a leader, or leads without a quorum while another leader has one. */
   | {
       readonly kind: "left-out";
       readonly leader: number | null;
       readonly ms: number;
-      /** Null where nothing tells. */
+      /** Null if the cause is unknown. */
       readonly why: LeftOutCause | null;
     }
-  /** Elected, but no quorum came to be synchronised: `synced` those that did, where the log says. */
+  /** A leader was elected, but no quorum synchronized with it. `synced` has the servers that did, if logged. */
   | {
       readonly kind: "never-synchronised";
       readonly synced: readonly number[] | null;
       readonly need: number;
-      /** Servers that it does not hear, as another finding says. */
+      /** Servers from which the leader receives nothing, according to another finding. */
       readonly deaf: readonly number[];
-      /** Those that came to follow it the last time, and were not synchronised when it gave up. */
+      /** Followers that connected in the last attempt, but had not synchronized when the leader gave up. */
       readonly late: readonly number[];
-      /** Present where voters went over to another candidate as it was elected. */
+      /** Present if voters switched to another candidate just as this leader was elected. */
       readonly deserted?: { readonly by: readonly number[]; readonly to: number };
     }
   /** A leader that lost its quorum of followers. */
@@ -45,83 +48,88 @@ export type ReplicationFinding =
       readonly kind: "quorum-lost";
       readonly synced: readonly number[] | null;
       readonly need: number;
-      /** Whether it had dropped followers that did not acknowledge a write in time. */
+      /** Whether the leader dropped followers that did not acknowledge a write in time. */
       readonly late: boolean;
     }
   | {
       readonly kind: "cannot-follow";
       readonly leader: number | null;
-      /** Its quorum port, where that cannot be reached and the log says which; else "". */
+      /** The leader's quorum address, if it is unreachable and the log names it. Otherwise "". */
       readonly address: string;
-      /** Present where the host name in it has another address for others. */
+      /** Present if other servers resolve the leader's host name to a different address. */
       readonly elsewhere?: { readonly name: string; readonly address: string };
       readonly cause: FollowCause;
-      /** Whether one of them has newer data than the leader. */
+      /** Whether one of the followers has newer data than the leader. */
       readonly newer: boolean;
-      /** Whether server lines with 0.0.0.0 are among their configurations. */
+      /** Whether a configuration of these servers has a server line with 0.0.0.0. */
       readonly wildcard: boolean;
-      /** Whether they are observers, without which there may be a quorum. */
+      /** Whether the servers are observers, so that there may be a quorum without them. */
       readonly observes: boolean;
       readonly reason: string;
-      /** Present where several were elected, and none of them could be reached; `ports`: where they were sought. */
+      /** Present if several leaders were elected and none could be reached. `ports` has the ports that were tried. */
       readonly elected?: readonly number[];
       readonly ports?: readonly number[];
     }
-  /** A leader kept some followers and lost others, which went on without it: each group heard only itself. */
+  /** The servers were split into groups, and each server received messages only from its own group. */
   | {
       readonly kind: "partition";
-      /** null where nobody led yet. */
+      /** Null if there was no leader yet. */
       readonly leader: number | null;
       readonly groups: readonly (readonly number[])[];
       /** Whether it is known that none of the groups is a quorum. */
       readonly halved: boolean;
     }
-  /** A follower heard nothing from its leader for syncLimit ticks. */
+  /** A follower received nothing from its leader for syncLimit ticks. */
   | {
       readonly kind: "leader-silent";
       readonly leader: number | null;
-      /** Present where only observers lost it, and no election follows. */
+      /** Present if only observers lost the leader, so that no election follows. */
       readonly observed?: true;
-      /** Present where it lost all of its followers at once, as its own log shows. */
+      /** Present if the leader's own log shows that it lost all followers at once. */
       readonly alone?: true;
-      /** syncLimit, where a configuration has very few. */
+      /** The value of syncLimit. Present if it is very low. */
       readonly ticks?: number;
     }
-  /** A leader heard nothing from followers for syncLimit ticks: those it names, none where it names none. */
+  /**
+   * A leader received nothing from followers for syncLimit ticks. `followers` is empty if the log does not name them.
+   */
   | {
       readonly kind: "follower-silent";
       readonly followers: readonly number[];
-      /** The addresses of those whose id the log does not tell. */
+      /** The addresses of the followers whose id is not logged. */
       readonly hosts: readonly string[];
-      /** Whether connections ended, too, several at once. */
+      /** Whether several connections also closed at the same time. */
       readonly ended: boolean;
-      /** Whether what did not come were acknowledgements of writes. */
+      /** Whether the missing messages were acknowledgements of writes. */
       readonly late: boolean;
-      /** Present where they had just come, and had not taken over the data: for that they have initLimit ticks. */
+      /** Present if the followers were still synchronizing, for which they have initLimit ticks. */
       readonly loading?: true;
-      /** Whether nor did these hear anything from it: what stands between them is broken. */
+      /** Whether the followers received nothing from the leader either, which points to the network between them. */
       readonly mutual: boolean;
     }
-  /** A follower that comes to the same leader again and again. */
+  /** A follower reconnects to the same leader repeatedly. */
   | {
       readonly kind: "follower-returns";
       readonly follower: number;
-      /** Present where its own log shows it: why it left the last time, "" where that is left out. */
+      /**
+       * Why the follower last disconnected. Present if its own log shows the disconnection, and "" if that log omits
+       * the reason.
+       */
       readonly reason?: string;
     }
   | {
       readonly kind: "slow-disk";
       readonly longestMs: number;
-      /** A leader that lost its quorum of followers meanwhile, and when. */
+      /** A leader that lost its quorum during the slow writes, and when. */
       readonly lost: { readonly leader: number; readonly at: string } | null;
     }
-  /** It ended because it could not write; `full`: for lack of space; `problem` says it of all cases. */
+  /** A server could not write its files. `problem` gives the reason; `full` is true if the disk is full. */
   | {
       readonly kind: "disk-failed";
       readonly full: boolean;
       readonly problem: DiskProblem;
       readonly reason: string;
-      /** Whether it did not end, and tries again and again. */
+      /** Whether the server keeps running and retrying, instead of exiting. */
       readonly runs: boolean;
     }
   | { readonly kind: "ahead-of-leader"; readonly reason: string }
@@ -130,7 +138,10 @@ export type ReplicationFinding =
       readonly stranger: number;
       readonly how: "sender" | "vote" | "target" | "leader";
     }
-  /** It follows the leader, which does not have it in its list; `isStatic`: lists are what each zoo.cfg says. */
+  /**
+   * A server follows a leader that does not have it in its member list. `isStatic`: the lists come only from each
+   * zoo.cfg.
+   */
   | {
       readonly kind: "no-vote";
       readonly leader: number;
@@ -138,7 +149,7 @@ export type ReplicationFinding =
       /** Present if the server runs as an observer. */
       readonly observes?: true;
     }
-  /** It observes, and the leader takes it for a voting member. */
+  /** A server runs as an observer, but the leader counts it as a voter. */
   | { readonly kind: "observer-counted"; readonly leader: number }
   | {
       readonly kind: "repeated-elections";
@@ -148,41 +159,47 @@ export type ReplicationFinding =
       readonly slowDisks: readonly number[];
     }
   | { readonly kind: "zxid-rollover" | "voter-left" }
-  /** `probed`: it was restarted again and again since a liveness probe asks so; `variable`: by which its container allows them. */
+  /**
+   * Four-letter words are refused. `probed`: a liveness probe uses one, so the server is restarted repeatedly.
+   * `variable` is the container variable that allows them.
+   */
   | {
       readonly kind: "command-blocked";
       readonly commands: readonly string[];
       readonly probed: boolean;
       readonly variable?: string;
     }
-  /** Clients that do not authenticate, though they must; or that speak `plain` where TLS is wanted. */
+  /**
+   * Clients are rejected because they do not authenticate, connect without TLS where it is required (`plain`), or fail
+   * the `tls` handshake.
+   */
   | { readonly kind: "client-refused"; readonly plain: boolean; readonly tls?: ClientTls }
-  /** Clients at these addresses each want more connections than maxClientCnxns, the `limit`. */
+  /** The clients at each of these addresses open more connections than `limit` (maxClientCnxns). */
   | { readonly kind: "too-many-connections"; readonly clients: readonly string[]; readonly limit: number };
 
-/** Why a server has no part in an ensemble that has a leader. */
+/** Why a server has not joined an ensemble that has a leader. */
 export type LeftOutCause =
-  /** It last asked the others before that leader was elected, and does so again in so many ms. */
+  /** The server last sent its vote before the leader was elected, and sends it again in `asksInMs`. */
   | { readonly is: "waits"; readonly asksInMs: number }
-  /** It calls servers that have been removed: its list of members is an old one. */
+  /** The server has an old member list, and connects to servers that were removed. */
   | { readonly is: "old-list"; readonly removed: readonly number[] }
-  /** It takes itself for the leader. */
+  /** The server believes that it is the leader. */
   | { readonly is: "leads" }
-  /** Those that have that leader answer with different rounds, as n.round in logs. */
+  /** The leader's supporters respond with different election epochs (n.round in the logs). */
   | { readonly is: "rounds"; readonly rounds: readonly { readonly sid: number; readonly round: number }[] }
-  /** That leader has no quorum, as far as others are heard. */
+  /** The servers that this server hears from are not a quorum for the leader. */
   | { readonly is: "few"; readonly followers: readonly number[]; readonly unheard: readonly number[] };
 
 /**
- * Why a server has no part in an election; `local`: it is called on the machine of the others, and refused there; `mute`: it takes
- * a connection of a server with a smaller id, which is to be called back, and does not; `unheard`: it runs, and hears those that
- * look, but they do not hear it.
+ * Why a server takes no part in an election. `local`: its address points to the host of the other servers, which
+ * refuses the connection. `mute`: it accepts a connection from a server with a lower id, but does not connect back.
+ * `unheard`: it is running and receives votes, but its own votes do not arrive.
  */
 export type MissingCause = ConnectCause | "unresolved" | "tls" | "exited" | "silent" | "local" | "mute" | "unheard";
 
 /**
- * Why a follower gave up before it was synchronised; `no-address`: it knows none of the leader; `closed`: the leader, or
- * what stands between, ended the connection; `gap`: some of the changes that the leader sends are missing.
+ * Why a follower gave up before it was synchronized. `no-address`: it has no address for the leader. `closed`: the
+ * leader, or something in between, closed the connection. `gap`: transactions are missing from what the leader sent.
  */
 export type FollowCause =
   | "read-timeout"
@@ -196,5 +213,9 @@ export type FollowCause =
   | "gap"
   | "other";
 
-/** Why it could not write. `sealed`: what is read-only is part of a container's image, or a ConfigMap; `gone`: the folder for its data is; `relative`: that depends on where the server is started; `unreadable`: it may not even read there. */
+/**
+ * Why a server cannot use its files. `sealed`: they are in a read-only image or ConfigMap. `denied`: it may not write
+ * them. `unreadable`: it may not read them. `gone`: the data folder is missing. `relative`: the data folder has a
+ * relative path.
+ */
 export type DiskProblem = "full" | "read-only" | "sealed" | "denied" | "unreadable" | "gone" | "relative" | "broken";

@@ -2,9 +2,12 @@ import type { Scaled } from "../../../deployment/compose.ts";
 import type { Setup } from "../../../deployment/images.ts";
 import type { QuorumState } from "./quorum-state.ts";
 
-/** Starting. */
+/** Findings about server ids and startup. */
 export type StartupFinding =
-  /** `ids`: all whose ids are not there; `id` is the first. `setup`: of containers, by which variables they get these; `dynamic`: reconfigurations change the list. */
+  /**
+   * Server ids are not in the server list. `ids` has all of them; `id` is the first. `setup` names the container
+   * variables that set them. `dynamic`: the list changes by reconfiguration.
+   */
   | {
       readonly kind: "not-in-list";
       readonly id: number;
@@ -12,30 +15,36 @@ export type StartupFinding =
       readonly listed: readonly number[];
       readonly setup?: Setup;
       readonly dynamic?: true;
-      /** A change of members was refused, by which they may have been meant to join. */
+      /** Present if a reconfiguration was refused that may have been meant to add these servers. */
       readonly refused?: true;
-      /** Of pods whose script writes myid: the set, how many it has, the id of the first, and that of its server line. */
+      /**
+       * For pods whose start script writes myid: the StatefulSet, its pod count, the id that the first pod gets
+       * (`from`), and the id of that pod's server line (`wanted`).
+       */
       readonly pods?: {
         readonly set: string;
         readonly count: number;
         readonly from: number;
         readonly wanted: number;
       };
-      /** It was a member before, by an older list or its own log. */
+      /** Present if an older list, or the server's own log, shows that the server was a member before. */
       readonly removed?: true;
     }
-  /** `how`: two logs, two myid files, or another server that calls itself so. */
+  /**
+   * Several servers have the same id. `how` names the evidence: two logs, two myid files, or a connection from a server
+   * with the same id.
+   */
   | {
       readonly kind: "duplicate-sid";
       readonly how: "logs" | "files" | "connection";
       readonly files: readonly string[];
-      /** Ids that no myid file has, where there should be one of each. */
+      /** Ids in the server list that no myid file has. */
       readonly free: readonly number[];
       readonly setup?: Setup;
-      /** Present where they are several of one description, which gives all the same id. */
+      /** Present if the servers are replicas of one definition, which gives them all the same id. */
       readonly scaled?: Scaled;
     }
-  /** A StatefulSet with `count` pods, where the servers that are listed need `wanted`. */
+  /** A StatefulSet has `count` pods, but the server list needs `wanted`. */
   | {
       readonly kind: "scaled-down";
       readonly set: string;
@@ -45,16 +54,16 @@ export type StartupFinding =
       readonly missing: readonly number[];
       readonly standing: QuorumState;
     }
-  /** Hosts that have the ids of others, each with the one that its server line wants. */
+  /** Hosts have the ids of other hosts. `wanted` is the id of the host's own server line. */
   | {
       readonly kind: "ids-moved";
       readonly hosts: readonly { readonly host: string; readonly id: number; readonly wanted: number }[];
     }
-  /** It calls `peers` at each other's addresses, by where these listen. */
+  /** A server has the addresses of `peers` swapped, compared with where those servers listen. */
   | { readonly kind: "addresses-exchanged"; readonly peers: readonly number[] }
   /**
-   * Its myid file has the id `file`, and it runs with another one: `changed`: since it started; `elsewhere`: before that, so that it
-   * reads another file. `host` is "" where nothing tells.
+   * A server runs with a different id than `file`, the id in its myid file. `changed`: the file was changed after
+   * startup. `elsewhere`: the file is older, so the server reads another file. `host` is "" if unknown.
    */
   | {
       readonly kind: "id-not-read";
@@ -62,15 +71,17 @@ export type StartupFinding =
       readonly file: number;
       readonly how: "changed" | "elsewhere" | "unknown";
     }
-  /** `cut`: the backslashes of its dataDir are missing, which Java reads as escapes; `swept`: it is where the system cleans up. */
-  /** `variable`: by which its container gets the id, and writes it into the data folder of its image. */
+  /**
+   * The myid file is missing. `cut`: Java dropped the backslashes in dataDir. `swept`: dataDir is in a folder that the
+   * system cleans up. `variable`: the image writes myid from this variable into its own data folder.
+   */
   | { readonly kind: "myid-missing"; readonly cut: boolean; readonly swept?: true; readonly variable?: string }
-  /** `field`: of its pod, which a manifest has for the variable. */
+  /** The myid file has no number. `field` is the pod field from which a manifest sets `variable`. */
   | { readonly kind: "myid-not-number"; readonly found: string; readonly variable?: string; readonly field?: string }
   | { readonly kind: "invalid-config"; readonly reason: string; readonly problem: SettingProblem }
   /**
-   * `program`: who has the process id that it takes for its own; `unfit`: the image of its container, and where ZooKeeper is sought
-   * there in vain, "" where either is not shown.
+   * A server failed to start. `program` is the program that now has the process id in the pid file. `unfit` has the
+   * container's image, and the path at which it lacks ZooKeeper; each is "" if unknown.
    */
   | {
       readonly kind: "aborted";
@@ -84,49 +95,61 @@ export type StartupFinding =
       readonly port: "election" | "quorum" | "admin" | "metrics" | "client";
       readonly address: string;
       readonly inUse: boolean;
-      /** `denied`: its user may not have that port; `family`: its JVM speaks IPv4 alone, or its host does; `unresolved`: its host name did not resolve when the server started, which keeps that for good. */
+      /**
+       * `foreign`: the address is not local. `denied`: the user may not use the port. `family`: the JVM or the host
+       * supports only IPv4. `unresolved`: the host name did not resolve at startup, and the server does not retry.
+       */
       readonly why: "in-use" | "foreign" | "unresolved" | "denied" | "family" | "other";
-      /** Present where the log of each is called after another server: it has the id of one, and its address with that. */
+      /** Present if each log is named after another server, so that each server has another server's id and address. */
       readonly swapped?: true;
-      /** Present where that server serves: it was started a second time. */
+      /** Present if the server is already serving, and was started a second time. */
       readonly serves?: true;
-      /** Present where it may have the id of another, since this variable of its container is not set. */
+      /**
+       * The container's variable for the id. Present if it is not set, so that the server may have another server's id.
+       */
       readonly unset?: string;
-      /** Present where all are containers of one file: their names, and the variables for the list and the ids. */
+      /**
+       * Present if all servers are containers of one compose file: their names, and the variables for the server list
+       * and the id.
+       */
       readonly services?: { readonly names: readonly string[]; readonly list: string; readonly id: string };
-      /** Present where containers on several hosts have the addresses of these: the variable for the list. */
+      /** Present if containers on several hosts use the addresses of those hosts: the variable for the server list. */
       readonly apart?: { readonly list: string };
-      /** The process that has it, by name and id, where a list of those that listen shows it. */
+      /** The name and id of the process that holds the port, if a list of listening ports shows it. */
       readonly holder?: string;
-      /** The log of a server without server lines that runs there, and has it. */
+      /** The log file of a stand-alone server that holds the port. */
       readonly loner?: string;
     }
   | {
       readonly kind: "database";
       readonly problem: DatabaseProblem;
       readonly reason: string;
-      /** Who leads the others when the logs end: its data can be copied. */
+      /** The leader at the end of the logs, whose data can be copied. */
       readonly leader?: number;
-      /** Present where it runs stand-alone: nobody has a copy of its data. */
+      /** Present if the server is stand-alone, so that no other server has its data. */
       readonly alone?: true;
-      /** Transaction logs that have 0 bytes, by their names. */
+      /** The names of the transaction logs that have 0 bytes. */
       readonly empty?: readonly string[];
     };
 
 /**
- * - `sources`: a package without the program; `old-java`, `no-java`; `jars`: of another version, or missing
- * - `cgroups`: its Java does not understand those of the machine; `option`: one of the JVM that it does not know
- * - `agent`: one that was to be loaded; `agent-port`: one that JMX or an agent cannot have
- * - `cpu`: an image for another; `shell`: one that is not bash; `script`: with line ends of Windows, or not there
- * - `ordinal`: the name of its pod has no number; `own-name`: that of its host does not resolve
- * - `variable`: one of its container, without which its start script does not go on
- * - `program`: one that its start script calls, and that is not there; `netty`: TLS for clients, which only Netty can
- * - `missing`: a folder that a script wants; `quotes`: a path with brackets, which a script of Windows does not take
- * - `running`: it seems to run already; `output`: why, its output tells; `supervisor`: systemd gave it up
- * - `name-taken`: a container has its name; `daemon`: Docker says why it cannot start one
- * - `arguments`: it got more than the path of its configuration, and takes that for a port
- * - `large-id`: its id leaves no room for the kinds of nodes that are switched on
- * - `authority`: of the certificates that its operator gives it none has signed its own
+ * Why a server failed to start:
+ *
+ * - `sources`: the source package was installed; `old-java`, `no-java`: Java is too old or missing
+ * - `jars`: jars are missing or from another version; `option`: the JVM rejects an option
+ * - `jaas`: the JAAS login failed; `kdc`: the Kerberos server does not respond
+ * - `cgroups`: Java does not support the host's cgroups; `cpu`: the image is for another CPU
+ * - `agent`: a Java agent cannot be loaded; `agent-port`: the port of JMX or an agent is in use
+ * - `shell`: the shell is not bash; `script`: the script is missing or has Windows line endings
+ * - `ordinal`: the pod name has no number; `own-name`: the host's own name does not resolve
+ * - `variable`: a required container variable is not set; `program`: a program that the script calls is missing
+ * - `netty`: TLS for clients needs Netty; `missing`: a folder is missing
+ * - `quotes`: a Windows script cannot handle a path with parentheses
+ * - `running`: the server seems to be running already; `output`: the reason is in the console output
+ * - `supervisor`: systemd gave up; `name-taken`: the container name is in use; `daemon`: Docker reports the reason
+ * - `arguments`: there are several arguments, so the first is read as a port
+ * - `large-id`: the id is too large for extended node types
+ * - `authority`: no CA certificate from the operator signed the server's certificate
  */
 export type AbortProblem =
   | (
@@ -164,16 +187,18 @@ export type AbortProblem =
     );
 
 /**
- * - `client-port`: one at the end of a server line, before 3.5; `addresses`: several of one server, where that is off
- * - `port`: what stands there is no number, though the exception calls it an unresolved address (QuorumPeer.QuorumServer)
- * - `number`: nor is it in another line, or in a server line before 3.5: the exception has the value, and not whose it is
- * - `no-file`: zoo.cfg itself is missing; `folder`: a folder has its name; `unreadable`: its user may not read it
- * - `template`: nobody filled it in; `service-link`: what Kubernetes says of a service stands for a port
- * - `line`: a server line is none that it understands
- * - `class`: one that it names is not there
- * - `dynamic`: server lines beside dynamicConfigFile
- * - `voters`: all of its servers are observers, or all but one
- * - `nobody`: it has no server lines, or none that votes, and may not run alone
+ * Why a server rejects its configuration:
+ *
+ * - `client-port`: a server line ends with a client port, before 3.5
+ * - `addresses`: a server has several addresses, but multiAddress is off
+ * - `port`: a port is not a number, although the exception reports an unresolved address (QuorumPeer.QuorumServer)
+ * - `number`: another value is not a number; the exception has the value, but not its key
+ * - `no-file`: zoo.cfg is missing; `folder`: zoo.cfg is a folder; `unreadable`: the user may not read zoo.cfg
+ * - `template`: a template variable was not substituted; `service-link`: a Kubernetes Service variable replaced a port
+ * - `line`: a server line is invalid; `class`: a configured class is missing
+ * - `dynamic`: there are both server lines and dynamicConfigFile
+ * - `voters`: all servers, or all but one, are observers
+ * - `nobody`: there is no voting server, and stand-alone mode is disabled
  */
 export type SettingProblem =
   | (
@@ -190,14 +215,16 @@ export type SettingProblem =
     )
   | ("service-link" | "voters" | "nobody" | "dynamic" | "other");
 
-/** What of the data does not fit: the epoch files or the snapshots. */
+/** What is wrong with a server's epoch files, snapshots or transaction logs. */
 export type DatabaseProblem =
-  /** `epoch-large`: it starts, and the next epoch would have no room in a zxid. */
+  /** `epoch-large`: the server starts, but the next epoch does not fit into a zxid. */
   | "epoch-large"
   | ("current-epoch" | "accepted-epoch" | "no-snapshot" | "cut-short" | "too-long" | "newer")
-  /** Transaction logs in dataDir, or snapshots in dataLogDir. */
+  /** `mixed-up`: transaction logs are in dataDir, or snapshots are in dataLogDir. */
   | ("mixed-up" | "other")
-  /** A damaged transaction log or snapshot, an epoch file without a number, a log that does not fit the snapshot. */
+  /**
+   * A damaged transaction log or snapshot, an epoch file without a number, or a log that does not match the snapshot.
+   */
   | ("log" | "snapshot" | "epoch-file" | "inconsistent")
-  /** The log cannot be cut back to what the leader has; transactions are missing in it. */
+  /** `uncut`: the log cannot be truncated to match the leader. `gap`: transactions are missing from the log. */
   | ("uncut" | "gap");

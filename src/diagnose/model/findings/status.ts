@@ -1,8 +1,8 @@
-/** Answers to four-letter words, and of the AdminServer. */
+/** Findings from responses to four-letter words and from the AdminServer. */
 export type StatusFinding =
   /**
-   * It says that it does not serve: it has no leader, or leads where leaders do not serve; unless `isUp` it may not run
-   * either. `hosts`: those of whom only the host is known.
+   * A server reports that it is not serving: it has no leader, or leads with leaderServes=no. If `isUp` is false, it
+   * may not be running at all. `hosts` has the servers whose id is unknown.
    */
   | {
       readonly kind: "not-serving";
@@ -11,16 +11,19 @@ export type StatusFinding =
       /** Present if the log shows that the server served a client, and then started again at this time with no error before. */
       readonly restartedAt?: string;
     }
-  /** Its process runs, and whoever watches it says that it is not ready; `hosts` as above. */
+  /** A pod or container is running, but is not ready. `hosts` has the servers whose id is unknown. */
   | { readonly kind: "not-ready"; readonly hosts: readonly string[] }
-  /** A leader says that it has so many followers in step, and how many servers vote; `host` is where it was asked. */
+  /** A leader reports `synced` followers, fewer than the other `voters`. `host` is the host that was queried. */
   | {
       readonly kind: "followers-missing";
       readonly host: string;
       readonly synced: number;
       readonly voters: number;
     }
-  /** After the write `zxid` it holds `nodes` znodes, and the leader, or most of the others, `usual`; `hosts` as above. */
+  /**
+   * At `zxid`, a server has `nodes` znodes, but the leader or most other servers have `usual`. `hosts` has the servers
+   * whose id is unknown.
+   */
   | {
       readonly kind: "znodes-differ";
       readonly hosts: readonly string[];
@@ -28,27 +31,29 @@ export type StatusFinding =
       readonly usual: number;
       readonly zxid: string;
     }
-  /** Nobody answers at these ports of these; without any it is that for clients. */
+  /** There is no response on these ports. An empty `ports` means the client port. */
   | {
       readonly kind: "no-answer";
       readonly hosts: readonly string[];
       readonly ports: readonly number[];
-      /** Whether connections are lost on their way there, and not refused. */
+      /** Whether the connections are dropped on the way, instead of refused. */
       readonly blocked: boolean;
-      /** Present where one that runs says that it does not serve, and those that answer are no quorum. */
+      /** Present if a running server reports that it is not serving, and the servers that respond are not a quorum. */
       readonly left?: { readonly sids: readonly number[]; readonly need: number; readonly of: number };
     }
-  /** What servers say of themselves; `host` is where one was asked, "" where that is not known, as `sid` may be. */
+  /**
+   * The status that servers report. `host` is the host that was queried, or "" if unknown; `sid` is null if unknown.
+   */
   | {
       readonly kind: "answer";
       readonly answers: readonly {
         readonly sid: number | null;
         readonly host: string;
         readonly mode: string;
-        /** Whom it follows, where it says so. */
+        /** The server's leader, if reported. */
         readonly leader: number | null;
         readonly zxid: string | null;
-        /** Present where it leads with leaderServes=no, and so says that it does not serve. */
+        /** Present if the server leads with leaderServes=no, and so reports that it is not serving. */
         readonly mute?: true;
       }[];
     };

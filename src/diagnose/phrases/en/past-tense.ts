@@ -1,4 +1,4 @@
-/** Sentences about findings in the past tense, for what is over. */
+/** Converts the heading of a resolved finding to the past tense. */
 
 const verbs: readonly (readonly [now: string, then: string])[] = [
   ["cannot", "could not"],
@@ -22,12 +22,16 @@ const verbs: readonly (readonly [now: string, then: string])[] = [
   ["(?<!not )hears?", "heard"],
 ];
 
-/** Words that stand by themselves: hosts and paths may have the same in them. */
+/** Matches whole words only, because host names and paths may contain the same letters. */
 const patterns = verbs.map(
   ([now, then]) => [new RegExp(`(?<![\\w./:@-])(?:${now})(?![\\w/@-]|[.:]\\w)`, "g"), then] as const,
 );
 
-/** @param quoted what the log says, which stays as it is */
+/**
+ * Returns the text in the past tense.
+ *
+ * @param quoted text from the log, which is left unchanged
+ */
 export function inPast(text: string, quoted: string): string {
   const at = quoted === "" ? -1 : text.indexOf(quoted);
   if (at >= 0) return `${inPast(text.slice(0, at), "")}${quoted}${inPast(text.slice(at + quoted.length), "")}`;

@@ -1,7 +1,7 @@
 /**
- * How the list of an ensemble is written for an image, by the variable that it has for ids.
+ * Formats a server list for the image whose id variable is `id`.
  *
- * @param servers hosts, with ports where these are not the usual ones
+ * @param servers the hosts, with ports if these are not the defaults
  */
 export function listFor(id: string, servers: readonly string[]): string {
   const places = servers.map((server) => (server.includes(":") ? server : `${server}:2888:3888`));
@@ -10,16 +10,19 @@ export function listFor(id: string, servers: readonly string[]): string {
   return places.map((place, at) => `server.${at + 1}=${place};2181`).join(" ");
 }
 
-/** The hosts of `zk1:2181`, where each server has one of its own. */
+/** Returns the hosts of addresses such as `zk1:2181`, or an empty list if two addresses share a host. */
 export function hostsIn(listed: readonly string[] = []): string[] {
   const hosts = [...new Set(listed.map((one) => one.replace(/:\d+$/, "")))];
   return hosts.length === listed.length ? hosts : [];
 }
 
-/** Which commands are allowed, as Bitnami's chart has it. */
+/** The value in Bitnami's Helm chart that lists the allowed four-letter words. */
 export const chartValue = "fourlwCommandsWhitelist";
 
-/** `ZOO_4LW_COMMANDS_WHITELIST: "mntr, ruok"`, as a compose file has it; srvr stays, which is allowed without it. */
+/**
+ * Formats the whitelist for a compose file: `ZOO_4LW_COMMANDS_WHITELIST: "srvr, mntr"`. Always includes the default,
+ * srvr.
+ */
 export function commandsFor(variable: string, commands: readonly string[]): string {
   const all = [...new Set(["srvr", ...commands])];
   return variable === "KAFKA_OPTS"
