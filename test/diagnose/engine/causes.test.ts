@@ -16,7 +16,7 @@ async function diagnosisOf(files: Record<string, string>): Promise<string> {
   return out.replace(/\n(?! *\n)\s*/g, " ");
 }
 
-test("who is missing by a log does not answer either", async () => {
+test("servers that a log shows as missing are not also reported for not responding", async () => {
   const log = logOf(1, [0, "LOOKING"], heard(0.1, 2), timedOut(5, 3), timedOut(5, 4), timedOut(30, 3), timedOut(30, 4));
   const asked = [1, 2, 3, 4].map((id) => {
     const said = id < 3 ? "This ZooKeeper instance is not currently serving requests" : "Ncat: Connection timed out.";
@@ -26,7 +26,7 @@ test("who is missing by a log does not answer either", async () => {
   expect(await kindsOf(files)).toEqual(["no-quorum", "even-ensemble"]);
 });
 
-test("a pod that is to join by a change of members ends where there is no quorum for it", async () => {
+test("a reconfiguration that fails without a quorum explains the crashing pod", async () => {
   const pods = `$ kubectl get pods
 NAME          READY   STATUS             RESTARTS      AGE
 zookeeper-0   0/1     Running            0             3h
@@ -41,7 +41,7 @@ org.apache.zookeeper.KeeperException$NewConfigNoQuorum: KeeperErrorCode = NewCon
   expect(await kindsOf(files)).toEqual(["reconfig-refused"]);
 });
 
-test("a login that fails for want of a user is the server's own", async () => {
+test("a missing password at the server's own login is only a failed start", async () => {
   const log = logOf(
     1,
     [0, "No password found for user: null"],
@@ -54,7 +54,7 @@ test("a login that fails for want of a user is the server's own", async () => {
   expect(await kindsOf({ "zk.log": log })).toEqual(["aborted"]);
 });
 
-test("a fault that every zoo.cfg has, each with its own path, is told once", async () => {
+test("the same mistake in every zoo.cfg is one finding, even with different paths", async () => {
   const file = (id: number) => cfg([1, 2, 3]).replace("/data", `C:\\tools\\zk${id}`);
   const files = { "a/zoo.cfg": file(1), "b/zoo.cfg": file(2), "c/zoo.cfg": file(3) };
   const log = logOf(2, [
@@ -66,7 +66,7 @@ test("a fault that every zoo.cfg has, each with its own path, is told once", asy
   expect(await kindsOf({ ...files, "b/zk.log": log })).toEqual(["misread-value"]);
 });
 
-test("a line that has the id of another explains who is not in the list", async () => {
+test("a duplicate server line explains the id that is not in the list", async () => {
   const twice = cfg([1, 2, 3]).replace("server.3", "server.2");
   const log = logOf(3, [
     0,
@@ -76,14 +76,14 @@ test("a line that has the id of another explains who is not in the list", async 
   expect(await kindsOf({ "zoo.cfg": twice, "zk3.log": log })).toEqual(["id-twice"]);
 });
 
-test("a blank behind a port, where no server shows that it takes it", async () => {
+test("a space after a port in a server line is reported, unless the version accepts it", async () => {
   const blank = cfg([1, 2, 3]).replace("server.2=zk2:2888:3888", "server.2=zk2:2888:3888 ");
   expect(await kindsOf({ "zoo.cfg": blank })).toEqual(["misread-value"]);
   expect(await kindsOf({ "zoo.cfg": blank.replace("/data", "/opt/zookeeper-3.4.14/data") })).toEqual([]);
   expect(await kindsOf({ "zoo.cfg": cfg([1, 2, 3]).replace("clientPort=2181", "clientPort=2181 ") })).toEqual([]);
 });
 
-test("a pod whose id is to be its name", async () => {
+test("a server id that is taken from the pod name is not a number", async () => {
   const set = (path: string) => `apiVersion: apps/v1
 kind: StatefulSet
 metadata: { name: coord }
@@ -106,7 +106,7 @@ spec:
   expect(await kindsOf({ "set.yaml": label })).toEqual(["no-server-list"]);
 });
 
-test("epochs that disagree, by the files and by the log", async () => {
+test("an epoch mismatch in both the files and the log is one finding", async () => {
   const log = logOf(
     1,
     [
@@ -120,7 +120,7 @@ test("epochs that disagree, by the files and by the log", async () => {
   expect(await kindsOf({ ...files, "zk1.log": log })).toEqual(["database"]);
 });
 
-test("pods of a Deployment have one id, and one name", async () => {
+test("the pods of a Deployment are reported only for their duplicate id", async () => {
   const deployment = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: coord }
@@ -151,14 +151,14 @@ function hosts(...lists: readonly (readonly [ids: readonly number[], own: number
   return Object.fromEntries(all) as Record<string, string>;
 }
 
-test("ids that the lines of a list have twice, and the myid files with them", async () => {
+test("duplicate ids in the server lines explain the duplicate myid files", async () => {
   expect(await kindsOf(hosts([[1, 1, 1], 1], [[1, 1, 1], 1], [[1, 1, 1], 1]))).toEqual(["id-twice"]);
   expect(await kindsOf(hosts([[1, 2, 2], 1], [[1, 2, 2], 2], [[1, 2, 2], 2]))).toEqual(["id-twice"]);
   // These are right: the myid files alone are wrong.
   expect(await kindsOf(hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 3], 2]))).toEqual(["duplicate-sid"]);
 });
 
-test("a server that one of the files has under another id", async () => {
+test("a server with a different id in one file is one finding", async () => {
   const moved = hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 4], 4]);
   expect(await kindsOf(moved)).toEqual(["members-differ"]);
   expect(await diagnosisOf(moved)).toMatch(/^hostc is server\.4 in c\/zoo\.cfg, and server\.3 elsewhere\./);
@@ -170,7 +170,7 @@ test("a server that one of the files has under another id", async () => {
   expect(await kindsOf(lost)).toEqual(["members-differ"]);
 });
 
-test("two leaders at once, since one of them has other ports than the rest", async () => {
+test("different ports in one configuration explain two leaders", async () => {
   const leads = (sid: number, sids: string) =>
     logOf(sid, [0, "LOOKING"], [1, "LEADING"], [1.2, `Have quorum of supporters, sids: [[${sids}]]; starting up`]);
   const own = (id: number) => [`h${id}/zoo.cfg`, cfg([1, 2, 3])] as const;
@@ -191,7 +191,7 @@ test("two leaders at once, since one of them has other ports than the rest", asy
   expect(await diagnosisOf({ ...even, ...logs })).toContain("Choose the server whose data you want to keep");
 });
 
-test("an emptied /tmp takes the myid file, too: the next log has no id", async () => {
+test("a deleted data folder in /tmp explains the missing myid file in the next log", async () => {
   const gone = "java.io.FileNotFoundException: /tmp/zk/version-2/log.9 (No such file or directory)";
   const restarted = (folder: string) =>
     logOf(7, [
@@ -204,7 +204,7 @@ test("an emptied /tmp takes the myid file, too: the next log has no id", async (
   expect(await kindsOf({ "before.log": ended, "after.log": restarted("/srv/zk") })).toContain("myid-missing");
 });
 
-test("a StatefulSet makes its pods in order: names of later ones do not resolve while one waits for a node", async () => {
+test("a pending StatefulSet pod explains why the names of later pods do not resolve", async () => {
   const pending = (pod: string) => `$ kubectl describe pod ${pod}
 Name:    ${pod}
 Events:
@@ -221,7 +221,7 @@ Events:
   expect(await kindsOf({ "pod.txt": pending("zk-2"), "zk1.log": log })).toContain("unresolved");
 });
 
-test("an address that is refused where its server listens is that of something before it", async () => {
+test("a refusal at the address that the server listens on points to a proxy in front of it", async () => {
   const bound = (id: number): Said => [0, `My election bind port: zoo${id}/10.0.3.${id}:3888`];
   const call = (at: number, id: number): Said => [
     at,
@@ -238,7 +238,7 @@ test("an address that is refused where its server listens is that of something b
   expect(await diagnosisOf(Object.fromEntries(open))).not.toContain("Swarm");
 });
 
-test("a server of something else beside pods of ZooKeeper is none of them, and a pod is told once", async () => {
+test("other pods are not counted as ZooKeeper servers, and each pod is reported once", async () => {
   const list = `NAME                READY   STATUS             RESTARTS   AGE
 pinot-server-0      0/1     CrashLoopBackOff   6          31m
 pinot-zookeeper-0   0/1     ImagePullBackOff   0          6m2s
@@ -256,7 +256,7 @@ Events:
   expect(told).toContain("1 problem found");
 });
 
-test("what an address of IPv6 breaks in old versions is no proxy", async () => {
+test("an IPv6 greeting error explains the broken connections", async () => {
   const broken = "org.apache.zookeeper.server.quorum.QuorumCnxManager$InitialMessage$InitialMessageException: ";
   const turned = [1, 2, 3].map((at): Said => [at, `${broken}Badly formed address: fd15:0:0:0:0:0:0:2:3888`]);
   const lost = [1, 2, 3].map((at): Said => [at, "Connection broken for id 1, my id = 2", "java.io.EOFException"]);
@@ -267,7 +267,7 @@ test("what an address of IPv6 breaks in old versions is no proxy", async () => {
   expect(await kindsOf(files)).toEqual(["bad-greeting"]);
 });
 
-test("who serves does so, though monitoring may not ask: a note", async () => {
+test("a refused monitoring command is only a note if the ensemble is serving", async () => {
   const quorum = "Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x100000000";
   const files = {
     "zk1.log": logOf(1, [0, "LOOKING"], [1, "LEADING"], [1.2, quorum]),
@@ -279,7 +279,7 @@ test("who serves does so, though monitoring may not ask: a note", async () => {
   expect(out).toContain("refuse the four-letter word mntr");
 });
 
-test("a volume that a pod has claimed and not got keeps it from starting", async () => {
+test("a pending volume claim is reported as a pod that never started", async () => {
   const claims = `$ kubectl get pvc
 NAME        STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
 data-zk-0   Bound     pvc-1    10Gi       RWO            gp2            41m
@@ -290,7 +290,7 @@ data-zk-1   Pending                                      gp3            41m
   expect(code).toBe(2);
 });
 
-test("ids that are in no list are one mistake, and nobody else's ids", async () => {
+test("several ids that are not in the list are one finding", async () => {
   const ends = (id: number) =>
     logOf(
       10 * id,
@@ -311,7 +311,7 @@ test.each([
   ["/0.0.0.0:3888", true],
   ["ListenerHandler-zk3/10.0.0.3:3888", true],
   ["LearnerHandler-/10.0.0.2:45250", false],
-])("whether who has lost its thread %s can call nobody back: %s", async (thread, isCause) => {
+])("the death of thread %s explains missing callbacks: %s", async (thread, isCause) => {
   const died: Said = [0, `Thread Thread[${thread},5,main] died`, "java.lang.NegativeArraySizeException"];
   const dropped = [100, 110, 130, 170].map(
     (at): Said => [at, "Have smaller server identifier, so dropping the connection: (3, 1)"],
@@ -324,7 +324,7 @@ test.each([
   expect(await kindsOf(files)).toEqual(isCause ? ["ended"] : ["ended", "wildcard-address"]);
 });
 
-test("a connection that the leader ends after initLimit is not ended by a proxy", async () => {
+test("a connection that the leader closes after initLimit is not blamed on a proxy", async () => {
   const tries = [0, 45, 90];
   const follower = tries.flatMap((at): Said[] => [
     [at, "LOOKING"],
@@ -343,7 +343,7 @@ test("a connection that the leader ends after initLimit is not ended by a proxy"
   expect(told).not.toContain("proxy");
 });
 
-test("what a file shows and the logs of several starts say has each line once", async () => {
+test("a line is quoted only once if a file and several logs show the same problem", async () => {
   const fails = (at: number) =>
     logOf(2, [
       at,
@@ -356,7 +356,7 @@ test("what a file shows and the logs of several starts say has each line once", 
   expect(told).toMatch(/\d\.log:1 +Unable to load database/);
 });
 
-test("memory that runs out again in the same process counts again", async () => {
+test("each out-of-memory episode of the same process is counted", async () => {
   const died = (at: number): Said => [
     at,
     "Thread Thread[CommitProcWorkThread-1,5,main] died",
@@ -368,7 +368,7 @@ test("memory that runs out again in the same process counts again", async () => 
   expect(await diagnosisOf(files)).toMatch(/ran out of memory 2 times.* first 10:01:00, last 10:06:40/);
 });
 
-test("a disk that is read-only is not one of another user at the next start", async () => {
+test("a read-only disk is not reported as a permission problem at the next start", async () => {
   const log = logOf(
     3,
     [
@@ -389,13 +389,13 @@ test("a disk that is read-only is not one of another user at the next start", as
   expect(told).not.toContain("chown");
 });
 
-test("who cannot read its configuration refuses the others for that", async () => {
+test("an invalid configuration explains why its server refuses connections", async () => {
   const wrong = cfg([1, 2, 3]).replace("zk3:2888:3888", "zk3:2888:3888 # this one");
   const calls = logOf(1, [0, "LOOKING"], heard(0.1, 2), refused(0.2, 3), [0.4, "FOLLOWING"], refused(30, 3));
   expect(await kindsOf({ "zk1.log": calls, "zk3/zoo.cfg": wrong, "zk3/myid": "3" })).toEqual(["misread-value"]);
 });
 
-test("one container with the id 1 is not meant to be one of several", async () => {
+test("a single container with id 1 is not assumed to be part of an ensemble", async () => {
   const log = logOf(1, [0, "Either no config or no quorum defined in config, running in standalone mode"]);
   const compose = (id: number) =>
     `services:\n  zookeeper:\n    image: zookeeper:3.9.3\n    environment:\n      ZOO_MY_ID: ${id}\n`;
@@ -403,7 +403,7 @@ test("one container with the id 1 is not meant to be one of several", async () =
   expect(await kindsOf({ "zk.log": log, "docker-compose.yml": compose(2) })).toEqual(["stand-alone"]);
 });
 
-test("a log that is called a text is not passed over beside a configuration", async () => {
+test("a log named *.txt is read even if its folder has a configuration", async () => {
   const files = {
     "given/zoo.cfg": cfg([1, 2, 3]),
     "given/first.txt": logOf(1, [0, "LOOKING"], timedOut(5, 2), timedOut(5, 3), timedOut(60, 2), timedOut(60, 3)),
@@ -412,7 +412,7 @@ test("a log that is called a text is not passed over beside a configuration", as
   expect([code, out]).toEqual([1, expect.stringContaining("first.txt:")]);
 });
 
-test("configurations of two ensembles on the same hosts are told apart by their ports", async () => {
+test("the configurations of two ensembles on the same hosts are distinguished by their ports", async () => {
   const logs = (name: string, port: number) =>
     [1, 2].map((sid) => {
       const start: Said[] = [

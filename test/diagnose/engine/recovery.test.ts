@@ -7,22 +7,22 @@ import { logsFolder } from "../../logs/support/recordings.ts";
 import { logOf, type Said } from "../support/log-builder.ts";
 import { diagnosed, diagnosedFolder } from "../support/rule-tester.ts";
 
-test("followers that could not follow, and do", async () => {
+test("a failure to follow is a past note once the followers follow", async () => {
   const { findings } = await diagnosedFolder(join(logsFolder, "leader-port-blocked"));
   expect(findings).toMatchObject([{ kind: "cannot-follow", severity: "note", past: true }]);
 });
 
-test("who can no longer be reached does not follow, though its log ends so", async () => {
+test("an unreachable server is missing, even if its own log ends with FOLLOWING", async () => {
   const { service } = await diagnosedFolder(join(logsFolder, "slow-snapshot"));
   expect(service).toMatchObject({ leader: 3, following: [1], missing: [2] });
 });
 
-test("data that cannot be loaded are copied from the one who leads", async () => {
+test("a database finding names the leader to copy the data from", async () => {
   const { findings } = await diagnosedFolder(join(logsFolder, "accepted-epoch-behind"));
   expect(findings).toMatchObject([{ kind: "database", leader: 3 }]);
 });
 
-test("who leads without the data it had has lost them for all", async () => {
+test("lost data is an error if the server that lost it becomes the leader", async () => {
   const logs = ["zookeeper-2.log", "zookeeper-3.log"].map((name) => [
     name,
     readFileSync(join(logsFolder, "wiped-majority", name), "utf8"),
@@ -31,7 +31,7 @@ test("who leads without the data it had has lost them for all", async () => {
   expect(findings[0]).toMatchObject({ kind: "data-lost", severity: "error", sids: [2] });
 });
 
-test("a post that ends with servers that serve tells of what already resolved", async () => {
+test("a problem is in the past if the input ends with the status of serving servers", async () => {
   const said = [0, 30, 60].flatMap((seconds): Said[] =>
     [2, 3].map((to) => [
       seconds,
@@ -67,7 +67,7 @@ test("a post that ends with servers that serve tells of what already resolved", 
   expect(await told(ill + status)).toEqual(["error database false"]);
 });
 
-test("what kept a server from its start is over where the same terminal shows later on that it serves", async () => {
+test("a failed start is resolved if the same terminal later shows the server serving", async () => {
   const status = (host: string, said: string, config = "conf/zoo.cfg") =>
     `[root@${host} bin]# ./zkServer.sh status\nUsing config: ${config}\n${said}\n`;
   const fails = (host: string, config = "conf/zoo.cfg") =>

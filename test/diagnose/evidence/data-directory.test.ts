@@ -39,7 +39,7 @@ async function runWith(
 const [snapshot, log] = ["ZKSN\0\0\0\u0002", "ZKLG\0\0\0\u0002"];
 const epochs = { currentEpoch: "5", acceptedEpoch: "5" };
 
-test("a data directory in which nothing is wrong", async () => {
+test("a consistent data directory gives no finding", async () => {
   const files = { ...epochs, "snapshot.500000003": snapshot, "log.500000004": log };
   expect(await problemIn(files)).toMatchObject({
     code: 4,
@@ -56,11 +56,11 @@ test.each<[string, Record<string, string>]>([
   ["epoch-file", { ...epochs, currentEpoch: "", "snapshot.500000003": snapshot }],
   ["epoch-file", { ...epochs, acceptedEpoch: "5 ", "snapshot.500000003": snapshot }],
   ["epoch-large", { ...epochs, acceptedEpoch: "4294967295", "snapshot.500000003": snapshot }],
-])("%s", async (problem, files) => {
+])("a data directory shows the problem %s", async (problem, files) => {
   expect(await problemIn(files)).toMatchObject({ code: 1, problems: [`database ${problem} 2`] });
 });
 
-test("an empty database that may not vote has the zxid -1", async () => {
+test("the zxid -1 of an empty database is not a problem", async () => {
   const files = { currentEpoch: "-1", acceptedEpoch: "2", "snapshot.ffffffffffffffff": snapshot };
   expect(await problemIn(files)).toMatchObject({ code: 4, problems: [] });
   const filled = { ...epochs, "snapshot.ffffffffffffffff": snapshot, "snapshot.500000003": snapshot };
@@ -75,14 +75,14 @@ test.each([
   ["zookeeper.log", log, "transaction log"],
   ["snapshot.500000003.snappy", "\x82SNAPPY\0", "snapshot"],
   ["shown.txt", printed, "transaction log"],
-])("%s alone says nothing of the servers", async (name, text, kind) => {
+])("%s by itself is rejected, because it holds only data", async (name, text, kind) => {
   const bytes = new Map([[name, text]]);
   const { code, out, err } = await runWith(bytes, ["diagnose", name], { files: { [name]: text } });
   expect({ code, out }).toEqual({ code: 2, out: "" });
   expect(err).toContain(`${name}: is a ZooKeeper ${kind}, which holds only data`);
 });
 
-test("a file of which the beginning is enough is closed", async () => {
+test("a file is closed if only its beginning is read", async () => {
   const long = `${log}${"\0".repeat(200_000)}`;
   const text = `clientPort=2181\ndataDir=/data\n${"# more\n".repeat(400_000)}`;
   const files = new Map([
@@ -93,13 +93,13 @@ test("a file of which the beginning is enough is closed", async () => {
   expect(open).toEqual(new Set());
 });
 
-test("a log that is called log.1 is one all the same", async () => {
+test("a server log named log.1 is not treated as a transaction log", async () => {
   const line = "2026-11-22 09:42:08,070 [myid:1] - WARN  [a:B@1] - Too many connections from /10.0.0.9 - max is 60\n";
   const { out } = await run(["diagnose", "log.1", "--json"], { files: { "log.1": line } });
   expect(JSON.parse(out)).toMatchObject({ looked: { logs: 1, dataFiles: 0 } });
 });
 
-test("a list of files tells which log is empty", async () => {
+test("a directory listing shows which transaction log is empty", async () => {
   const row = (size: number, name: string) => `-rw-r--r-- 1 zk zk ${size} Sep  3 03:02 ${name}\n`;
   const list = `$ ls -l /data/version-2\n${row(67108880, "log.1")}${row(0, "log.50000001")}${row(99, "snapshot.5000000")}`;
   const line = "2026-11-22 09:42:08,070 [myid:1] - ERROR [main:QuorumPeer@1] - Unable to load database on disk\n";

@@ -19,39 +19,39 @@ const log = logOf(1, refused(0, 2), refused(30, 2), refused(60, 2));
 const compose = (id: string, servers: string) =>
   `services:\n  zoo1:\n    image: zookeeper:3.8\n    environment:\n      ZOO_MY_ID: ${id}\n      ZOO_SERVERS: ${servers}\n`;
 
-test("a zoo.cfg and a log, each between fences", async () => {
+test("a zoo.cfg and a log are read from separate code fences", async () => {
   const text = `### What I see\n\nMy zoo.cfg:\n\n\`\`\`\n${cfg([1, 2, 3])}\`\`\`\n\n\`\`\`\n${log}\`\`\`\nAny ideas?\n`;
   const { told, looked, code } = await diagnosis(text);
   expect([told, looked?.configs, looked?.logs, code]).toEqual([["unreachable [1] 17"], 1, 1, 1]);
 });
 
-test("a zoo.cfg below a log that comes in pieces, as through a pipe", async () => {
+test("a zoo.cfg is found below a log that arrives in chunks", async () => {
   const { looked } = await diagnosis(
     `${logOf(1, refused(0, 2), refused(9, 2), refused(30, 2), refused(60, 2))}\n${cfg([1, 2, 3])}`,
   );
   expect(looked?.configs).toBe(1);
 });
 
-test("two of them, told apart where one begins again", async () => {
+test("two configurations are split where the settings start again", async () => {
   const text = `Hi,\n\nboth files:\n\n${cfg([1, 2, 3])}\n${cfg([1, 2])}\n[myid:1]`;
   expect((await diagnosis(text)).told).toContain("members-differ [] 12");
 });
 
-test("a docker-compose file, indented or between fences", async () => {
+test("a compose file is found whether indented or fenced", async () => {
   const file = `version: "3"\n${compose("1", "server.1=zoo1:2888:3888;2181 server.1=zoo2:2888:3888;2181")}`;
   const indented = file.replace(/^(?=.)/gm, "    ");
   expect((await diagnosis(`Hi,\n\`\`\`yaml\n${file}\`\`\`\nbye\n`)).told[0]).toBe("id-twice [1] 9");
   expect((await diagnosis(`Hi,\n\n${indented}\n{code}\n${log}{code}\n`)).told.join()).toContain("id-twice [1] 9");
 });
 
-test("one whose lines are numbered", async () => {
+test("a compose file with line numbers is read", async () => {
   const file = compose("1", "server.1=zoo1:2888:3888;2181 server.1=zoo2:2888:3888;2181");
   const lines = file.trimEnd().split("\n");
   const numbered = lines.map((line, at) => `${String(at + 1).padStart(6)}\t${line}`).join("\n");
   expect((await diagnosis(`Hi,\n\`\`\`\n${numbered}\n\`\`\`\n`)).told[0]).toBe("id-twice [1] 8");
 });
 
-test("what a shell fills in is not judged, but for its default", async () => {
+test("a shell variable is not checked, unless it has a default", async () => {
   const fenced = (text: string) => `\`\`\`\n${text}\`\`\`\n`;
   const id = await diagnosis(fenced(compose("$ZK_ID", "server.1=zoo1:2888:3888;2181")));
   expect([id.told, id.code]).toEqual([[], 0]);
@@ -62,17 +62,17 @@ test("what a shell fills in is not judged, but for its default", async () => {
   expect(given.told[0]).toBe("myid-not-number [] 6");
 });
 
-test("a sentence about settings is no configuration", async () => {
+test("one setting inside a sentence is not a configuration", async () => {
   expect((await diagnosis(`I set\ntickTime=2000\nand that did not help.\n${log}`)).looked?.configs).toBe(0);
 });
 
-test("members that a log lists are no configuration", async () => {
+test("a member list in a log is not a configuration", async () => {
   const [first, ...others] = [1, 2, 3, 4, 5].map((id) => `server.${id}=zk${id}:2888:3888:participant`);
   const text = `${log}${log.split(" - ")[0]} - DEBUG [main:Leader@643] - set to (${first}\n${others.join("\n")}\nversion=0)\n`;
   expect((await diagnosis(text)).looked?.configs).toBe(0);
 });
 
-test("nor where empty lines are between, or the newest comes first", async () => {
+test("a member list in a log is not a configuration, even with blank lines or in reverse order", async () => {
   const list = [1, 2, 3, 4, 5].map((id) => `server.${id}=zk${id}:2888:3888:participant`);
   const lines = [
     `${log.split(" - ")[0]} - DEBUG [main:Leader@643] - set to (${list[0]}`,
@@ -83,20 +83,20 @@ test("nor where empty lines are between, or the newest comes first", async () =>
   expect((await diagnosis(`${lines.toReversed().join("\n")}\n${log}`)).looked?.configs).toBe(0);
 });
 
-test("myid files that were shown at a terminal", async () => {
+test("myid files are read from terminal output", async () => {
   const shown = (host: string, id: number) => `[root@${host} ~]# cat /var/lib/zookeeper/myid\n${id}\n`;
   const text = `${shown("zk1", 1)}[root@zk1 ~]# cat zoo.cfg\n${cfg([1, 2, 3])}${shown("zk2", 1)}${shown("zk3", 3)}`;
   expect((await diagnosis(text)).told).toEqual(["duplicate-sid [1] 2,13"]);
 });
 
-test("docker run commands are configurations, too", async () => {
+test("docker run commands are read as configurations", async () => {
   const run = (id: number, name: string) =>
     `docker run --name ${name} -e ZOO_MY_ID=${id} -e "ZOO_SERVERS=server.1=a:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888;2181" zookeeper`;
   const { told } = await diagnosis(`I ran\n\`\`\`\n${run(1, "a")}\n${run(1, "b")}\n\`\`\`\n`);
   expect(told[0]).toBe("duplicate-sid [1] 3,4");
 });
 
-test("a table of servers is no log, though states stand in it", async () => {
+test("a table of servers is not a log, although it has server states", async () => {
   const table =
     "| server | zxid | state |\n|---|---|---|\n| zk1 | 0x100000008 | FOLLOWING |\n| zk2 | 0x100000008 | LEADING |\n| zk3 | 0x100000007 | FOLLOWING |\n";
   const { code, err } = await run(["diagnose", "zk.md"], { files: { "zk.md": table } });
@@ -106,7 +106,7 @@ test("a table of servers is no log, though states stand in it", async () => {
   });
 });
 
-test("several of them, and nothing else", async () => {
+test("several configurations in one post are compared, but one zoo.cfg is never split", async () => {
   const one = cfg([1, 2, 3]);
   const text = `node1:\n${one}\nnode2:\n${one.replace("server.2=zk2", "server.2=zk9")}`;
   expect((await diagnosis(text)).told).toEqual(["members-differ [1] 8,18"]);
@@ -114,15 +114,15 @@ test("several of them, and nothing else", async () => {
   expect((JSON.parse(out) as { findings: { kind: string }[] }).findings[0]?.kind).toBe("id-twice");
 });
 
-describe("a myid file that is not there", () => {
+describe("a myid file that cat cannot find", () => {
   const asked = (said: string) => `[root@zk2 ~]# cat /var/lib/zookeeper/myid\n${said}\n`;
   const lacking = asked("cat: /var/lib/zookeeper/myid: No such file or directory");
 
-  test.each([lacking, asked("cat: /var/lib/zookeeper/myid: 没有那个文件或目录")])("%s", async (text) => {
+  test.each([lacking, asked("cat: /var/lib/zookeeper/myid: 没有那个文件或目录")])("is reported: %s", async (text) => {
     expect((await diagnosis(text)).told).toEqual(["myid-missing [] 2"]);
   });
 
-  test("is no news once it was written, or where dataDir is another folder", async () => {
+  test("is not reported if it was written later, or if dataDir is another folder", async () => {
     expect((await diagnosis(lacking + asked("2"))).told).toEqual([]);
     // As it stands there without a line break.
     expect((await diagnosis(lacking + asked("2[root@zk2 ~]# jps"))).told).toEqual([]);
@@ -131,7 +131,7 @@ describe("a myid file that is not there", () => {
   });
 });
 
-test("of servers that all run on one machine each has a dataDir of its own", async () => {
+test("servers on one host must each have their own dataDir", async () => {
   const config = (port: number, folder: string) =>
     cfg([1, 2])
       .replace("2181", String(port))
@@ -142,12 +142,12 @@ test("of servers that all run on one machine each has a dataDir of its own", asy
   expect((await diagnosis(both("/tmp/zk2"))).told.join()).not.toContain("shared-folder");
 });
 
-describe("a host whose own name is at 127.0.0.1 in its /etc/hosts", () => {
+describe("a host whose own name is 127.0.0.1 in /etc/hosts", () => {
   const hosts = (names: string) => `[root@zk1 ~]# cat /etc/hosts\n127.0.0.1 ${names}\n10.0.0.1 zk1\n10.0.0.2 zk2\n`;
   const config = (...more: string[]) => `[root@zk1 ~]# cat zoo.cfg\n${cfg([1, 2, 3], ...more)}`;
   const status = (said: string) => `[root@zk1 ~]# zkServer.sh status\n${said}\n`;
 
-  test("listens where no other can connect", async () => {
+  test("is reported as listening on loopback", async () => {
     const down = status("Error contacting service. It is probably not running.");
     expect((await diagnosis(hosts("localhost zk1") + config() + down)).told[0]).toBe("loopback [1] 2");
   });
@@ -156,12 +156,12 @@ describe("a host whose own name is at 127.0.0.1 in its /etc/hosts", () => {
     ["another name", hosts("localhost") + config()],
     ["every address", hosts("localhost zk1") + config("quorumListenOnAllIPs=true")],
     ["it serves", hosts("localhost zk1") + config() + status("Mode: follower")],
-  ])("or not: %s", async (_, text) => {
+  ])("is not reported in this case: %s", async (_, text) => {
     expect((await diagnosis(text)).told.join()).not.toContain("loopback");
   });
 });
 
-describe("files that are shown one after another", () => {
+describe("files that are printed one after another", () => {
   const list = (...ids: number[]) => ids.map((id) => `server.${id}=zk-${id - 1}.zk:2888:3888;2181\n`).join("");
   const main = "dataDir=/data\ninitLimit=10\nsyncLimit=2\ntickTime=2000\ndynamicConfigFile=/data/zoo.cfg.dynamic\n";
   const titles: [string, (path: string) => string][] = [
@@ -174,7 +174,7 @@ describe("files that are shown one after another", () => {
     ["names with a colon", (path) => `${path}:`],
   ];
 
-  test.each(titles)("%s", async (_, title) => {
+  test.each(titles)("are separated by %s", async (_, title) => {
     const shown = (id: number, ...ids: number[]) =>
       [
         ...[title("/data/myid"), `${id}`, "", title("/conf/zoo.cfg"), main],
@@ -184,7 +184,7 @@ describe("files that are shown one after another", () => {
     expect((await diagnosis(shown(2, 1))).told).toEqual(["not-in-list [2] 2"]);
   });
 
-  test("are of the machine that stands above them", async () => {
+  test("belong to the host that is named above them", async () => {
     const pod = (at: number, ...ids: number[]) =>
       `(zk-${at})\n\`\`\`\n/ # cat zoo.cfg.dynamic\n${list(...ids)}\`\`\`\n`;
     const { out } = await run(["diagnose", "issue.md"], {
@@ -193,19 +193,19 @@ describe("files that are shown one after another", () => {
     expect(out).toContain("server.3 is missing in issue.md:18 (zk-2).");
   });
 
-  test("or written there by the shell", async () => {
+  test("include files that a here-document writes", async () => {
     const lines = `${cfg([1, 2, 3])}EOF\n`.replace(/^(?=.)/gm, "> ");
     const text = `[root@zk1 ~]# cat > zoo.cfg <<EOF\n${lines}[root@zk1 ~]# cat /data/myid\n4\n`;
     expect((await diagnosis(text)).told).toEqual([expect.stringMatching(/^not-in-list \[4\]/)]);
   });
 
-  test("a host in a comment ends no configuration", async () => {
+  test("are not split at a host name in a comment", async () => {
     const text = `Hi,\n${cfg([1, 2, 3]).replace(/^server\.(\d)/gm, "# zk$1\n$&")}\nwhat is wrong?\n`;
     expect(await diagnosis(text)).toMatchObject({ told: [], looked: { configs: 1 } });
   });
 });
 
-test("docker-compose files of several machines, each with 0.0.0.0 for itself", async () => {
+test("compose files of several hosts may each use 0.0.0.0 for their own server", async () => {
   const server = (id: number, own: number) => `server.${id}=${id === own ? "0.0.0.0" : `node${id}`}:2888:3888;2181`;
   const file = (id: number) => {
     const text = compose(`${id}`, [1, 2, 3].map((one) => server(one, id)).join(" "));
@@ -219,25 +219,25 @@ test.each([
   ["cat /etc/hosts\n127.0.0.1 localhost zk1", 1],
   ["getent hosts zk1\n127.0.0.1 zk1", 1],
   ["ip addr\n    inet 10.0.0.5/24 x", 4],
-])("what is only read beside something else does not pass for health: %j", async (text, expected) => {
+])("host output by itself is never called healthy: %j", async (text, expected) => {
   const { out, code } = await run(["diagnose", "a.txt"], { files: { "a.txt": `[root@zk1 ~]# ${text}\n` } });
   expect({ code, isTold: out !== "" }).toEqual({ code: expected, isTold: true });
 });
 
-test("servers that stand on one line, beside few other settings", async () => {
+test("several server entries on one line are invalid, except in a variable", async () => {
   const line = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888`).join(" ");
   expect((await diagnosis(`I added\n\n${line}\n\nand it does not start.\n`)).told).toEqual(["bad-server-line [] 3"]);
   expect((await diagnosis(`I set\nZOO_SERVERS=${line}\n${log}`)).told).not.toContain("bad-server-line [] 2");
 });
 
-test("lists of two hosts, each in a fence of its own, are compared however short they are", async () => {
+test("short server lists in separate code fences are compared", async () => {
   const list = (ids: number[]) => ids.map((id) => `server.${id}=zk${id}:2888:3888\n`).join("");
   const post = (second: number[]) => `zk1:\n\`\`\`\n${list([1, 2, 3])}\`\`\`\nzk2:\n\`\`\`\n${list(second)}\`\`\`\n`;
   expect((await diagnosis(post([1, 2]))).told.join()).toContain("members-differ");
   expect((await diagnosis(post([1, 2, 3]))).told).toEqual([]);
 });
 
-test("a text with many empty lines takes no longer than others of its length", { timeout: 30_000 }, async () => {
+test("a client log with very many blank lines is read", { timeout: 30_000 }, async () => {
   const text = `kazoo.client WARNING socket connection broken\n${"\n".repeat(120_000)}kazoo.client WARNING retried\n`;
   expect((await run(["diagnose", "app.log"], { files: { "app.log": text } })).code).toBe(4);
 });

@@ -39,7 +39,7 @@ test.each([
   ["$ echo srvr | nc localhost 2181", "", false],
   ["[root@localhost bin]# ./zkServer.sh status", "", false],
   ["[root@192 bin]# ./zkServer.sh status", "", false],
-])("in %s %s is asked", (line, host, isPod) => {
+])("the command %s queries the host %s", (line, host, isPod) => {
   expect(commandTarget(line)).toEqual({ host, isPod });
 });
 
@@ -51,15 +51,15 @@ test.each([
   '  "packets_sent" : 1,',
   "zk_znode_count\t5",
   "",
-])("in %j nobody is", (line) => expect(commandTarget(line)).toBeUndefined());
+])("the line %j names no queried host", (line) => expect(commandTarget(line)).toBeUndefined());
 
-describe("of what a server says the last holds", () => {
+describe("only a server's last status counts", () => {
   const status = (host: string, said: string, home = "/opt/zk") =>
     `[root@${host} ~]# zkServer.sh status\nUsing config: ${home}/bin/../conf/zoo.cfg\n${said}\n`;
   const down = "Error contacting service. It is probably not running.";
   const before = status("zk1", "Mode: follower") + status("zk2", "Mode: leader") + status("zk3", "Mode: follower");
 
-  test("after a failover there are no two leaders", async () => {
+  test("a failover does not show two leaders", async () => {
     const after = status("zk3", "Mode: leader") + status("zk2", "Mode: follower");
     expect(await diagnosis(before + after)).toEqual({ code: 0, findings: ["answer 1,2,3"] });
     // The one that was stopped is not asked again.
@@ -67,12 +67,12 @@ describe("of what a server says the last holds", () => {
     expect((await diagnosis(before + status("zk4", "Mode: leader"))).findings[0]).toBe("two-leaders 2,4");
   });
 
-  test("what was mended, or fails now", async () => {
+  test("a later status replaces an earlier one, whether better or worse", async () => {
     expect((await diagnosis(status("zk1", down) + before)).code).toBe(0);
     expect((await diagnosis(before + status("zk1", down))).findings[0]).toBe("not-serving 1");
   });
 
-  test("machines without a name may be any", async () => {
+  test("responses from unnamed hosts are not assumed to be from one server", async () => {
     const two = status("localhost", "Mode: leader") + status("localhost", down);
     expect((await diagnosis(two)).findings).toEqual(["not-serving ", "answer "]);
     const same = ["leader", "follower", "follower"].map((mode, at) =>
@@ -82,13 +82,13 @@ describe("of what a server says the last holds", () => {
     expect((await diagnosis(same.join("") + after)).findings).toEqual(["answer 2,3"]);
   });
 
-  test("several on one host are told apart by their folders", async () => {
+  test("servers on one host are distinguished by their folders", async () => {
     const modes = ["leader", "follower", "leader"].map((mode, at) => status("vm", `Mode: ${mode}`, `/opt/zk${at + 1}`));
     expect((await diagnosis(modes.join(""))).findings[0]).toBe("two-leaders 1,3");
   });
 });
 
-test("one that is stand-alone beside an ensemble is meant to be in it", async () => {
+test("a stand-alone server next to other servers is an error", async () => {
   const status = (mode: string) => `[root@localhost bin]# ./zkServer.sh status\nMode: ${mode}\n`;
   const { code, findings } = await diagnosis(["standalone", "follower", "leader"].map(status).join(""));
   expect([code, findings[0]]).toEqual([1, "stand-alone "]);
@@ -98,7 +98,7 @@ test("one that is stand-alone beside an ensemble is meant to be in it", async ()
   expect(both.findings.map((one) => one.split(" ")[0])).toEqual(["stand-alone", "not-serving"]);
 });
 
-test("answers that were typed from a screen", () => {
+test("retyped responses with Chinese punctuation are read", () => {
   const text = "[root@zk1 ~]# zkServer.sh status\nMode：leader\n[root@zk2 ~]# zkServer.sh status\n";
   const modes = told(`${text}Error contacting service.It is probably not running。\n`).map(({ sid, mode }) => [
     sid,
@@ -110,7 +110,7 @@ test("answers that were typed from a screen", () => {
   ]);
 });
 
-describe("answers of the AdminServer", () => {
+describe("AdminServer responses", () => {
   const stats = {
     version: "3.8.4",
     server_stats: { server_state: "leader", last_processed_zxid: 8589934601 },
@@ -118,7 +118,7 @@ describe("answers of the AdminServer", () => {
   };
   const leader = { is_leader: false, leader_id: 3, leader_ip: "zk3", command: "leader", error: null };
 
-  test.each([undefined, 2])("laid out or not (%s)", (indent) => {
+  test.each([undefined, 2])("are read with JSON indentation %s", (indent) => {
     const text = [stats, leader].map(
       (one, at) => `$ curl http://zk${at + 1}:8080/x\n${JSON.stringify(one, null, indent)}\n`,
     );
@@ -128,20 +128,20 @@ describe("answers of the AdminServer", () => {
     ]);
   });
 
-  test("are of the server that their file is named after", async () => {
+  test("belong to the server that their file is named after", async () => {
     const { findings } = await diagnosed({ "zk2-monitor.json": JSON.stringify({ server_state: "follower" }) });
     expect(findings).toMatchObject([{ kind: "answer", sids: [2] }]);
   });
 });
 
-describe("answers that say nothing of a leader", () => {
-  test("leave it undecided: a command that is not allowed, and imok", async () => {
+describe("responses that show no role", () => {
+  test("are inconclusive for a refused command and for imok", async () => {
     const blocked = "$ echo stat | nc zk1 2181\nstat is not executed because it is not in the whitelist.\n";
     expect(await diagnosis(blocked)).toEqual({ code: 4, findings: ["command-blocked 1"] });
     expect(await diagnosis("$ echo ruok | nc zk1 2181\nimok\n")).toEqual({ code: 4, findings: ["answer 1"] });
   });
 
-  test("are a problem where nobody answers", async () => {
+  test("are a problem if the server is down or not serving", async () => {
     const asked = (host: string, answer: string) => `$ echo srvr | nc ${host} 2181\n${answer}\n`;
     const away =
       asked("zk1", "Ncat: Connection refused.") +
@@ -150,7 +150,7 @@ describe("answers that say nothing of a leader", () => {
   });
 });
 
-test("a terminal may have shown both, answers and a log", async () => {
+test("one file can have both status output and a log", async () => {
   const text = `$ echo srvr | nc zk1 2181\nThis ZooKeeper instance is not currently serving requests\n$ tail zk1.log\n${logOf(1, refused(0, 2), refused(20, 2))}`;
   const { out } = await run(["diagnose", "paste.txt", "--json"], { files: { "paste.txt": text } });
   expect(JSON.parse(out)).toMatchObject({
@@ -159,7 +159,7 @@ test("a terminal may have shown both, answers and a log", async () => {
   });
 });
 
-test("a log that ends as its election begins says why the server does not serve", async () => {
+test("a log that ends early in an election explains why the server is not serving", async () => {
   const away = (id: number): Said => [
     0.1 * id,
     `Cannot open channel to ${id} at election address zk${id}/10.0.0.${id}:3888`,
@@ -170,7 +170,7 @@ test("a log that ends as its election begins says why the server does not serve"
   expect(await diagnosis(`${status}${log}`)).toEqual({ code: 1, findings: ["no-quorum 1", "not-serving 1"] });
 });
 
-test("two leaders of whom only the addresses are known are called by these", async () => {
+test("two leaders without known ids are named by their addresses", async () => {
   const text = "=== 10.0.0.1 ===\nMode: leader\n=== 10.0.0.2 ===\nMode: leader\n";
   const { out } = await run(["diagnose", "paste.txt"], { files: { "paste.txt": text } });
   expect(out).toMatch(/^10\.0\.0\.1 and 10\.0\.0\.2 lead at the same time/);
@@ -179,7 +179,7 @@ test("two leaders of whom only the addresses are known are called by these", asy
 test.each([
   ["clush", "------\nalpha\n------\nMode: standalone\n------\nbeta\n------\nMode: standalone\n"],
   ["salt", "alpha-1:\n    Mode: standalone\nbeta-1:\n    Mode: standalone\n"],
-])("hosts in lines of their own tell it, too: %s", async (_, text) => {
+])("a host name on its own line identifies the response below it: %s", async (_, text) => {
   const { findings } = await diagnosed({ "paste.txt": text });
   expect(findings[0]).toMatchObject({
     kind: "stand-alone",
@@ -187,12 +187,12 @@ test.each([
   });
 });
 
-test("a leader that answers has a quorum, whoever it is", async () => {
+test("a leader's response shows a quorum, even if the leader's id is unknown", async () => {
   const text = "== alpha\nMode: follower\n== beta\nMode: leader\n";
   expect(await diagnosis(text)).toEqual({ code: 0, findings: ["answer "] });
 });
 
-test("where Docker or Kubernetes has no container to ask, nobody answers", async () => {
+test("a container that is not running counts as no response", async () => {
   const text =
     '$ docker compose exec zoo2 zkServer.sh status\nservice "zoo2" is not running\n' +
     "$ docker compose exec zoo3 zkServer.sh status\nMode: leader\n";
@@ -204,12 +204,12 @@ test("where Docker or Kubernetes has no container to ask, nobody answers", async
   expect(out).not.toContain("There is no response");
 });
 
-test("a host before each line tells whose it is", () => {
+test("a host prefix on each line identifies the server", () => {
   const text = "zk1: Mode: follower\nzk3: Mode: follower\nzk2: Zookeeper version: 3.8.4\nzk2: Mode: leader\n";
   expect(told(text).map(({ sid, mode }) => `${sid} ${mode}`)).toEqual(["1 follower", "3 follower", "2 leader"]);
 });
 
-test("where leaders do not serve, the one that all others can only follow leads", async () => {
+test("with leaderServes=no, the non-serving server leads if all others follow", async () => {
   const asked = (sid: number, answer: string) => `$ echo srvr | nc zk${sid} 2181\n${answer}\n`;
   const silent = "This ZooKeeper instance is not currently serving requests";
   const two = `$ cat zoo.cfg\n${cfg([1, 2, 3], "leaderServes=no")}${asked(1, "Mode: follower")}${asked(3, silent)}`;
@@ -217,7 +217,7 @@ test("where leaders do not serve, the one that all others can only follow leads"
   expect(await diagnosis(two + asked(2, "Mode: follower"))).toEqual({ code: 0, findings: ["answer 1,2,3"] });
 });
 
-test("a leader that does not serve is known by files that are named after addresses, or by their number alone", async () => {
+test("a non-serving leader is identified from file names with addresses, or from the number of responses", async () => {
   const silent = "This ZooKeeper instance is not currently serving requests\n";
   const members = [4, 5, 14].map((at) => `server.${at}=10.1.0.${at}:2888:3888`).join("\n");
   const config = `${cfg([], "leaderServes=no")}${members}\n`;
@@ -235,7 +235,7 @@ test("a leader that does not serve is known by files that are named after addres
   expect(two.findings.map(({ kind }) => kind)).toContain("not-serving");
 });
 
-test("which port does not answer is told, where the command says it", async () => {
+test("the port that does not respond is taken from the command", async () => {
   const text =
     "[root@zk1 ~]# nc -zv zk2 3888\nnc: connect to zk2 port 3888 (tcp) failed: Connection refused\n" +
     "[root@zk1 ~]# telnet zk2 2888\ntelnet: connect to address 10.0.0.2: Connection refused\n";
@@ -248,10 +248,10 @@ test("which port does not answer is told, where the command says it", async () =
   ]);
 });
 
-describe("lists of all servers", () => {
+describe("status lists of all servers", () => {
   const modes = (text: string) => told(text).map(({ sid, mode }) => `${sid} ${mode}`);
 
-  test("of Solr, in one line or laid out", () => {
+  test("are read from Solr, with or without indentation", () => {
     const details = [
       { zk_server_state: "follower", host: "zk1:2181", ok: true },
       { host: "zk2:2181", ok: false },
@@ -263,7 +263,7 @@ describe("lists of all servers", () => {
     }
   });
 
-  test("of Exhibitor, behind the command that asked", () => {
+  test("are read from Exhibitor, after the curl command", () => {
     const one = (host: number, code: number, isLeader: boolean) => ({ code, hostname: `zk${host}`, isLeader });
     const all = [one(1, 3, false), one(2, 3, true), one(3, 2, false), one(4, 4, false)];
     const text = `$ curl -s zk1:8181/exhibitor/v1/cluster/status\n${JSON.stringify(all)}\n$ \n`;
@@ -271,7 +271,7 @@ describe("lists of all servers", () => {
   });
 });
 
-test("pods of a Deployment are told apart by their names, which have no id", async () => {
+test("the pods of a Deployment are distinguished by their names, which have no id", async () => {
   const ask = (words: string) => `$ kubectl ${words} -- zkServer.sh status\nMode: standalone\n`;
   const text = ask("exec -n mw zookeeper-6c7d9b8f5d-2kx8p -c zk") + ask("-n mw exec -it zookeeper-6c7d9b8f5d-9zq4m");
   const { out } = await run(["diagnose", "a"], { files: { a: text } });
@@ -280,7 +280,7 @@ test("pods of a Deployment are told apart by their names, which have no id", asy
   expect((await run(["diagnose", "a"], { files: { a: loop } })).code).toBe(0);
 });
 
-describe("answers of servers beside a log that does not show who leads", () => {
+describe("status output next to a log that does not show the leader", () => {
   const synced = logOf(2, [0, "Getting a snapshot from leader 0x1"]);
   const status = (host: string, mode: string) =>
     `[root@${host} ~]# zkServer.sh status\nUsing config: /opt/zk/bin/../conf/zoo.cfg\nMode: ${mode}\n`;
@@ -294,14 +294,14 @@ describe("answers of servers beside a log that does not show who leads", () => {
     ["zk", { leader: 3, following: [1, 2] }],
     // Names that say no id.
     ["db-", { leader: null }],
-  ])("show it, above or below: %s", async (name, service) => {
+  ])("shows the leader, whether before or after the log: %s", async (name, service) => {
     const all = ["follower", "follower", "leader"].map((mode, at) => status(`${name}${"abc"[at]}`, mode)).join("");
     const named = name === "zk" ? all.replace("zka", "zk1").replace("zkb", "zk2").replace("zkc", "zk3") : all;
     for (const text of [synced + named, named + synced])
       expect(await told(text)).toMatchObject({ code: 0, service: { isSeen: true, ...service }, kinds: ["answer"] });
   });
 
-  test("whatever one log alone leaves open", async () => {
+  test("resolves what a single log leaves open", async () => {
     const leads: Said[] = [
       [1, "LEADING"],
       [2, "Have quorum of supporters, sids: [ 2,3 ]; starting up and setting last processed zxid: 0x100000000"],
@@ -316,7 +316,7 @@ describe("answers of servers beside a log that does not show who leads", () => {
     expect((await told(status("zk2", "follower") + status("zk3", "leader") + logOf(2, early))).code).not.toBe(0);
   });
 
-  test("but not that all is well where one has no leader", async () => {
+  test("does not make the ensemble healthy if the log shows a server without a leader", async () => {
     const waits = [0, 60, 120].map((at): Said => [at, "Notification time out: 60000"]);
     const { code, kinds } = await told(status("zk2", "leader") + status("zk3", "follower") + logOf(1, ...waits));
     expect(code).toBe(1);
@@ -324,7 +324,7 @@ describe("answers of servers beside a log that does not show who leads", () => {
   });
 });
 
-test("a server that looks in vain is told who leads by another one's answer", async () => {
+test("another server's status shows that a LOOKING server is left out", async () => {
   const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map((wait): Said => [wait, `Notification time out: ${wait * 1000} ms`]);
   const log = logOf(3, [0, "LOOKING"], ...waits);
   const told = async (answer: string, text = log) => {
@@ -343,7 +343,7 @@ test("a server that looks in vain is told who leads by another one's answer", as
   expect(await told("[root@zk3 ~]# zkServer.sh status\nMode: follower\n")).not.toMatch(/^left-out/);
 });
 
-test("members that do not answer leave no quorum to one that runs: one finding", async () => {
+test("members that do not respond and the missing quorum are one finding", async () => {
   const ask = (host: string, said: string) => `[a@zk1 ~]$ echo stat | nc ${host} 2181\n${said}\n`;
   const shut = "This ZooKeeper instance is not currently serving requests";
   const answers = (...said: string[]) => said.map((one, at) => ask(`zk${at + 1}`, one)).join("");
@@ -358,7 +358,7 @@ test("members that do not answer leave no quorum to one that runs: one finding",
   expect(await told(answers(shut, shut, refuses))).not.toContain("No quorum");
 });
 
-describe("one server under two names is no second leader", () => {
+describe("a server that is queried under two names", () => {
   const status = (host: string, mode: string) => `[root@${host} ~]# zkServer.sh status\nMode: ${mode}\n`;
   const called = (host: string, mode: string, zxid = "0x500000001") =>
     `$ echo srvr | nc ${host} 2181\nZookeeper version: 3.8.4\nZxid: ${zxid}\nMode: ${mode}\n`;
@@ -376,7 +376,7 @@ describe("one server under two names is no second leader", () => {
       `${all}${[2181, 2182].map((port, at) => `$ echo srvr | nc localhost ${port}\nMode: ${modes[at]}\n`).join("")}`,
     ],
     ["a machine of a cloud", status("ip-10-0-0-12", "leader") + called("10.0.0.12", "leader")],
-  ])("%s", async (_, text) => {
+  ])("is not a second leader: %s", async (_, text) => {
     expect((await diagnosis(text)).code).toBe(0);
   });
 
@@ -388,11 +388,11 @@ describe("one server under two names is no second leader", () => {
       "server lines",
       `$ cat zoo.cfg\n${cfg([1, 2, 3]).replace("zk3", "10.0.0.3")}${called("zk1", "leader")}${called("10.0.0.3", "leader")}`,
     ],
-  ])("two are shown by %s", async (_, text) => {
+  ])("is not assumed if two leaders are shown by %s", async (_, text) => {
     expect((await diagnosis(text)).findings[0]).toMatch(/^two-leaders/);
   });
 
-  test("nor a second server that is alone", async () => {
+  test("is not a second stand-alone server", async () => {
     const { code } = await diagnosis(status("alpha", "standalone") + called("10.0.0.1", "standalone"));
     expect(code).toBe(0);
   });
@@ -407,18 +407,18 @@ test.each([
   ],
   ["for h in $SERVERS; do ssh $h zkServer.sh status | tail -1; done", ["", "", ""]],
   ["for h in zk1 zk2; do ssh $h zkServer.sh status | tail -1; done", ["", "", ""]],
-])("%s: servers are told apart by the order of their answers", (command, hosts) => {
+])("%s: the responses are assigned to hosts in order", (command, hosts) => {
   const text = `$ ${command}\nMode: follower\nMode: leader\nMode: follower\n$ date\n`;
   expect(readStatusResponses(new Document("paste.txt", text)).map(({ host }) => host)).toEqual(hosts);
 });
 
-test.each([": ", " => ", " ", "\t"])("a host and %j may stand before what it says", (sign) => {
+test.each([": ", " => ", " ", "\t"])("a host name and %j may precede a response line", (sign) => {
   const text = ["zk1", "zk2"].map((host) => `${host}${sign}zk_server_state\tfollower\n`).join("");
   expect(readStatusResponses(new Document("paste.txt", text))).toMatchObject([{ host: "zk1" }, { host: "zk2" }]);
   expect(readStatusResponses(new Document("paste.txt", "The new Mode: leader\n"))).toEqual([]);
 });
 
-describe("who says nothing where others answer", () => {
+describe("responses from several servers", () => {
   const srvr = (mode: string, nodes = 7) =>
     `Zookeeper version: 3.8.4\nZxid: 0x500000002\nMode: ${mode}\nNode count: ${nodes}\n`;
 
@@ -432,15 +432,15 @@ describe("who says nothing where others answer", () => {
       `$ echo srvr | nc zk1 2181\n${srvr("leader")}$ echo srvr | nc zk2 2181\n$ echo srvr | nc zk3 2181\n${srvr("follower")}`,
     ],
     ["refused in Chinese", `== zk1\n${srvr("leader")}== zk2\nNcat: 拒绝连接.\n== zk3\n${srvr("follower")}`],
-  ])("%s", async (_, text) => {
+  ])("a server with no response is reported: %s", async (_, text) => {
     expect(await diagnosis(text)).toEqual({ code: 1, findings: ["no-answer 2", "answer 1,3"] });
   });
 
-  test("where nobody answers, nothing is known of how they were asked", () => {
+  test("nothing is concluded if no server responds", () => {
     expect(told("$ echo srvr | nc zk1 2181\n$ echo srvr | nc zk2 2181\n$ ls\n")).toEqual([]);
   });
 
-  test("other numbers of znodes after the same write are other data", async () => {
+  test("different znode counts at the same zxid are reported", async () => {
     const all = (nodes: number) =>
       `== zk1\n${srvr("follower", nodes)}== zk2\n${srvr("leader")}== zk3\n${srvr("follower")}`;
     expect((await diagnosis(all(5))).findings).toEqual(["znodes-differ 1", "answer 1,2,3"]);
@@ -448,7 +448,7 @@ describe("who says nothing where others answer", () => {
   });
 });
 
-test("those that only say imok are named together", async () => {
+test("servers that respond only with imok are named together", async () => {
   const text = [1, 2, 3].map((id) => `$ echo ruok | nc zk${id} 2181\nimok\n`).join("");
   const { out } = await run(["diagnose", "paste.txt", "zoo.cfg"], {
     files: { "paste.txt": text, "zoo.cfg": cfg([1, 2, 3]) },

@@ -62,16 +62,16 @@ describe("firewalls", () => {
       "zk2",
       ":2",
     ],
-  ])("%s: a hint by itself", async (_, text, __, line) => {
+  ])("%s: a closed port by itself is a warning", async (_, text, __, line) => {
     expect(await told(text)).toEqual([`warning firewalled [2]  2888,3888 ${line}`, "exit 1"]);
   });
 
-  test("are the cause where others find no route", async () => {
+  test("a firewall is the cause if other servers find no route", async () => {
     const text = `${noRoute}${at("zk2", "firewall-cmd --list-ports")}2181/tcp\n`;
     expect(await told(text)).toEqual(["error firewalled [2]  2888,3888 :14", "exit 1"]);
   });
 
-  test("are not where the connection was refused: it came through", async () => {
+  test("a firewall is not blamed if the connection was refused", async () => {
     const text = `${cut("ConnectException: Connection refused")}${at("zk2", "firewall-cmd --list-ports")}2181/tcp\n`;
     expect((await told(text)).join()).not.toContain("firewalled");
   });
@@ -95,11 +95,11 @@ describe("firewalls", () => {
       "no rules",
       `${at("zk2", "iptables -L -n")}Chain INPUT (policy ACCEPT)\ntarget     prot opt source               destination\n`,
     ],
-  ])("%s: nothing is wrong, and nothing shown to be well", async (_, text) => {
+  ])("%s: there is no finding, and the result is inconclusive", async (_, text) => {
     expect(await told(text)).toEqual(["exit 4"]);
   });
 
-  test("those that are off are not blamed", async () => {
+  test("a firewall that is off is not blamed", async () => {
     const off = ["zk2", "zk3"].map((host) => `${at(host, "firewall-cmd --state")}not running\n`).join("");
     const { out } = await run(["diagnose", "post.txt"], { files: { "post.txt": noRoute + off } });
     expect(out).toContain("The firewall of S2 and S3 is off");
@@ -114,29 +114,29 @@ describe("ports", () => {
     at("zk1", "netstat -tlnp") +
     addresses.map((one) => `tcp6       0      0 ${one}     :::*       LISTEN      3122/java\n`).join("");
 
-  test("an election port that only the machine itself can reach", async () => {
+  test("an election port on loopback is reported", async () => {
     expect(await told(listing(":::2181", "127.0.0.1:3888"))).toEqual(["error loopback [1] :3", "exit 1"]);
   });
 
-  test("a whole ensemble on one machine may listen there", async () => {
+  test("an ensemble on one host may listen on loopback", async () => {
     expect(await told(listing(":::2181", "127.0.0.1:3888", "127.0.0.1:3889", "127.0.0.1:3890"))).toEqual(["exit 4"]);
   });
 
-  test("only a leader has the quorum port", async () => {
+  test("a missing quorum port is not reported, because only a leader has one", async () => {
     expect(await told(cfg([1, 2, 3]) + listing(":::2181", ":::3888"))).toEqual(["exit 4"]);
   });
 
-  test("who leads, where one of several has it", async () => {
+  test("the only host with a quorum port is the leader", async () => {
     const other = listing(":::2181", ":::3888").replaceAll("zk1", "zk2");
     const { out } = await run(["diagnose", "p"], { files: { p: listing(":::2181", ":::2888", ":::3888") + other } });
     expect(out).toContain("zk1 leads");
   });
 
-  test("no election port, and others are members", async () => {
+  test("a missing election port is reported if there are other members", async () => {
     expect(await told(cfg([1, 2, 3]) + listing(":::2181"))).toEqual(["error not-listening [1]  3888 :10", "exit 1"]);
   });
 
-  test("nobody at all", async () => {
+  test("an empty list of listeners is reported", async () => {
     const text = `${at("zk1", "ss -ltnp | grep 2181")}${at("zk1", "")}`;
     expect(await told(text)).toEqual(["error not-listening [1]  2181 :1", "exit 1"]);
   });
@@ -147,7 +147,7 @@ describe("ports", () => {
     ["ss -tn | grep 2181", "ESTAB 0 0 10.0.0.1:2181 10.0.0.7:41200\n"],
     ["netstat -anp | grep 2181 | wc -l", "17\n"],
     ["lsof -i:2181 -sTCP:ESTABLISHED", ""],
-  ])("connections alone, or their number, do not tell who listens: %s", async (command, shown) => {
+  ])("a list or count of connections does not show which ports listen: %s", async (command, shown) => {
     const limit = logOf(1, [0, "Too many connections from /10.0.0.7 - max is 60"]);
     const found = (await told(`${limit}${at("zk1", command)}${shown}${at("zk1", "")}`)).join();
     expect(found).toContain("too-many-connections");
@@ -155,7 +155,7 @@ describe("ports", () => {
   });
 });
 
-test("a port that is taken is told with the process that has it", async () => {
+test("a port that is in use is reported with the process that holds it", async () => {
   const taken = logOf(1, [
     0,
     "Unexpected exception, exiting abnormally",
@@ -171,7 +171,7 @@ describe("containers", () => {
     `3b1f8a6c92d0   zookeeper:3.7.1   "/docker-entrypoint.…"   12 minutes ago   Up 12 minutes   ${ports}   ${name}\n`;
   const refused = cut("ConnectException: Connection refused");
 
-  test("whose ports other hosts cannot reach", async () => {
+  test("unpublished ports are reported if other hosts cannot connect", async () => {
     const text = ps("2888/tcp, 3888/tcp, 0.0.0.0:2181->2181/tcp") + refused;
     expect(await told(text)).toEqual(["error unpublished [] my-zk 2888,3888 :1", "exit 1"]);
     const open = ps("0.0.0.0:2181->2181/tcp, 0.0.0.0:2888->2888/tcp, 0.0.0.0:3888->3888/tcp") + refused;
@@ -181,7 +181,7 @@ describe("containers", () => {
     expect((await told(near)).join()).not.toContain("unpublished");
   });
 
-  test("that have ended have no name for others", async () => {
+  test("an exited container explains why its name does not resolve", async () => {
     const gone = ps("", "zk2").replace("Up 12 minutes", "Exited (2) 4 minutes ago");
     const text = gone + cut("UnknownHostException: zk2").replaceAll("zk3", "zk2").replaceAll("to 3 at", "to 2 at");
     expect(await told(text)).toEqual(["error killed [2] :1", "exit 1"]);
@@ -192,17 +192,17 @@ describe("processes", () => {
   const jps = (host: string, ...names: string[]) =>
     `=============== ${host} ===============\n${[...names, "Jps"].map((name, at) => `${2300 + at} ${name}\n`).join("")}`;
 
-  test("a host without a server beside others", async () => {
+  test("a host without a server is reported if the other hosts have one", async () => {
     const text = jps("hadoop102", "QuorumPeerMain") + jps("hadoop103", "QuorumPeerMain") + jps("hadoop104", "NameNode");
     expect(await told(text)).toEqual(["error not-running [] hadoop104 :9", "exit 1"]);
   });
 
-  test("are no log", async () => {
+  test("jps output is not counted as a log", async () => {
     const { out } = await run(["diagnose", "a", "--json"], { files: { a: jps("a1", "QuorumPeerMain") } });
     expect(JSON.parse(out)).toMatchObject({ looked: { logs: 0, answers: 1 } });
   });
 
-  test("by ps, which finds itself", async () => {
+  test("the grep process in ps output is not a server", async () => {
     const ps = (...rows: string[]) => `${at("zk1", "ps -ef | grep zookeeper")}${rows.join("\n")}\n`;
     const itself = "root      3311  3120  0 15:02 pts/0    00:00:00 grep --color=auto zookeeper";
     const own =
@@ -211,14 +211,14 @@ describe("processes", () => {
     expect(await told(ps(own, itself))).toEqual(["exit 4"]);
   });
 
-  test("more hosts than an ensemble needs, or a name that jps may not see", async () => {
+  test("no server is reported missing on a spare host, or if jps cannot see a process", async () => {
     const all = ["a1", "a2", "a3"].map((host) => jps(host, "QuorumPeerMain")).join("");
     expect(await told(all + jps("a4", "DataNode"))).toEqual(["exit 4"]);
     expect(await told(jps("a1", "-- process information unavailable"))).toEqual(["exit 2"]);
   });
 });
 
-test("a machine that has another address than the one at which others look for it", async () => {
+test("a host is reported if other hosts use an address that it does not have", async () => {
   const hosts = (address: string) => `${at("zk1", "cat /etc/hosts")}10.0.0.1 zk1\n${address} zk2\n`;
   const own = `${at("zk2", "ip addr")}    inet 127.0.0.1/8 scope host lo\n    inet 10.0.0.12/24 brd 10.0.0.255 scope global ens33\n`;
   expect(await told(noRoute + hosts("10.0.0.2") + own)).toEqual([
@@ -236,12 +236,12 @@ test.each([
   ["systemd, as it should be", "[Service]\nType=forking\nExecStart=/opt/zk/bin/zkServer.sh start\n", false],
   ["systemd, in the foreground", "[Service]\nExecStart=/opt/zk/bin/zkServer.sh start-foreground\n", false],
   ["Supervisor", "[program:zk]\ncommand=/opt/zk/bin/zkServer.sh start\nautorestart=true\n", true],
-])("%s, and a command that returns at once", async (_, text, isTold) => {
+])("a start command that returns immediately is checked for %s", async (_, text, isTold) => {
   expect((await told(text)).join().includes("unit-returns")).toBe(isTold);
 });
 
-describe("what else a machine shows", () => {
-  test("a full disk, but no disc and no image", async () => {
+describe("other host output", () => {
+  test("a full disk is reported, but not a full CD, loop device or tmpfs", async () => {
     const df = (device: string) =>
       `${at("zk2", "df -h")}文件系统  容量  已用  可用 已用% 挂载点\n${device}  40G  40G  20K  100% /\n`;
     expect(await told(df("/dev/vda1"))).toEqual(["error disk-full [2]  :3", "exit 1"]);
@@ -254,12 +254,12 @@ describe("what else a machine shows", () => {
       "14 s",
     ],
     ["[2023-05-04T10:11:02.315+0800] GC(12) Pause Full (Allocation Failure) 349M->349M(349M) 6215.487ms", "6.2 s"],
-  ])("a long collection: %s", async (line, time) => {
+  ])("a long GC pause is reported: %s", async (line, time) => {
     const { out } = await run(["diagnose", "gc.log"], { files: { "gc.log": `${line}\n` } });
     expect(out).toContain(time);
   });
 
-  test("whether a ping is answered tells what to do where there is no route", async () => {
+  test("ping results select the fix for a missing route", async () => {
     const ping = (loss: number) =>
       ["zk2", "zk3"]
         .map((to) => `--- ${to} ping statistics ---\n2 packets transmitted, 0 received, ${loss}% packet loss\n`)
@@ -269,7 +269,7 @@ describe("what else a machine shows", () => {
     expect(await said(ping(0))).toContain("answer a ping, so a firewall");
   });
 
-  test("a firewall that shuts the quorum port alone: the leader is elected, and nobody can follow", async () => {
+  test("a firewall that blocks only the quorum port explains why followers cannot connect", async () => {
     const lost: Said = [
       9,
       "Exception when following the leader",
@@ -289,31 +289,31 @@ describe("what else a machine shows", () => {
   });
 });
 
-test("what was saved machine by machine has its name in that of the file", async () => {
+test("output that was saved per host takes the host from the file name", async () => {
   const files = { "jps-zk1.txt": "2311 QuorumPeerMain\n2398 Jps\n", "jps-zk2.txt": "2290 Jps\n" };
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
   expect(out).toContain("No ZooKeeper server runs on S2");
 });
 
-test("commands open the port that the log names", async () => {
+test("the firewall commands open the port that the log names", async () => {
   const { out } = await run(["diagnose", "p"], { files: { p: noRoute.replaceAll(":3888", ":4999") } });
   expect(out).toContain("--add-port=4999/tcp");
   expect(out).not.toContain("=3888");
 });
 
-describe("a server that listens where the others do not come", () => {
+describe("a server that listens on an address that the others do not use", () => {
   const card = (name: string, address: string) =>
     `${name}      Link encap:x\n          inet addr:${address}  Mask:255.0.0.0\n`;
   const at1 = "[root@m ~]# docker exec -it f3 bash\n";
   const shown = (address: string) =>
     `${at1}bash# netstat -ln\ntcp  0  0 0.0.0.0:2181  0.0.0.0:*  LISTEN\ntcp  0  0 ${address}:3888  0.0.0.0:*  LISTEN\n\nbash# ifconfig\n${card("eth0", "10.0.7.7")}${card("lo", "127.0.0.1")}          inet addr:10.0.7.6  Mask:255.255.255.255\n`;
 
-  test("as at the address of a service of a swarm", async () => {
+  test("is reported for the address of a swarm service", async () => {
     expect(await told(shown("10.0.7.6"))).toEqual(["error loopback [] :4", "exit 1"]);
     expect(await told(shown("10.0.7.7"))).toEqual(["exit 4"]);
   });
 
-  test("as where its own name is 127.0.0.1, by ping or getent", async () => {
+  test("is reported if ping or getent shows its own name as 127.0.0.1", async () => {
     const refused = cut("ConnectException: Connection refused");
     const ping = (address: string) => `${at("zk7", "ping zk7")}PING zk7 (${address}) 56(84) bytes of data.\n`;
     expect(await told(refused + ping("127.0.0.1"))).toEqual(["error loopback [] :15", "exit 1"]);
@@ -325,7 +325,7 @@ describe("a server that listens where the others do not come", () => {
   });
 });
 
-describe("a unit that can keep a server up", () => {
+describe("a correct systemd unit", () => {
   const unit = (start: string, type = "forking") =>
     `[Unit]\nDescription=ZooKeeper\n\n[Service]\nType=${type}\nUser=zookeeper\nLimitNOFILE=1024\nExecStart=${start}\nRestart=on-failure\n`;
   const diagnose = (files: Record<string, string>) => run(["diagnose", ...Object.keys(files)], { files });
@@ -334,7 +334,7 @@ describe("a unit that can keep a server up", () => {
     ["/opt/zookeeper/bin/zkServer.sh start /etc/zookeeper/zoo.cfg", "forking"],
     ["/opt/zookeeper/bin/zkServer.sh start-foreground", "simple"],
     ["/opt/kafka/bin/zookeeper-server-start.sh /opt/kafka/config/zookeeper.properties", "simple"],
-  ])("is no error beside a configuration: %s", async (start, type) => {
+  ])("causes no error next to a configuration: %s", async (start, type) => {
     const service = unit(start, type);
     const both = await diagnose({ "zookeeper.service": service, "zoo.cfg": cfg([1, 2, 3]) });
     expect(both).toMatchObject({ code: 0, err: "" });
@@ -342,7 +342,7 @@ describe("a unit that can keep a server up", () => {
     expect(await diagnose({ "zookeeper.service": service })).toMatchObject({ code: 4, err: "" });
   });
 
-  test("shows how many files a server may open, which has too few", async () => {
+  test("has its file limit quoted if the server runs out of files", async () => {
     const log = logOf(1, [0, "Accept failed", "java.io.IOException: Too many open files"]);
     const { out } = await diagnose({ "zookeeper.service": unit("zkServer.sh start"), "zk1.log": log });
     expect(out).toContain("zookeeper.service:7  LimitNOFILE=1024");

@@ -18,7 +18,7 @@ const replaced = (name: string, age: string) => [
   `${name}  1/1  Running  0  ${age}`,
 ];
 
-test("of each pod the last row holds", async () => {
+test("only the last row of each pod counts", async () => {
   expect((await diagnosis([...replaced("zk-2", "40s"), ...replaced("zk-1", "45s")])).found).toEqual([]);
   expect((await diagnosis(["zk-1  0/1  ErrImagePull  0  9s", "zk-1  1/1  Running  0  3m"])).found).toEqual([]);
   expect((await diagnosis(["zk-1  0/1  Init:0/1  0  15m", "zk-1  1/1  Running  0  16m"])).found).toEqual([]);
@@ -26,14 +26,14 @@ test("of each pod the last row holds", async () => {
   expect((await diagnosis(waiting)).found).toEqual(["pending"]);
 });
 
-test("one that fails again and again does not run for its last row", async () => {
+test("a crash-looping pod is reported even if its last row says Running", async () => {
   const rows = ["zk-1  0/1  CrashLoopBackOff  3  9m", "zk-1  1/1  Running  4  10m"];
   expect((await diagnosis(rows)).found).toContain("itself");
   // That pod is gone.
   expect((await diagnosis([...rows, ...replaced("zk-1", "2m")])).found).toEqual([]);
 });
 
-test("an update that does not wait for the last server is why nobody leads", async () => {
+test("a rolling update that does not wait for the previous pod explains the missing leader", async () => {
   const looking = logOf(1, [0, "LOOKING"], refused(1, 2), refused(2, 3), refused(40, 2), refused(41, 3));
   const hasty = [...replaced("zk-2", "3s"), ...replaced("zk-1", "3s").slice(0, 3)];
   expect(await diagnosis(hasty, looking)).toEqual({ code: 1, found: ["hasty-update"] });

@@ -38,11 +38,11 @@ test.each([
   ["what the shell says of one", "$ cat /data/myid\ncat: /data/myid: Permission denied\n", []],
   ["what stands below a command alone", "$ cat /data/myid\nis what I tried.\nThanks\n", []],
   ["one of them", "[root@zk1 ~]# cat /data/myid\n1[root@zk1 ~]# exit\n", ["2 zk1 1"]],
-])("%s", (_, text, expected) => {
+])("myid values are read from command output: %s", (_, text, expected) => {
   expect(shown(text)).toEqual(expected);
 });
 
-test("ids that are there twice are the cause, and not that nobody answers by another", async () => {
+test("a duplicate id explains why the unused id is unreachable", async () => {
   const refused =
     "2026-01-30 06:11:20,733 [myid:2] - WARN  [WorkerSender[myid=2]:QuorumCnxManager@588] - Cannot open channel to 3 at election address zk-2/10.0.0.3:3888\njava.net.ConnectException: Connection refused\n";
   const text = `${refused}\n$ for i in 0 1 2; do kubectl exec zk-$i -- cat /data/myid; done\n1\n1\n2\n`;

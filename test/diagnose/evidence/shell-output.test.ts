@@ -9,7 +9,7 @@ async function told(text: string) {
   return { code, problems: findings.filter(({ severity, explained }) => severity !== "note" && !explained) };
 }
 
-describe("a command that started nothing", () => {
+describe("a start command that started nothing", () => {
   const usage =
     "ops@zk1:~$ ./zkServer.sh\nZooKeeper JMX enabled by default\nUsage: ./zkServer.sh {start|stop|status}\n";
 
@@ -31,30 +31,30 @@ describe("a command that started nothing", () => {
       "zkServer.cmd",
       "D:\\zk>zkServer.cmd\n'zkServer.cmd' is not recognized as an internal or external command,\n",
     ],
-  ])("%s: %s", async (why, script, text) => {
+  ])("is reported as %s for %s", async (why, script, text) => {
     expect(await told(text)).toMatchObject({ code: 1, problems: [{ kind: "not-started", why, script }] });
   });
 
-  test("and was called again with what it needs", async () => {
+  test("is not reported if a later call succeeds", async () => {
     const { problems } = await told(`${usage}ops@zk1:~$ ./zkServer.sh start\nStarting zookeeper ... STARTED\n`);
     expect(problems).toEqual([]);
   });
 
-  test("is none where a path is wrong that nobody starts a server with", async () => {
+  test("is not assumed for a path error of an unrelated command", async () => {
     expect((await told("D:\\>cd nowhere\nThe system cannot find the path specified.\n")).code).toBe(2);
   });
 });
 
-describe("settings that a shell cannot read", () => {
+describe("a settings file that the shell cannot read", () => {
   const error = "/conf/java.env: line 3: syntax error: unexpected end of file\n";
 
-  test("are lost where the start goes on", async () => {
+  test("is reported as lost settings if the startup continues", async () => {
     const log = `${error}ZooKeeper JMX enabled by default\nUsing config: /conf/zoo.cfg\n`;
     const lost = { kind: "mishap", what: "settings-lost", about: "/conf/java.env" };
     expect(await told(log)).toMatchObject({ code: 1, problems: [lost] });
   });
 
-  test("and keep it from its start where it does not", async () => {
+  test("is reported as a failed start if the startup stops", async () => {
     expect(await told(`$ zkServer.sh start\n${error}`)).toMatchObject({ code: 1, problems: [{ kind: "aborted" }] });
   });
 });
@@ -64,7 +64,7 @@ describe("in the output of several containers", () => {
     "zoo_1   | 2026-11-22 10:00:00,101 [myid:] - WARN  [main:QuorumPeerMain@113] - Either no config or no quorum defined in config, running in standalone mode\n";
   const memory = "There is insufficient memory for the Java Runtime Environment to continue.\n";
 
-  test("what another program says is not ZooKeeper's", async () => {
+  test("an error from another container is not attributed to ZooKeeper", async () => {
     const neighbour = { kind: "neighbour", name: "kafka_1" };
     expect(await told(`${zoo}kafka_1 | # ${memory}`)).toMatchObject({ code: 1, problems: [neighbour] });
     // What comes of a ZooKeeper that does not answer is.
@@ -75,7 +75,7 @@ describe("in the output of several containers", () => {
     expect(await told(`${zoo}kafka_1 | /start.sh: line 9: jq: command not found\n`)).toEqual({ code: 0, problems: [] });
   });
 
-  test("and what ZooKeeper says is", async () => {
+  test("an error from the ZooKeeper container is attributed to ZooKeeper", async () => {
     const problems = [{ kind: "out-of-memory" }];
     expect(await told(`kafka_1 | waiting\nzoo_1   | # ${memory}`)).toMatchObject({ code: 1, problems });
   });

@@ -13,19 +13,19 @@ async function told(text: string): Promise<string[]> {
   return [...causes.map(({ kind, evidence }) => `${kind} :${evidence[0]?.line}`), `exit ${code}`];
 }
 
-test("the innermost says why a server does not start", async () => {
+test("the innermost exception shows why a server does not start", async () => {
   const data = `java.lang.RuntimeException: Unable to run quorum server \n${frames}Caused by: java.io.IOException: The current epoch, 3, is older than the last zxid, 17179869185\n\t... 4 more\n`;
   expect(await told(`求助：\n${data}`)).toEqual(["database :4", "exit 1"]);
   expect(await told(`java.net.BindException: 地址已在使用\n${frames}`)).toEqual(["cannot-bind :1", "exit 1"]);
 });
 
-test("those of a thread that goes on are no end", async () => {
+test("an exception in a thread that continues is not a fatal error", async () => {
   const read =
     "java.net.SocketTimeoutException: Read timed out\n\tat org.apache.zookeeper.server.quorum.Learner.readPacket(Learner.java:232)\n";
   expect(await told(read)).toEqual(["exit 4"]);
 });
 
-describe("below what the system says of the server", () => {
+describe("after a systemd failure status", () => {
   const status =
     "  Active: failed (Result: exit-code) since [...]\n[...] zk1 systemd[1]: zookeeper.service: Failed with result.\n";
 
@@ -33,18 +33,18 @@ describe("below what the system says of the server", () => {
     ["a start that failed", `java.io.IOException: No space left on device\n${frames}`, "disk-failed :3"],
     ["a line alone", "Caused by: java.net.BindException: Address already in use\n", "cannot-bind :3"],
     ["what is none of the server's", "java.net.ConnectException: Connection refused\n", "killed :1"],
-  ])("%s", async (_, thrown, finding) => {
+  ])("an exception is the cause only if it is the server's: %s", async (_, thrown, finding) => {
     expect(await told(status + thrown)).toEqual([finding, "exit 1"]);
   });
 
-  test("the cure is one for systemd", async () => {
+  test("the fix is for systemd, not Kubernetes", async () => {
     const { out } = await run(["diagnose", "a.txt"], { files: { "a.txt": `● zk.service - ZooKeeper\n${status}` } });
     expect(out).toContain("journalctl -u zk,");
     expect(out).not.toContain("kubectl");
   });
 });
 
-test("messages that were copied without time and level, below an answer", async () => {
+test("messages without a timestamp or level are read after status output", async () => {
   const refused = (id: number) =>
     `Cannot open channel to ${id} at election address localhost/127.0.0.1:388${id}\njava.net.ConnectException: 拒绝连接\n`;
   const answer = "Error contacting service. It is probably not running.\n\n";

@@ -22,13 +22,13 @@ test.each([
   ],
   ["Puppet", cfg([1]).replace("/data", "<%= @dir %>"), "<%= @dir %>"],
   ["envsubst", servers(variable, "zk2"), variable],
-])("%s", async (_, text, told) => {
+])("an unrendered template is rejected: %s", async (_, text, told) => {
   const { code, out, err } = await run(["diagnose", "zoo.cfg"], { files: { "zoo.cfg": text } });
   expect({ code, out }).toEqual({ code: 2, out: "" });
   expect(err).toContain(told);
 });
 
-test("a place in a comment is none", async () => {
+test("a placeholder in a comment is ignored", async () => {
   const files = { "zoo.cfg": `# {{ ansible_managed }}\n${cfg([1, 2, 3])}` };
   expect((await run(["diagnose", "zoo.cfg"], { files })).code).toBe(0);
 });

@@ -28,11 +28,11 @@ test.each<[string, string, ...(number | string)[]]>([
     "not-ready [2]",
   ],
   ["a service", "● zookeeper.service - Apache ZooKeeper\n   Active: active (running) since Tue; 2h ago\n", 4],
-])("%s", async (_, text, ...expected) => {
+])("a workload list is a problem only if a server is not ready: %s", async (_, text, ...expected) => {
   expect(await told(text)).toEqual(expected);
 });
 
-test("a leader that counts fewer followers than there are others that vote", async () => {
+test("a leader with fewer followers than other voters is reported", async () => {
   const answer = (synced: number) =>
     `$ echo mntr | nc zk2 2181\nzk_version\t3.6.3\nzk_server_state\tleader\nzk_synced_followers\t${synced}\nzk_quorum_size\t5\n`;
   expect((await diagnosed({ "mntr.txt": answer(2) })).findings[0]).toMatchObject({

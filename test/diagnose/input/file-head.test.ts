@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { decodeAllText, readFileHead } from "../../../src/diagnose/input/file-head.ts";
 
-test("what a slow pipe gives line by line, in one buffer that is used again, is all there", async () => {
+test("no line is lost if a slow pipe reuses one buffer", async () => {
   const lines = ["first\n", "second\n", "third\n", "fourth\n"];
   async function* pieces(): AsyncGenerator<Uint8Array> {
     const buffer = Buffer.alloc(100);

@@ -50,13 +50,13 @@ test.each(Object.entries(exact).map(([name, layout], turn) => ({ name, layout, t
 
 test.each(
   Object.entries({ ...coarse, ...timeless }),
-)("no leader is taken for a second one where times do not tell: %s", async (_, layout) => {
+)("a later leader is not reported as a second leader if the timestamps are ambiguous: %s", async (_, layout) => {
   for (const name of ["leader-crash", "3.8.0-reconfig-add-server"]) {
     expect(await told(written(filesOf(name), layout))).toEqual([]);
   }
 });
 
-test("exceptions without frames behind the name of a container are no lines that were broken", async () => {
+test("exceptions without frames after a container prefix are not treated as wrapped lines", async () => {
   const attempts = [0, 120, 240].map((at) =>
     logOf(
       1,

@@ -14,7 +14,7 @@ async function diagnosis(...said: readonly Said[]) {
   return { code, kinds: findings.map(({ kind }) => kind), out };
 }
 
-describe("what lasts ten seconds in a whole log counts at once in a piece of one", () => {
+describe("a problem that must last ten seconds in a complete log", () => {
   test.each<[string, Said]>([
     ["unreachable", refused(0, 3)],
     [
@@ -28,11 +28,11 @@ describe("what lasts ten seconds in a whole log counts at once in a piece of one
         "Refusing session request for client /10.0.0.9:4 as it has seen zxid 0x300000001 our last zxid is 0x200000009 client must try another server",
       ],
     ],
-  ])("%s", async (kind, said) => {
+  ])("is reported immediately in an excerpt: %s", async (kind, said) => {
     expect(await diagnosis(said)).toMatchObject({ code: 1, kinds: [kind] });
   });
 
-  test("but not where the log begins with an election, or a client is ahead by a few writes", async () => {
+  test("is not reported immediately if the excerpt starts with an election, or a client is only a few writes ahead", async () => {
     const begun = await diagnosis([0, "New election. My id = 1, proposed zxid=0x0"], refused(0.1, 3));
     expect(begun).toMatchObject({ code: 4, kinds: ["harmless"] });
     const lag =
@@ -41,7 +41,7 @@ describe("what lasts ten seconds in a whole log counts at once in a piece of one
   });
 });
 
-test("who waits for notifications looks for a leader, though the log begins later", async () => {
+test("notification timeouts show that a server is LOOKING, even if the log starts later", async () => {
   const waits: Said[] = [12_800, 25_600, 51_200].map((ms, at) => [at * 20, `Notification time out: ${ms} ms`]);
   const { code, kinds } = await diagnosis(...waits);
   expect({ code, kinds }).toEqual({ code: 1, kinds: ["no-quorum"] });
@@ -50,7 +50,7 @@ test("who waits for notifications looks for a leader, though the log begins late
   expect(out.replace(/\s+/g, " ")).toContain("whether others have a leader only their logs tell");
 });
 
-test("of members that a piece may not name nothing is counted", async () => {
+test("no quorum size is stated if an excerpt may not name all members", async () => {
   const lost: Said = [
     0,
     "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [1],[1] ]",
@@ -60,7 +60,7 @@ test("of members that a piece may not name nothing is counted", async () => {
   expect(out).not.toMatch(/are needed|a quorum needs|no leader can be elected/);
 });
 
-test("pieces of two servers that cannot reach each other", async () => {
+test("excerpts from two servers that cannot reach each other give one finding", async () => {
   const away = (to: number): Said => [
     to,
     `Cannot open channel to ${to} at election address /10.0.0.${to}:3888`,
@@ -71,7 +71,7 @@ test("pieces of two servers that cannot reach each other", async () => {
   expect(out).toMatch(/^S1 and S2 cannot reach each other: /);
 });
 
-describe("lines that do not tell whose they are, as Kafka's", () => {
+describe("log lines without a server id, such as Kafka's", () => {
   const kafka = (...lines: readonly string[]) =>
     lines.map((line) => (line.startsWith("java.") ? line : `[2026-11-22 10:00:01,703] WARN ${line}`)).join("\n");
   const told = async (text: string, ...options: string[]) => {
@@ -83,7 +83,7 @@ describe("lines that do not tell whose they are, as Kafka's", () => {
     "java.net.UnknownHostException: kafka-2.local",
   );
 
-  test("are told of a server without a name", async () => {
+  test("are reported for an unnamed server", async () => {
     const { code, out } = await told(unresolved);
     expect(code).toBe(1);
     expect(out).toContain("A server cannot reach S2: the host name kafka-2.local does not resolve.");
@@ -93,12 +93,12 @@ describe("lines that do not tell whose they are, as Kafka's", () => {
     expect(out + chinese.out).not.toMatch(/S-\d/);
   });
 
-  test("have no id in JSON either", async () => {
+  test("have no server id in JSON", async () => {
     const { out } = await told(unresolved, "--json");
     expect(JSON.parse(out)).toMatchObject({ looked: { servers: [] }, findings: [{ kind: "unresolved", sids: [] }] });
   });
 
-  test("may tell it by a thread", async () => {
+  test("take the id from a thread name", async () => {
     const slow =
       "fsync-ing the write ahead log in SyncThread:3 took 5122ms which will adversely effect operation latency.";
     expect((await told(kafka(`${slow} (org.apache.zookeeper.server.persistence.FileTxnLog)`))).out).toContain(
@@ -106,7 +106,7 @@ describe("lines that do not tell whose they are, as Kafka's", () => {
     );
   });
 
-  test("of two files are of two servers", async () => {
+  test("belong to two servers if they are in two files", async () => {
     const files = { "a.log": `${unresolved}\n`, "b.log": `${unresolved}\n` };
     const { out } = await run(["diagnose", "a.log", "b.log", "--json"], { files });
     const { findings } = JSON.parse(out) as { findings: { kind: string }[] };
@@ -114,7 +114,7 @@ describe("lines that do not tell whose they are, as Kafka's", () => {
   });
 });
 
-test("names alone never say that an id is there twice, nor that a server calls itself", async () => {
+test("an id that comes only from a file name never shows a duplicate id", async () => {
   const line = (time: string, message: string) =>
     `[2026-11-22 10:${time},000] WARN ${message} (org.apache.zookeeper.X)\n`;
   const log = ["00:00", "00:30", "01:00"]
@@ -132,7 +132,7 @@ test("names alone never say that an id is there twice, nor that a server calls i
   }
 });
 
-test("names of files that begin with 0 are those of pods, whose servers count from 1", async () => {
+test("file names that count from 0 are pod names, whose server ids count from 1", async () => {
   const line =
     "[2026-11-22 10:00:01,703] WARN Too many connections from /10.0.0.9 - max is 60 (org.apache.zookeeper.server.NIOServerCnxnFactory)\n";
   const sids = async (...names: string[]) => {
@@ -144,7 +144,7 @@ test("names of files that begin with 0 are those of pods, whose servers count fr
   expect(await sids("zookeeper-1.log", "zookeeper-2.log")).toEqual([1, 2]);
 });
 
-test("a leader that is lost without a word of why is no leader that cannot be followed", async () => {
+test("losing the leader without a logged reason is reported only if it happens often", async () => {
   const lost = (at: number): Said[] => [
     [at, "Exception when following the leader"],
     [at, "PeerState set to LOOKING"],
@@ -154,13 +154,13 @@ test("a leader that is lost without a word of why is no leader that cannot be fo
   expect(await diagnosis(...often)).toMatchObject({ code: 1, kinds: ["leader-lost"] });
 });
 
-test("where warnings alone are logged, refusals of the start are none that last", async () => {
+test("refusals at startup are harmless in a log with only warnings, unless they continue", async () => {
   const begins: Said = [0, "maxCnxns is not configured, using default value 0."];
   expect(await diagnosis(begins, refused(0.2, 2), refused(2, 2))).toMatchObject({ code: 4, kinds: ["harmless"] });
   expect(await diagnosis(begins, refused(0.2, 2), refused(60, 2))).toMatchObject({ code: 1, kinds: ["unreachable"] });
 });
 
-test("a server whose log has nothing of elections is a member all the same", async () => {
+test("a server whose log has no election messages still counts as a member", async () => {
   const waits: Said[] = [400, 25_600].map((ms, at) => [at * 30, `Notification time out: ${ms} ms`]);
   const files = {
     "a.log": logOf(1, [0, "LOOKING"], refused(0.1, 2), ...waits),
@@ -172,13 +172,13 @@ test("a server whose log has nothing of elections is a member all the same", asy
   expect({ servers: looked.servers, unlogged: service.unlogged }).toEqual({ servers: [1, 3], unlogged: [2] });
 });
 
-test("who drops a learner is no server that was elected just now", async () => {
+test("a LearnerHandler exception does not show a recent election", async () => {
   const broken: Said = [0, "Unexpected exception in LearnerHandler: ", "java.io.EOFException"];
   const { out } = await run(["diagnose", "a.log", "--json"], { files: { "a.log": logOf(2, broken, [10, broken[1]]) } });
   expect((JSON.parse(out) as Diagnosis).verdict).toEqual({ kind: "undecided", doubt: { why: "no-states" } });
 });
 
-test("lines that say how the state changed are enough to see who leads", async () => {
+test("peer state messages are enough to identify the leader", async () => {
   const phases = (...names: string[]): Said[] => names.map((name, at) => [at / 10, `Peer state changed: ${name}`]);
   const follows = phases("looking", "following", "following - synchronization - diff", "following - broadcast");
   const quorum: Said = [
@@ -191,7 +191,7 @@ test("lines that say how the state changed are enough to see who leads", async (
   expect([code, (JSON.parse(out) as Diagnosis).service.leader]).toEqual([0, 3]);
 });
 
-test("a quorum that is lost with the only other server is told with that one", async () => {
+test("an unreachable peer explains the lost quorum of a two-server ensemble", async () => {
   const lost: Said = [
     0,
     "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [1] ]",
@@ -205,7 +205,7 @@ test("a quorum that is lost with the only other server is told with that one", a
   ]);
 });
 
-describe("of lines that were sorted, with all exceptions at the end", () => {
+describe("in a sorted log, which has all exceptions at the end", () => {
   const sorted = async (...logs: readonly string[]) => {
     const lines = logs.flatMap((log) => log.split("\n").filter(Boolean)).sort();
     const { out } = await run(["diagnose", "all.log", "--json"], { files: { "all.log": `${lines.join("\n")}\n` } });
@@ -215,20 +215,20 @@ describe("of lines that were sorted, with all exceptions at the end", () => {
   const broken = (sid: number) => logOf(sid, [1, `Connection broken for id 4, my id = ${sid}`, refusal]);
   const others = [2, 3].map(broken);
 
-  test("a server that ended for its disk is told so", async () => {
+  test("a server that exited because of a full disk is still reported", async () => {
     const said = "Severe unrecoverable error, from thread : SyncThread:1";
     const full = logOf(1, [0.5, said, "java.io.IOException: No space left on device", "\tat A.b(A.java:1)"]);
     expect(await sorted(full, ...others)).toEqual(["disk-failed 1"]);
   });
 
-  test("an exception by itself is nobody's, and not told twice", async () => {
+  test("a detached exception belongs to no server, and is reported once", async () => {
     const below = ["a.ConfigException: Error processing /zoo.cfg", "Caused by: a.SomeException: myid file is missing"];
     const missing = logOf(1, [0.5, "Invalid config, exiting abnormally", ...below]).replace("[myid:1]", "[myid:]");
     expect(await sorted(missing, ...others)).toEqual(["myid-missing "]);
   });
 });
 
-describe("what grep printed of a healthy restart proves nothing by what is missing", () => {
+describe("grep output from a healthy restart is inconclusive", () => {
   const folder = `${import.meta.dirname}/../../../fixtures/logs/follower-restarts`;
   const logs = [1, 2, 3].map((id) => [`zookeeper-${id}.log`, readFileSync(`${folder}/zookeeper-${id}.log`, "utf8")]);
 

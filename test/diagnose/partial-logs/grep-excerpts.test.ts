@@ -43,38 +43,42 @@ test.each([
   "leader-crash",
   "3.5.8-seq3-leader-killed",
   "3.4.0-once5-leader-killed",
-])("lines that are cut off after 200 characters: %s", async (recording) => {
+])("lines that are truncated at 200 characters cause no false alarm: %s", async (recording) => {
   const cut = changed(recording, (lines) => lines.map((line) => line.slice(0, 200)));
   expect(await told(cut)).toEqual({ code: 0, kinds: [], why: undefined });
 });
 
-describe("what grep leaves out may have happened", () => {
+describe("grep output", () => {
   test.each([
     "leader-crash",
     "follower-restarts",
     "3.4.0-once5-leader-killed",
-  ])("around exceptions: %s", async (name) => {
+  ])("is inconclusive if it has the lines around exceptions: %s", async (name) => {
     const files = changed(name, (lines, file) => around(lines, /Exception/, file));
     expect(await told({}, Object.values(files).join("--\n"))).toEqual({ code: 4, kinds: [], why: "excerpt" });
   });
 
-  test.each(["leader-crash", "cold-start-sequential", "3.8.0-leader-disk-full"])("grep -i leader: %s", async (name) => {
+  test.each([
+    "leader-crash",
+    "cold-start-sequential",
+    "3.8.0-leader-disk-full",
+  ])("is inconclusive for grep -i leader: %s", async (name) => {
     const files = changed(name, (lines) => lines.filter((line) => /leader/i.test(line)));
     expect(await told(files)).toEqual({ code: 4, kinds: [], why: "excerpt" });
   });
 
-  test("every exception", async () => {
+  test("is inconclusive if all exceptions are removed", async () => {
     const files = changed("3.4.14-pause3-restart", (lines) => lines.filter((line) => /^\d{4}-/.test(line)));
     expect(await told(files)).toEqual({ code: 4, kinds: [], why: "excerpt" });
   });
 
-  test("and what it shows did", async () => {
+  test("still gives the findings that its lines show", async () => {
     const files = changed("3.4.14-pause3-restart", (lines, file) => around(lines, /Exception|state|ING$/, file));
     expect(await told({}, Object.values(files).join("--\n"))).toMatchObject({ code: 1, kinds: ["quorum-lost"] });
   });
 });
 
-test("a log and its copy, one after the other, are one log", async () => {
+test("a log that is followed by its own copy is read as one log", async () => {
   const files = changed("leader-crash", (lines) => [...lines, ...lines]);
   expect(await told(files)).toEqual({ code: 0, kinds: [], why: undefined });
   const { err } = await run(["trace", "--list", ...Object.keys(files)], { files });

@@ -54,14 +54,14 @@ async function codeOf(name: string, change: Cut, only: number | undefined): Prom
 
 const one = fc.option(fc.nat(8), { nil: undefined });
 
-test("no piece of a healthy ensemble's logs raises an alarm", property, async () => {
+test("no excerpt from a healthy ensemble causes a false alarm", property, async () => {
   const cuts = fc.asyncProperty(fc.constantFrom(...well, ...more), cut, one, async (name, change, only) => {
     expect([0, 4]).toContain(await codeOf(name, change, only));
   });
   await fc.assert(cuts, runs(40));
 });
 
-test("no piece of the logs of one that nobody leads is taken for health", property, async () => {
+test("no excerpt from an ensemble without a leader is called healthy", property, async () => {
   const cuts = fc.asyncProperty(fc.constantFrom(...ill), cut, one, async (name, change, only) => {
     fc.pre(only === undefined || !killedLeaders.has(`${name} ${only}`));
     expect(await codeOf(name, change, only)).not.toBe(0);
@@ -69,7 +69,7 @@ test("no piece of the logs of one that nobody leads is taken for health", proper
   await fc.assert(cuts, runs(40));
 });
 
-test("who seeks a word leaves out what else happened", async () => {
+test("lines that were selected by one word are inconclusive", async () => {
   for (const name of [...well, ...more])
     expect([name, await codeOf(name, having(/election/), undefined)]).toEqual([name, 4]);
 });
@@ -80,7 +80,7 @@ test.each([
   ["ensemble-restarts", /LOOKING$/, undefined],
   ["lagging-follower", /LOOKING/, 0],
   ["cold-start-sequential", /time ?out/i, undefined],
-])("that a leader was found is not among the lines sought: %s %s", async (name, sought, only) => {
+])("selected lines that omit the election result are inconclusive: %s %s", async (name, sought, only) => {
   expect(await codeOf(name, having(sought), only)).toBe(4);
 });
 
@@ -96,11 +96,11 @@ test.each([
   ["one goes, and the others begin again", "lagging-follower", "20:46:24,477", undefined],
   ["the third of five has just begun", "cold-start-sequential", "09:53:35,970", undefined],
   ["the first of five has just begun", "cold-start-sequential", "09:53:33,000", 0],
-])("logs that were copied while servers start: %s", async (_, name, time, only) => {
+])("logs that were copied during startup cause no false alarm: %s", async (_, name, time, only) => {
   expect([0, 4]).toContain(await codeOf(name, until(time), only));
 });
 
-test("the first lines of each log do not show whether one came that was called in vain", async () => {
+test("the first lines of each log are inconclusive while a peer is still unreachable", async () => {
   const startOf = (sid: number, ...said: readonly Said[]) =>
     logOf(sid, [0, `Starting quorum peer, myid=${sid}`], [0.1, "LOOKING"], refused(0.2, 1), ...said).replace(
       /WARN /g,

@@ -31,13 +31,13 @@ test.each([
     "disk-failed",
   ],
   ["no TLS without Netty", "java.lang.UnsupportedOperationException: SSL isn't supported in NIOServerCnxn\n", "netty"],
-])("%s", async (_, text, said) => {
+])("a retyped message is recognized: %s", async (_, text, said) => {
   const { code, kinds } = await told(text);
   expect(code).toBe(1);
   expect(kinds.join()).toContain(said);
 });
 
-test("a configuration that was refused before the server looked for a leader is mended", async () => {
+test("a rejected configuration is only a warning if the server later starts an election", async () => {
   const log = logOf(
     2,
     [0, "Reading configuration from: /etc/zoo.cfg"],
@@ -56,14 +56,14 @@ test("a configuration that was refused before the server looked for a leader is 
   ]);
 });
 
-test("a server that runs alone is not the one whose election follows in the same text", async () => {
+test("a stand-alone server is not confused with a server whose election follows in the same file", async () => {
   const alone =
     "2026-11-22 09:59:00,000 [myid:] - WARN  [main:Some@1] - Either no config or no quorum defined in config, running in standalone mode\n";
   const { findings } = await diagnosed({ "a.txt": alone + logOf(2, [0, "LOOKING"], refused(1, 1), refused(20, 1)) });
   expect(findings.find(({ kind }) => kind === "stand-alone")).toMatchObject({ severity: "error", sids: [1] });
 });
 
-test("a machine to which there is no route, as the last line of a log", async () => {
+test("no route to a host is reported even in the last line of a log", async () => {
   const below = "java.net.NoRouteToHostException: No route to host";
   const call = "Cannot open channel to 1 at election address /10.0.0.1:3888";
   const looks = [0, "New election. My id = 3, proposed zxid=0x0"] as const;

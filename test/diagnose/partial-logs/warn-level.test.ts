@@ -36,16 +36,16 @@ test.each([
   "rejoin-established",
   "3.5.8-seq3-leader-killed",
   "observer-leader-crash",
-])("%s: whoever was away for a moment is not told as gone", async (name) => {
+])("%s: a server that was briefly away is not reported as down", async (name) => {
   expect(await told(warningsOf(name))).toEqual({ code: 4, findings: [] });
 });
 
-test("what closing connections brings with it is no error of its own", async () => {
+test("errors from closing connections are at most a note", async () => {
   const { code, findings } = await told(warningsOf("3.8.0-reconfig-add-server"));
   expect([code, ...findings.map(({ severity }) => severity)]).toEqual([4, "note"]);
 });
 
-test("of one that was missed long ago it is said that it may be back", async () => {
+test("a server that was last missed long ago is a note, because it may be back", async () => {
   const slow: Said = [
     900,
     "fsync-ing the write ahead log in SyncThread:1 took 1200ms which will adversely effect operation latency.",

@@ -5,7 +5,7 @@ import { runIn } from "../../cli/fake-io.ts";
 const root = `${import.meta.dirname}/../../..`;
 const recordings = ["leader-crash", "observer-leader-crash", "paused-leader", "partition"];
 
-test.each(recordings)("%s: a diagnosis and the board say the same", async (name) => {
+test.each(recordings)("%s: the diagnosis and the board report the same leader changes", async (name) => {
   const logs = `fixtures/logs/${name}`;
   const [diagnosis, board] = await Promise.all([
     runIn(root, ["diagnose", logs]),

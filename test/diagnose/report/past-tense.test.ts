@@ -18,7 +18,7 @@ const passes: ReadonlySet<Finding["kind"]> = new Set([
   ...(["cannot-follow", "never-synchronised", "one-way", "ahead-of-leader"] as const),
 ]);
 
-test("what is over is told in the past, and what a log says as it stands there", () => {
+test("a resolved finding is in the past tense, and quoted log text is unchanged", () => {
   for (const finding of samples) {
     if (!passes.has(finding.kind)) continue;
     const { what } = describeFinding({ ...finding, sids: [1], past: true }, en);
@@ -29,7 +29,7 @@ test("what is over is told in the past, and what a log says as it stands there",
   }
 });
 
-test("hosts and paths keep their names", () => {
+test("the past tense leaves host names and paths unchanged", () => {
   expect(inPast("the port zk.is.example/10.0.0.3:2888 is shut, and /has/are-runs cannot be read", "")).toBe(
     "the port zk.is.example/10.0.0.3:2888 was shut, and /has/are-runs could not be read",
   );

@@ -30,28 +30,28 @@ test.each([
   ["below it without a prompt", { a: `oc logs a-zk-2 -n one\n${broken}` }, "3 a-zk-2", "a-zk-2"],
   ["a container", { a: broken.replaceAll(/^/gm, "zoo2  | ").replace(/zoo2 {2}\| $/, "") }, "2 zoo2", "zoo2"],
   ["a folder", { "node3/zookeeper.log": broken }, "3 node3", "node3"],
-])("%s", async (_, files, names, name) => {
+])("a server whose id comes only from a name is reported by that name: %s", async (_, files, names, name) => {
   expect(await told(files as Record<string, string>)).toEqual({ names, heads: [broke(name)] });
 });
 
-test("a line with its id proves it", async () => {
+test("a server is reported by its id if a log line has that id", async () => {
   expect(await told({ "zk-1.log": broken.replace("[myid:]", "[myid:2]") })).toEqual({
     names: "",
     heads: [broke("S2")],
   });
 });
 
-test("and that of others that are called alike", async () => {
+test("a logged id confirms the ids of servers with similar names", async () => {
   const files = { "zk-1.log": broken.replace("[myid:]", "[myid:1]"), "zk-3.log": broken };
   expect((await told(files)).names).toBe("");
 });
 
-test("two pods with one number are not one server", async () => {
+test("pods with the same number in different namespaces are both named", async () => {
   const { heads } = await told({ a: `kubectl logs a-zk-0 -n a\n${broken}kubectl logs b-zk-0 -n b\n${broken}` });
   expect(heads[0]).toBe(broke("a-zk-0/b-zk-0"));
 });
 
-test("whoever was killed once and runs again comes after one that does not start", async () => {
+test("a server that does not start is listed before one that was killed and runs again", async () => {
   const killed = "$ kubectl describe pod zk-0\n      Reason:       OOMKilled\n    Restart Count:  3\n";
   const { heads } = await told({ a: `${pods}$ kubectl logs zk-1\n${broken}${killed}` });
   expect(heads).toEqual([

@@ -13,7 +13,7 @@ async function toldOf(files: Record<string, string>): Promise<Finding[]> {
   return (JSON.parse(out) as { findings: Finding[] }).findings;
 }
 
-describe("a start script that ends", () => {
+describe("an error from a start script", () => {
   const start = logOf(1, [0, "Starting quorum peer, myid=1"], [1, "LOOKING"]);
   const missing = logOf(1, [
     0,
@@ -27,13 +27,13 @@ describe("a start script that ends", () => {
     ["mkdir: cannot create directory '/data/version-2': Read-only file system", "disk-failed"],
     ["keytool error: java.io.IOException: keystore password was incorrect", "key-store"],
     ["/conf/java.env: line 2: syntax error: unexpected end of file", "aborted"],
-  ])("%s", async (line, kind) => {
+  ])("is reported unless the server starts anyway: %s", async (line, kind) => {
     expect(await kindsIn(`Preparing\n${line}\n`)).toEqual([kind]);
     // One that goes on has started the server all the same.
     expect(await kindsIn(`Preparing\n${line}\n${start}`)).toEqual([]);
   });
 
-  test("says more than the file that is then missing", async () => {
+  test("hides the missing file that results from it", async () => {
     expect(await kindsIn(`configure.sh: line 30: /data/myid: Permission denied\n${missing}`)).toEqual(["disk-failed"]);
     expect(await kindsIn(missing)).toEqual(["myid-missing"]);
   });
@@ -53,7 +53,7 @@ describe("a follower that cannot connect to its leader", () => {
       ...more,
     );
 
-  test("is told before it gives up", async () => {
+  test("is reported even before it gives up", async () => {
     const refusal = await toldOf({ "zk1.log": tries("java.net.ConnectException: Connection refused") });
     expect(refusal).toMatchObject([{ kind: "cannot-follow", cause: "unreachable", sids: [1], count: 3 }]);
     const shut = await toldOf({
@@ -62,7 +62,7 @@ describe("a follower that cannot connect to its leader", () => {
     expect(shut).toMatchObject([{ kind: "cannot-follow", cause: "tls" }]);
   });
 
-  test("and does in the end, is well", async () => {
+  test("is not reported if it connects in the end", async () => {
     const log = tries("java.net.ConnectException: Connection refused", [
       3,
       "Getting a diff from the leader 0x100000001",
@@ -71,7 +71,7 @@ describe("a follower that cannot connect to its leader", () => {
   });
 });
 
-test("who refuses a certificate knows why, and the other only that it is refused", async () => {
+test("the reason for a rejected certificate comes from the log of the rejecting server", async () => {
   const alert = "javax.net.ssl.SSLHandshakeException: Received fatal alert: certificate_unknown";
   const opened: Said = [0, "Cannot open secure channel to 2 at election address zk2/10.0.0.2:3888", alert];
   const refusal: Said = [
@@ -88,7 +88,7 @@ test("who refuses a certificate knows why, and the other only that it is refused
   expect(other.findings).toMatchObject([{ kind: "tls", problem: "refused" }]);
 });
 
-test("a stand-alone server whose data do not fit", async () => {
+test("a data error at the exit of a stand-alone server is a database finding", async () => {
   const log = logOf(1, [
     0,
     "Unexpected exception, exiting abnormally",
@@ -97,25 +97,25 @@ test("a stand-alone server whose data do not fit", async () => {
   expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "database", problem: "no-snapshot" }]);
 });
 
-test("an exception below a line that shows no time", async () => {
+test("an exception is read below a log line that has no timestamp", async () => {
   const log = `zk-1 fails with\n\n Unexpected exception, exiting abnormally\njava.lang.RuntimeException: My id 2 not in the peer list\n${logOf(2, [0, "Exiting JVM with code 1"])}`;
   expect(await findingsOf({ "zk2.log": log })).toEqual(["error not-in-list [2] zk2.log:3"]);
 });
 
-test("exceptions between which a viewer puts lines of its own", async () => {
+test("exceptions are read although a log viewer inserted its own lines", async () => {
   const log = logOf(1, [0, "LOOKING"], refused(0, 2), refused(20, 2)).replaceAll("\n", "\n I \n");
   const { findings } = await diagnosed({ "zk1.log": log, "zoo.cfg": cfg([1, 2, 3]) });
   expect(findings[0]).toMatchObject({ kind: "no-quorum", missing: [{ sid: 2, why: "refused" }, { sid: 3 }] });
 });
 
-test("who hears another while it looks is not deaf to it", async () => {
+test("a one-way link is reported only for the server that receives nothing", async () => {
   const wait: Said[] = [0, 60, 120].map((at) => [at, "Notification time out: 60000 ms"]);
   const two = logOf(2, heard(0, 3), heard(60, 3), heard(120, 3));
   const { findings } = await diagnosed({ "zk2.log": two, "zk3.log": logOf(3, ...wait) });
   expect(findings).toMatchObject([{ kind: "one-way", sids: [3], peers: [2], mutual: false }]);
 });
 
-test("what an image says before it gives up", async () => {
+test("the startup errors of container images are classified", async () => {
   const said = async (line: string) => (await diagnosed({ "zk1.log": `Preparing\n${line}\n` })).findings;
   expect(await said("Command [/usr/local/bin/dub path /var/lib/zookeeper/data writable] FAILED !")).toMatchObject([
     { kind: "disk-failed", problem: "denied" },
@@ -128,7 +128,7 @@ test("what an image says before it gives up", async () => {
   ]);
 });
 
-test("a line of zoo.cfg that keeps a server from its start is told once", async () => {
+test("a zoo.cfg mistake and the startup error that it causes are one finding", async () => {
   const log = logOf(1, [
     0,
     "Invalid config, exiting abnormally",
@@ -144,7 +144,7 @@ test("a line of zoo.cfg that keeps a server from its start is told once", async 
   ]);
 });
 
-test("one mistake in every server line, and in every server", async () => {
+test("the same mistake in several lines or servers is one finding", async () => {
   const lines = [1, 2, 3].map((id) => `server.${id}=2001:db8::${id}:2888:3888`);
   expect((await diagnosed({ "zoo.cfg": cfg([], ...lines) })).findings).toMatchObject([
     { kind: "bad-server-line", keys: ["server.1", "server.2", "server.3"] },
@@ -155,7 +155,7 @@ test("one mistake in every server line, and in every server", async () => {
   ]);
 });
 
-test("a connection to itself, and data that differ from the leader's", async () => {
+test("a connection to the server's own id and a digest mismatch are each reported", async () => {
   const own = logOf(2, [0, "Connection broken for id 2, my id = 2, error = ", "java.io.EOFException"]);
   expect(await findingsOf({ "zk2.log": own })).toEqual(["error duplicate-sid [2] zk2.log:1"]);
   const digest = logOf(2, [
@@ -165,14 +165,14 @@ test("a connection to itself, and data that differ from the leader's", async () 
   expect(await findingsOf({ "zk2.log": digest })).toEqual(["error digest [2] zk2.log:1"]);
 });
 
-test("lines that a mail program broke before their message", async () => {
+test("a log line is read if a mail program wrapped it before the message", async () => {
   const line = "> 2026-11-22 10:00:00,101 [myid:2] - WARN  [QuorumPeer[myid=2]/0.0.0.0:2181:QuorumCnxManager@584]\n";
   const text = `Hi,\n${line}> - Cannot open channel to 3 at election address zk3/10.0.0.3:3888\n> java.net.NoRouteToHostException: No route to host\n`;
   const [one] = await toldOf({ "mail.txt": text });
   expect(one).toMatchObject({ kind: "unreachable", sids: [2], cause: "no-route", evidence: [{ line: 3 }] });
 });
 
-test("one line that a mail program broke anywhere", async () => {
+test("a log line is read wherever a mail program wrapped it", async () => {
   const message = [
     0,
     "Exception when following the leader",
@@ -194,7 +194,7 @@ test("one line that a mail program broke anywhere", async () => {
   }
 });
 
-test("a command that searches a log is no line of it", async () => {
+test("a grep command is not treated as a log line", async () => {
   const asked = '$ kubectl logs zk-0 | grep "Unable to load database on disk" | tail -n1';
   const found =
     "2026-11-22 10:00:00,806 ERROR Unable to load database on disk (org.apache.zookeeper.server.quorum.QuorumPeer) [main]";
@@ -202,7 +202,7 @@ test("a command that searches a log is no line of it", async () => {
   expect(out).toContain("the files cannot be read.\n  paste.txt:2 ");
 });
 
-test("a port that Docker cannot publish", async () => {
+test("a port that Docker cannot publish is reported as in use", async () => {
   const line =
     "ERROR: for zookeeper  Cannot start service zookeeper: Bind for 0.0.0.0:2181 failed: port is already allocated";
   expect(await toldOf({ "up.log": `Creating zookeeper ... error\n${line}\n` })).toMatchObject([
@@ -210,14 +210,14 @@ test("a port that Docker cannot publish", async () => {
   ]);
 });
 
-test("a folder with logs and snapshots, after dataLogDir was set", async () => {
+test("transaction logs in the snapshot folder are reported as mixed up", async () => {
   const thrown =
     "org.apache.zookeeper.server.persistence.FileTxnSnapLog$SnapDirContentCheckException: Snapshot directory has log files. Check if dataLogDir and dataDir configuration is correct.";
   const log = logOf(1, [0, "Unexpected exception, exiting abnormally", thrown]);
   expect(await toldOf({ "zk1.log": log })).toMatchObject([{ kind: "database", problem: "mixed-up" }]);
 });
 
-test("a listener that leaves because its name does not resolve is one finding", async () => {
+test("a listener that exits because its name does not resolve is one finding", async () => {
   const log = logOf(
     1,
     [0, "Exception while listening", "java.net.SocketException: Unresolved address"],
@@ -231,7 +231,7 @@ test("a listener that leaves because its name does not resolve is one finding", 
   ]);
 });
 
-test("a log that ends while the server starts", async () => {
+test("a log that ends during startup is inconclusive", async () => {
   const log = logOf(1, [0, "Reading configuration from: /conf/zoo.cfg"], [1, "Empty contextPath"]);
   const { out, code } = await run(["diagnose", "zk1.log", "--json"], { files: { "zk1.log": log } });
   expect([code, JSON.parse(out).verdict]).toEqual([4, { kind: "undecided", doubt: { why: "starting" } }]);

@@ -14,18 +14,18 @@ const broadcast: Said = [2, "Peer state changed: following - broadcast"];
 const tries = (from: number, to: number, each: (seconds: number) => Said): Said[] =>
   Array.from({ length: to - from + 1 }, (_, at) => each(from + at));
 
-describe("1: a peer is down, or its port blocked", () => {
-  test("connections that are refused until the peer starts are normal", async () => {
+describe("a peer that is down or blocked", () => {
+  test("refused connections are not reported if the peer starts later", async () => {
     const log = logOf(1, looking, ...tries(0, 300, (at) => refused(at, 2)), heard(301, 2), [302, "FOLLOWING"]);
     expect(await findingsOf({ ...three, "zk1.log": log })).toEqual([]);
   });
 
-  test("so are those of a few seconds", async () => {
+  test("connections that are refused for only a few seconds are not reported", async () => {
     const log = logOf(1, looking, ...tries(0, 5, (at) => refused(at, 3)), heard(5, 2), [6, "FOLLOWING"]);
     expect(await findingsOf({ ...three, "zk1.log": log })).toEqual([]);
   });
 
-  test("a peer that stays away while the others serve is told with what is left", async () => {
+  test("a peer that stays down is reported with the remaining quorum", async () => {
     const log = logOf(1, looking, ...tries(0, 12, (at) => refused(at, 3)), heard(5, 2), [13, "FOLLOWING"]);
     const { findings } = await diagnosed({ ...three, "zk1.log": log });
     expect(findings).toMatchObject([
@@ -44,13 +44,13 @@ describe("1: a peer is down, or its port blocked", () => {
     expect(findings[0]?.last?.at).toBe("2026-11-22 10:00:12,000");
   });
 
-  test("as is one that was refused once, a minute before the logs end", async () => {
+  test("a single refusal is reported if the peer is still silent a minute later", async () => {
     const log = (end: number) => logOf(1, looking, refused(0, 3), heard(1, 2), [2, "FOLLOWING"], [end, "LOOKING"]);
     expect(await findingsOf({ ...three, "zk1.log": log(59) })).toEqual([]);
     expect(await findingsOf({ ...three, "zk1.log": log(60) })).toEqual(["warning unreachable [1] zk1.log:2"]);
   });
 
-  test("a port that is blocked is told from a server that is down by the log of that server", async () => {
+  test("the peer's own log distinguishes a blocked port from a stopped server", async () => {
     const one = logOf(1, looking, ...tries(0, 20, (at) => refused(at, 3)), heard(5, 2), [21, "FOLLOWING"]);
     const other = logOf(3, [0, "Starting quorum peer, myid=3"], looking, [22, "Notification time out: 12800 ms"]);
     const { findings } = await diagnosed({ ...three, "zk1.log": one, "zk3.log": other });
@@ -58,7 +58,7 @@ describe("1: a peer is down, or its port blocked", () => {
   });
 });
 
-test("no quorum, and who is missing why", async () => {
+test("a missing quorum is reported with the reason for each missing server", async () => {
   const five = { "zoo.cfg": cfg([1, 2, 3, 4, 5]) };
   const unresolved = (at: number): Said => [
     at,
@@ -88,7 +88,7 @@ test("no quorum, and who is missing why", async () => {
   ]);
 });
 
-test("2: a name that does not resolve, in the words of 3.4 and 3.5", async () => {
+test("an unresolved name is recognized in the wording of 3.4 and 3.5", async () => {
   const log = logOf(
     1,
     ...tries(0, 3, (at) => [
@@ -101,7 +101,7 @@ test("2: a name that does not resolve, in the words of 3.4 and 3.5", async () =>
   expect(findings).toMatchObject([{ kind: "unresolved", peer: null, host: "zk3.example", count: 4 }]);
 });
 
-test("3: an id that is not in the list", async () => {
+test("an id that is not in the server list is reported", async () => {
   const log = logOf(
     4,
     [0, "Starting quorum peer, myid=4"],
@@ -111,8 +111,8 @@ test("3: an id that is not in the list", async () => {
   expect(findings).toMatchObject([{ kind: "not-in-list", id: 4, listed: [1, 2, 3], evidence: [{ line: 2 }] }]);
 });
 
-describe("4: myid", () => {
-  test("two logs of one id at one time", async () => {
+describe("myid", () => {
+  test("two overlapping logs with the same id show a duplicate id", async () => {
     const start = (at: number): Said => [at, "Starting quorum peer, myid=2"];
     const one = logOf(2, start(0), [0, "LOOKING"], [9, "FOLLOWING"]);
     const other = logOf(2, start(1), [1, "LOOKING"], [8, "LOOKING"]);
@@ -121,13 +121,13 @@ describe("4: myid", () => {
     ]);
   });
 
-  test("but not one log after another, as when they are rolled", async () => {
+  test("consecutive logs with the same id, such as rolled logs, are not a duplicate id", async () => {
     const one = logOf(2, [0, "Starting quorum peer, myid=2"], [0, "LOOKING"], [9, "FOLLOWING"]);
     const other = logOf(2, [9.5, "LOOKING"], [18, "FOLLOWING"]);
     expect(await findingsOf({ ...three, "zk.log.1": one, "zk.log": other })).toEqual([]);
   });
 
-  test("a call from a server with one's own id", async () => {
+  test("a connection from a server with the same id shows a duplicate id", async () => {
     const text =
       "We got a connection request from a server with our own ID. This should be either a configuration error, or a bug.";
     expect(await findingsOf({ "zk2.log": logOf(2, [0, text]) })).toEqual(["error duplicate-sid [2] zk2.log:1"]);
@@ -138,7 +138,7 @@ describe("4: myid", () => {
     ["/var/lib/zookeeper/myid file is missing", "myid-missing"],
     ["serverid zk1 is not a number", "myid-not-number"],
     ["initLimit is not set", "invalid-config"],
-  ])("%s", async (reason, kind) => {
+  ])("a rejected configuration is classified by its cause: %s", async (reason, kind) => {
     const below = [
       "org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: Error processing /etc/zoo.cfg",
       "\tat org.apache.zookeeper.server.quorum.QuorumPeerConfig.parse(QuorumPeerConfig.java:198)",
@@ -150,7 +150,7 @@ describe("4: myid", () => {
   });
 });
 
-test("4: a server without an id is not known by its log, but why it does not start is", async () => {
+test("a missing myid file is reported although the log has no server id", async () => {
   const log = logOf(1, [0, "Invalid config, exiting abnormally", "a.b.ConfigException: Error processing zoo.cfg"]);
   const cause = "Caused by: java.lang.IllegalArgumentException: myid file is missing\n";
   const { findings, looked } = await diagnosed({ "zk.log": log.replace("[myid:1]", "[myid:]") + cause });
@@ -158,7 +158,7 @@ test("4: a server without an id is not known by its log, but why it does not sta
   expect(looked).toMatchObject({ logs: 1, servers: [] });
 });
 
-test("5: 0.0.0.0 as one's own address, but the line alone is normal", async () => {
+test("dropped connections point to 0.0.0.0 only if the peer never connects back", async () => {
   const dropped = (at: number): Said => [
     at,
     "Have smaller server identifier, so dropping the connection: (myId:1 --> sid:3)",
@@ -172,7 +172,7 @@ test("5: 0.0.0.0 as one's own address, but the line alone is normal", async () =
   expect(await findingsOf({ ...three, "zk1.log": well })).toEqual([]);
 });
 
-test("5: two such lines in a piece of a log, longer apart than it takes to call back", async () => {
+test("two dropped connections far apart in an excerpt point to a wildcard address", async () => {
   const dropped = (at: number): Said => [
     at,
     "Have smaller server identifier, so dropping the connection: (myId:1 --> sid:3)",
@@ -182,20 +182,20 @@ test("5: two such lines in a piece of a log, longer apart than it takes to call 
   expect((await diagnosed({ "zk1.log": piece })).findings[0]).toMatchObject({ kind: "wildcard-address", peer: 3 });
 });
 
-test("6: a server that never hears another, which runs and hears it", async () => {
+test("a server that receives nothing from a peer that receives its votes has a one-way link", async () => {
   const one = logOf(1, looking, ...tries(0, 20, (at) => heard(at, 2)), [21, "Notification time out: 25600 ms"]);
   const other = logOf(3, looking, heard(0, 2), ...tries(0, 20, (at) => heard(at, 1)), [22, "FOLLOWING"]);
   const { findings } = await diagnosed({ ...three, "zk1.log": one, "zk3.log": other });
   expect(findings).toMatchObject([{ kind: "one-way", sids: [1], peer: 3, mutual: false, longestWaitMs: 12_800 }]);
 });
 
-describe("7: ports that cannot be had", () => {
+describe("a port that cannot be bound", () => {
   test.each([
     ["Exception while listening", "election", ""],
     ["Exception while listening to address /10.0.0.2:3888", "election", "/10.0.0.2:3888"],
     ["Couldn't bind to /10.0.0.2:2888", "quorum", "/10.0.0.2:2888"],
     ["Couldn't bind to port 2888", "quorum", "2888"],
-  ])("%s", async (message, port, address) => {
+  ])("is identified from the message: %s", async (message, port, address) => {
     const log = logOf(2, [0, message, "java.net.BindException: Address already in use"]);
     const { findings } = await diagnosed({ ...three, "zk2.log": log });
     expect(findings).toMatchObject([{ kind: "cannot-bind", sids: [2], port, address, inUse: true }]);
@@ -204,25 +204,25 @@ describe("7: ports that cannot be had", () => {
   test.each([
     "As I'm leaving the listener thread, I won't be able to participate in leader election any longer: 10.0.0.2:3888",
     "As I'm leaving the listener thread after 3 errors. I won't be able to participate in leader election any longer: 10.0.0.2:3888. Use zookeeper.electionPortBindRetry property to increase retry count.",
-  ])("%s", async (message) => {
+  ])("is reported when the listener thread exits: %s", async (message) => {
     const { findings } = await diagnosed({ "zk2.log": logOf(2, [0, message]) });
     expect(findings).toMatchObject([{ kind: "cannot-bind", port: "election", address: "10.0.0.2:3888" }]);
   });
 });
 
-describe("8: elected, but never synchronised", () => {
+describe("synchronization after an election", () => {
   test.each([
     ["Shutdown called. For the reason Waiting for a quorum of followers, only synced with sids: [ [3] ]", [3]],
     [
       "Shutdown called. For the reason Waiting for a quorum of followers, only synced with sids: [ [2, 3],[3] ]",
       [2, 3],
     ],
-  ])("%s", async (message, synced) => {
+  ])("a leader without a synchronized quorum is reported: %s", async (message, synced) => {
     const { findings } = await diagnosed({ ...three, "zk3.log": logOf(3, [0, "LEADING"], [20, message]) });
     expect(findings).toMatchObject([{ kind: "never-synchronised", sids: [3], synced, need: 2, count: 1 }]);
   });
 
-  test("again and again", async () => {
+  test("repeated failures to synchronize are one finding", async () => {
     const once = (at: number): Said[] => [
       [at, "LEADING"],
       [at + 20, "Unexpected exception", "java.lang.InterruptedException: Timeout while waiting for epoch from quorum"],
@@ -234,14 +234,14 @@ describe("8: elected, but never synchronised", () => {
     expect(findings).toMatchObject([{ kind: "never-synchronised", sids: [3], synced: null, count: 2 }]);
   });
 
-  test("a follower that came, and took over the data too slowly", async () => {
+  test("a follower that connected but synchronized too slowly is named", async () => {
     const came = "Follower sid: 1 : info : zk1:2888:3888:participant";
     const ends = "Shutdown called. For the reason Waiting for a quorum of followers, only synced with sids: [ [3] ]";
     const { findings } = await diagnosed({ "zk3.log": logOf(3, [0, "LEADING"], [10, came], [20, ends]) });
     expect(findings).toMatchObject([{ kind: "never-synchronised", synced: [3], late: [1] }]);
   });
 
-  test("a leader that loses its quorum later", async () => {
+  test("a leader that later loses its quorum is a warning", async () => {
     const message = "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]";
     const { findings } = await diagnosed({ ...three, "zk3.log": logOf(3, [0, "LEADING"], [20, message]) });
     expect(findings).toMatchObject([{ kind: "quorum-lost", severity: "warning", synced: [3], need: 2 }]);
@@ -250,7 +250,7 @@ describe("8: elected, but never synchronised", () => {
   const readTimeout = "java.net.SocketTimeoutException: Read timed out";
   const gaveUp = (at: number, cause: string): Said => [at, "Exception when following the leader", cause];
 
-  test("a follower that waits in vain, before and after it was synchronised", async () => {
+  test("a read timeout is a different finding before and after synchronization", async () => {
     const before = logOf(1, heard(0, 1, "LOOKING", 3), following, gaveUp(20, readTimeout));
     const after = logOf(1, heard(0, 1, "LOOKING", 3), following, broadcast, gaveUp(20, readTimeout));
     expect((await diagnosed({ ...three, "zk1.log": before })).findings).toMatchObject([
@@ -261,7 +261,7 @@ describe("8: elected, but never synchronised", () => {
     ]);
   });
 
-  test("one that cannot connect: once is a leader that has gone, twice is not", async () => {
+  test("a follower that cannot connect is reported only at the second failure", async () => {
     const failed = gaveUp(5, "java.net.ConnectException: Connection refused");
     const once = logOf(1, following, failed);
     expect(await findingsOf({ ...three, "zk1.log": once })).toEqual([]);
@@ -269,7 +269,7 @@ describe("8: elected, but never synchronised", () => {
     expect(await findingsOf({ ...three, "zk1.log": twice })).toEqual(["error cannot-follow [1] zk1.log:2"]);
   });
 
-  test("a connection that breaks because the leader ends is normal", async () => {
+  test("a connection that breaks because the leader exits is not reported", async () => {
     const log = logOf(
       1,
       following,
@@ -280,7 +280,7 @@ describe("8: elected, but never synchronised", () => {
     expect(await findingsOf({ ...three, "zk1.log": log })).toEqual([]);
   });
 
-  test("a slow disk", async () => {
+  test("a slow disk is reported, but not a single slightly slow write", async () => {
     const fsync = (at: number, ms: number): Said => [
       at,
       `fsync-ing the write ahead log in SyncThread:2 took ${ms}ms which will adversely effect operation latency.File size is 67108880 bytes. See the ZooKeeper troubleshooting guide`,
@@ -291,13 +291,13 @@ describe("8: elected, but never synchronised", () => {
   });
 });
 
-describe("9: epochs and data that disagree", () => {
+describe("epochs and data that disagree", () => {
   test.each([
     ["The current epoch, 1, is older than the last zxid, 8589934595", "current-epoch"],
     ["The accepted epoch, 1 is less than the current epoch, 2", "accepted-epoch"],
     ["The current epoch, 1 is less than the accepted epoch, 2", "accepted-epoch"],
     ["No snapshot found, but there are log entries. Something is broken!", "no-snapshot"],
-  ])("%s", async (reason, problem) => {
+  ])("a load failure is classified: %s", async (reason, problem) => {
     const log = logOf(
       1,
       [0, "Unable to load database on disk", `java.io.IOException: ${reason}`],
@@ -310,13 +310,13 @@ describe("9: epochs and data that disagree", () => {
   test.each([
     "Leaders epoch, 1 is less than accepted epoch, 2",
     "Error: Epoch of leader is lower",
-  ])("a leader of a lower epoch: %s", async (reason) => {
+  ])("a leader with a lower epoch is reported: %s", async (reason) => {
     const log = logOf(1, following, [5, "Exception when following the leader", `java.io.IOException: ${reason}`]);
     const { findings } = await diagnosed({ ...three, "zk1.log": log });
     expect(findings).toMatchObject([{ kind: "cannot-follow", cause: "leader-older" }]);
   });
 
-  test("a follower that is ahead of its leader", async () => {
+  test("a follower that is ahead of its leader is reported", async () => {
     const cause =
       "java.io.IOException: Follower is ahead of the leader, leader summary: 1 (current epoch), 4294967296 (last zxid)";
     const log = logOf(3, [0, "Unexpected exception causing shutdown while sock still open", cause]);
@@ -330,7 +330,7 @@ test.each([
   ["Ignoring notification for sid 2 from non-quorum member sid 4", "sender"],
   ["Invalid server id: 4 ", "target"],
   ["Couldn't find the leader with id = 4", "leader"],
-])("10: servers that disagree on who is a member: %s", async (message, how) => {
+])("servers that disagree about the members are reported: %s", async (message, how) => {
   const { findings } = await diagnosed({ ...three, "zk1.log": logOf(1, [0, message]) });
   expect(findings).toMatchObject([{ kind: "members-disagree", sids: [1], stranger: 4, how }]);
 });
@@ -340,7 +340,7 @@ test.each([
   ["Quit leading due to voter changed mind.", "voter-left"],
   ["zxid lower 32 bits have rolled over, forcing re-election, and therefore new epoch start", "zxid-rollover"],
   ["Command mntr is not executed because it is not in the whitelist.", "command-blocked"],
-])("rarer: %s", async (message, kind) => {
+])("a rare message gives its finding: %s", async (message, kind) => {
   const { findings } = await diagnosed({ ...three, "zk1.log": logOf(1, [0, message]) });
   expect(findings).toMatchObject([{ kind, sids: [1] }]);
 });
@@ -348,12 +348,12 @@ test.each([
 test.each([
   ["PARTICIPANT", "OBSERVER", "error observer-votes [4] zk4.log:1"],
   ["OBSERVER", "PARTICIPANT", "note observer-untold [4] zk4.log:1"],
-])("an %s by the list whose peerType is %s", async (listed, type, finding) => {
+])("a server that is listed as %s but has peerType %s is reported", async (listed, type, finding) => {
   const message = `Peer type from servers list (${listed}) doesn't match peerType (${type}). Defaulting to servers list.`;
   expect(await findingsOf({ "zk4.log": logOf(4, [0, message]) })).toEqual([finding]);
 });
 
-test("rarer: who connects does not speak the protocol", async () => {
+test("an unknown protocol version on the election port is reported", async () => {
   const cause =
     "org.apache.zookeeper.server.quorum.QuorumCnxManager$InitialMessage$InitialMessageException: Got unrecognized protocol version 369295616";
   const { findings } = await diagnosed({ "zk1.log": logOf(1, [0, "Initial message parsing error!", cause]) });

@@ -30,18 +30,18 @@ done
     ["without a network, in which alone there are names", script("1 2 3", "$n", ""), "1 no-such-host"],
     ["whose network is joined later", `${script("1 2 3", "$n", "")}docker network connect coord coord-1\n`, "0"],
     ["with links", script("1 2 3", "$n", "--link coord-a"), "0"],
-  ])("%s", async (_, text, expected) => {
+  ])("is evaluated: %s", async (_, text, expected) => {
     expect(await told({ "start.sh": text })).toBe(expected);
   });
 });
 
-describe("a docker-compose file whose variables stand beside it", () => {
+describe("a compose file with variables in other files", () => {
   const service = (host: string, id: number, more: string) =>
     `  coord-${host}:\n    image: zookeeper:3.9\n${more.replaceAll("NUMBER", String(id))}`;
   const compose = (more: string) =>
     `services:\n${["a", "b", "c"].map((host, at) => service(host, at + 1, more)).join("")}`;
 
-  test("in .env", async () => {
+  test("takes variables from .env", async () => {
     const text = compose(`    environment:\n      - ZOO_MY_ID=NUMBER\n      - ZOO_SERVERS=\${MEMBERS}\n`);
     const with_ = (env: string) => told({ "x/compose.yml": text, "x/.env": env }, ["x/compose.yml"]);
     expect(await with_(`MEMBERS="${list}"\n`)).toBe("0");
@@ -49,7 +49,7 @@ describe("a docker-compose file whose variables stand beside it", () => {
     expect(await told({ "compose.yml": text })).toMatch(/^2 .* takes its servers from the variable MEMBERS/);
   });
 
-  test("in env_file, and those of a profile count, too", async () => {
+  test("takes variables from env_file, also for services in a profile", async () => {
     const own = "    env_file: [./common.env]\n    environment: { ZOO_MY_ID: NUMBER }\n    profiles: [all]\n";
     const with_ = (env: string, text = compose(own)) =>
       told({ "compose.yml": text, "common.env": env }, ["compose.yml"]);
@@ -62,7 +62,7 @@ describe("a docker-compose file whose variables stand beside it", () => {
   });
 });
 
-test("tasks of a swarm that are called by their number: Docker 20.10 and later finds them so", async () => {
+test("swarm tasks can be addressed by slot number, as in Docker 20.10 and later", async () => {
   const stack = `services:
   coord:
     image: zookeeper:3.9
@@ -76,7 +76,7 @@ test("tasks of a swarm that are called by their number: Docker 20.10 and later f
   expect(await told({ "stack.yml": stack.replace("coord-{{", "zk-{{") })).toBe("1 no-such-host");
 });
 
-test("values of Helm charts", async () => {
+test("the ensemble size is checked in Helm values", async () => {
   const bitnami = "replicaCount: 3\ntickTime: 2000\ninitLimit: 10\nsyncLimit: 5\nheapSize: 2048\n";
   const confluent = "cp-zookeeper:\n  enabled: true\n  servers: 3\n  heapOptions: -Xmx1G\ncp-kafka:\n  brokers: 3\n";
   expect(await told({ "values.yaml": bitnami })).toBe("0");
@@ -120,11 +120,11 @@ spec:
     ["from 0, where the lines count from 1", manifest(1, own), "1 not-in-list"],
     ["and that has more pods than lines", manifest(1, `$((${own} + 1))`, 5), "1 not-in-list"],
     ["by a way that is not known", manifest(1, "$(cat /etc/coord-id)"), "0"],
-  ])("%s", async (_, text, expected) => {
+  ])("has its ids checked against the server lines: %s", async (_, text, expected) => {
     expect(await told({ "coord.yaml": text })).toBe(expected);
   });
 
-  test("by the script of Kubernetes' tutorial", async () => {
+  test("is checked if it uses the script from the Kubernetes tutorial", async () => {
     const tutorial = (replicas: number) => `apiVersion: apps/v1
 kind: StatefulSet
 metadata: { name: zk }
@@ -142,7 +142,7 @@ spec:
   });
 });
 
-test("zoo.cfg of five hosts, as Ansible writes them", async () => {
+test("the zoo.cfg files of five hosts are compared", async () => {
   const files = Object.fromEntries(
     [1, 2, 3, 4, 5].flatMap((id) => [
       [`node${id}/zoo.cfg`, `# Ansible managed\n${cfg([1, 2, 3, 4, 5])}`],
@@ -153,13 +153,13 @@ test("zoo.cfg of five hosts, as Ansible writes them", async () => {
   expect(await told({ ...files, "node4/zoo.cfg": cfg([1, 2, 3, 4]) })).toBe("1 members-differ");
 });
 
-test("a zoo.cfg of Windows", async () => {
+test("a Windows zoo.cfg is valid unless a path has single backslashes", async () => {
   const text = cfg([1, 2, 3]).replaceAll("\n", "\r\n");
   expect(await told({ "zoo.cfg": text.replace("/data", "D:/zookeeper/data") })).toBe("0");
   expect(await told({ "zoo.cfg": text.replace("/data", "D:\\zookeeper\\data") })).toBe("1 misread-value");
 });
 
-test("a dynamic configuration with observers and groups", async () => {
+test("a dynamic configuration with observers and groups is checked", async () => {
   const ids = [1, 2, 3, 4, 5, 6, 7, 8, 9];
   const members = ids.map((id) => `server.${id}=h${id}:2888:3888:participant;2181`);
   const dynamic = [
@@ -175,7 +175,7 @@ test("a dynamic configuration with observers and groups", async () => {
   expect(await told(files(dynamic.join("\n").replace("7:8:9", "7:8")))).toBe("1 groupless");
 });
 
-test("ClickHouse Keeper is no ZooKeeper", async () => {
+test("a ClickHouse Keeper configuration is rejected with a hint", async () => {
   const server = (id: number) => `<server><id>${id}</id><hostname>ch${id}</hostname><port>9234</port></server>`;
   const text = `<clickhouse><keeper_server><tcp_port>9181</tcp_port><raft_configuration>${[1, 2, 3].map(server).join("\n")}</raft_configuration></keeper_server></clickhouse>`;
   expect(await told({ "keeper.xml": text })).toMatch(/^2 .*ClickHouse Keeper.*--servers 3 --protocol raft/);

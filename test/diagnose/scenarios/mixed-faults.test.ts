@@ -8,7 +8,7 @@ const three = { "zoo.cfg": cfg([1, 2, 3]) };
 const times = (count: number, each: (at: number) => readonly Said[]): Said[] =>
   Array.from({ length: count }, (_, at) => each(at)).flat();
 
-test("a liveness probe that asks what the whitelist does not allow", async () => {
+test("a refused command is an error only if the server is restarted repeatedly", async () => {
   const refused = "Command ruok is not executed because it is not in the whitelist.";
   const lives = (count: number) =>
     logOf(1, ...times(count, (at) => [[at * 90, "Starting quorum peer, myid=1"] as const, [at * 90 + 50, refused]]));
@@ -20,7 +20,7 @@ test("a liveness probe that asks what the whitelist does not allow", async () =>
   ]);
 });
 
-test("a leader that sends changes with a gap", async () => {
+test("a gap in the leader's transactions is why a follower cannot follow", async () => {
   const attempt = (at: number): Said[] => [
     heard(at, 3, "LEADING"),
     [at + 0.1, "FOLLOWING"],
@@ -35,7 +35,7 @@ test("a leader that sends changes with a gap", async () => {
   ]);
 });
 
-test("a firewall between one server and a quorum that serves, and has nothing to log", async () => {
+test("a firewall around one server is reported while the quorum keeps serving", async () => {
   const first = logOf(1, [0, "LOOKING"], heard(0.1, 2), [1, "FOLLOWING"], timedOut(5, 3));
   const broadcast: Said = [1.5, "Peer state changed: leading - broadcast"];
   const second = logOf(2, [0, "LOOKING"], heard(0.1, 1), [1, "LEADING"], broadcast, timedOut(5, 3));
@@ -45,7 +45,7 @@ test("a firewall between one server and a quorum that serves, and has nothing to
   expect(service).toMatchObject({ leader: 2, following: [1], missing: [3] });
 });
 
-test("two containers with one id in one log are no copies of each other", async () => {
+test("two containers with the same id in one log are a duplicate id, not a copy", async () => {
   const line = (name: string, at: number, message: string) =>
     `${name} | 2026-11-22 10:00:${String(at).padStart(2, "0")},000 [myid:2] - INFO  [main:Some@1] - ${message}`;
   const messages = ["Starting quorum peer, myid=2", "LOOKING", ...Array.from({ length: 9 }, () => "LOOKING")];
@@ -53,7 +53,7 @@ test("two containers with one id in one log are no copies of each other", async 
   expect(await findingsOf({ "all.log": `${log}\n` })).toEqual(["error duplicate-sid [2] all.log:1 all.log:2"]);
 });
 
-test("a server that authenticates, and whose ticket or password is not taken", async () => {
+test("a rejected ticket or password is reported with its reason", async () => {
   const said = "Failed to authenticate using SASL";
   const refusing = async (cause: string) => {
     const log = logOf(2, [0, said, `javax.security.sasl.SaslException: ${cause}`]);
@@ -67,7 +67,7 @@ test("a server that authenticates, and whose ticket or password is not taken", a
   expect(await refusing(none)).toMatchObject([{ reason: null }]);
 });
 
-test("a test server whose port is taken", async () => {
+test("a test server whose port is in use is reported", async () => {
   const said = "From testing server (random state: false) for instance: InstanceSpec{port=2181, serverId=1}";
   const log = logOf(1, [0, said, "java.net.BindException: Address already in use"]);
   expect((await diagnosed({ "build.log": log })).findings).toMatchObject([
@@ -75,7 +75,7 @@ test("a test server whose port is taken", async () => {
   ]);
 });
 
-test("a configuration that has observers alone", async () => {
+test("a configuration with only observers is reported", async () => {
   const log = logOf(1, [
     0,
     "Invalid config, exiting abnormally",
@@ -85,7 +85,7 @@ test("a configuration that has observers alone", async () => {
   expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "invalid-config", problem: "voters" }]);
 });
 
-test("a list of members that is empty, of a server whose script says its id", async () => {
+test("an empty member list is attributed to the id that the start script prints", async () => {
   const log = `+ EXISTING_ID=2
 2023-11-20 11:25:44,803 [myid:] - INFO  [main:QuorumPeerConfig@174] - Reading configuration from: /data/conf/zoo.cfg
 2023-11-20 11:25:44,808 [myid:] - ERROR [main:QuorumPeerMain@99] - Invalid config, exiting abnormally
@@ -96,7 +96,7 @@ Caused by: java.lang.IllegalArgumentException: standaloneEnabled = false then nu
   expect(findings).toMatchObject([{ kind: "invalid-config", sids: [2], problem: "nobody" }]);
 });
 
-test("a lone log of a pod without an id is not of the server that it calls", async () => {
+test("a pod's log without an id is not attributed to a server that it connects to", async () => {
   const line = (at: number, to: number) =>
     `2026-11-22 10:00:${at} WARN Cannot open channel to ${to} at election address zk${to}/10.0.0.${to}:3888 (org.apache.zookeeper.server.quorum.QuorumCnxManager)\njava.net.ConnectException: Connection refused`;
   const log = Array.from({ length: 30 }, (_, at) => line(10 + at, at % 2 === 0 ? 1 : 3)).join("\n");
@@ -104,7 +104,7 @@ test("a lone log of a pod without an id is not of the server that it calls", asy
   expect(findings).toMatchObject([{ kind: "unreachable", sids: [2], peers: [1, 3] }]);
 });
 
-test("a network that parts five servers, of which three go on", async () => {
+test("a partition of five servers is reported while three keep serving", async () => {
   const vote = (at: number, sid: number, leader: number): Said => [
     at,
     `Notification: my state:LOOKING; n.sid:${sid}, n.state:LOOKING, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, message format version:0x2, n.config version:0x0`,
@@ -137,7 +137,7 @@ test("a network that parts five servers, of which three go on", async () => {
   expect(service).toMatchObject({ leader: 5, following: [3, 4], missing: [1, 2] });
 });
 
-test("a server that is called at another address than its own serves on", async () => {
+test("a server that one peer reaches at the wrong address still counts as following", async () => {
   const other: Said = [
     5,
     "Cannot open channel to 2 at election address zk2/10.0.0.99:3888",
@@ -159,7 +159,7 @@ test("a server that is called at another address than its own serves on", async 
   expect(service).toMatchObject({ leader: 3, following: [1, 2], missing: [] });
 });
 
-test("a log that cannot be cut back is data to be replaced", async () => {
+test("a log that cannot be truncated is a database finding", async () => {
   const log = logOf(
     1,
     [0, "LOOKING"],
@@ -169,7 +169,7 @@ test("a log that cannot be cut back is data to be replaced", async () => {
   expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "database", problem: "uncut" }]);
 });
 
-test("leaders that lose their followers since a tick is short", async () => {
+test("a short tickTime explains why leaders lose their followers", async () => {
   const few = "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]";
   const log = logOf(
     3,
@@ -179,7 +179,7 @@ test("leaders that lose their followers since a tick is short", async () => {
   expect((await diagnosed({ "zoo.cfg": config, "zk3.log": log })).findings).toMatchObject([{ kind: "short-ticks" }]);
 });
 
-test("a server that its own list does not have, as after a reconfiguration", async () => {
+test("a server that is missing from its own member list is reported", async () => {
   const ignored = "Ignoring notification for non-cluster member sid 1 from sid 1";
   const waits: Said = [40, "Notification time out: 25600 ms"];
   const log = logOf(1, [0, "LOOKING"], heard(0.1, 1), ...times(4, (at) => [[1 + at * 9, ignored] as const]), waits);
@@ -188,14 +188,14 @@ test("a server that its own list does not have, as after a reconfiguration", asy
   ]);
 });
 
-test("a myid whose digits are no number has something in it that nobody sees", async () => {
+test("a myid that looks like a number but is rejected has a byte-order mark", async () => {
   const said = "org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: Error processing zoo.cfg";
   const cause = "Caused by: java.lang.IllegalArgumentException: serverid 1 is not a number";
   const log = logOf(1, [0, "Invalid config, exiting abnormally", said, cause]);
   expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "myid-not-number", found: "ï»¿1" }]);
 });
 
-test("a disk that does not take the epoch keeps a server from leading and from following", async () => {
+test("a failure to write the epoch is a disk finding for leaders and followers", async () => {
   const cause = (why: string) => `java.io.FileNotFoundException: /data/version-2/acceptedEpoch.tmp (${why})`;
   const follows = times(3, (at) => [
     [at * 4, "LOOKING"] as const,
@@ -215,7 +215,7 @@ test("a disk that does not take the epoch keeps a server from leading and from f
   ]);
 });
 
-test("clients that do not authenticate", async () => {
+test("clients that repeatedly fail to authenticate are reported", async () => {
   const said = [
     "Closing client connection due to server requires client SASL authentication,but client SASL authentication has failed, or client is not configured with SASL authentication.",
     "Client authentication scheme(s) [ip] does not match with any of the expected authentication scheme [sasl], closing session.",
@@ -227,14 +227,14 @@ test("clients that do not authenticate", async () => {
   ]);
 });
 
-test("with groups and no zoo.cfg nobody knows which servers are a quorum", async () => {
+test("the quorum is unknown if there are groups but no zoo.cfg", async () => {
   const counts = logOf(1, [0, "9, 9, 3"]).replace("main:Some", "main:QuorumHierarchical");
   const log = counts + logOf(1, [0, "LOOKING"], heard(0.1, 3), refused(1, 2), refused(15, 2), [20, "FOLLOWING"]);
   const { findings } = await diagnosed({ "zk1.log": log });
   expect(findings).toMatchObject([{ standing: { support: { guessed: "weights" } } }]);
 });
 
-test("a quorum that has only just come together may elect somebody yet", async () => {
+test("no missing quorum is reported if enough servers have only just connected", async () => {
   const looks = (sid: number, from: number, peer: number, heardFrom: number) => {
     const hears = times(20 - heardFrom, (at) => [heard(heardFrom + at, peer)]);
     return logOf(sid, [from, "LOOKING"], refused(from, 3), ...hears, [20, "Notification time out: 6400 ms"]);
@@ -245,14 +245,14 @@ test("a quorum that has only just come together may elect somebody yet", async (
   expect(found.join()).toContain("no-quorum [1,2]");
 });
 
-test("an observer has no vote, also where only logs say what it is", async () => {
+test("an observer is not counted as a voter, even if only the logs show its role", async () => {
   const looks = [...times(9, (at) => [refused(at * 2, 3)]), [20, "Notification time out: 6400 ms"] as const];
   const votes = logOf(1, [0, "New election. My id = 1, proposed zxid=0x0"], heard(0, 4, "OBSERVING", 3), heard(0, 2));
   const { findings } = await diagnosed({ "zk1.log": votes + logOf(1, ...looks) });
   expect(findings).toMatchObject([{ kind: "no-quorum", support: { of: 3 } }]);
 });
 
-test("a network that parts servers that have no leader yet is told once, with both sides", async () => {
+test("a partition before the first election is one finding that names both sides", async () => {
   const sides = [
     [1, 2],
     [3, 4],
@@ -273,7 +273,7 @@ test("a network that parts servers that have no leader yet is told once, with bo
   ]);
 });
 
-test("a server that was refused while the others started waits for its next try", async () => {
+test("a server that missed the election is reported as waiting for its next retry", async () => {
   const looks = (at: number, next: number): Said[] => [
     refused(at, 1),
     refused(at, 2),
@@ -302,7 +302,7 @@ test("a server that was refused while the others started waits for its next try"
   expect(early).not.toMatchObject({ why: { is: "waits" } });
 });
 
-test("two calls that time out between servers that run take longer than their lines are apart", async () => {
+test("two connection timeouts between running servers are enough for a finding", async () => {
   const all = [1, 2, 3];
   const files = all.map((sid) => {
     const calls = [6, 15].flatMap((at) => all.filter((to) => to !== sid).map((to) => timedOut(at, to)));

@@ -36,7 +36,7 @@ const follower = logOf(
 );
 const hosts = (own: string) => `[root@zk3 ~]# cat /etc/hosts\n127.0.0.1 localhost\n10.0.0.1 zk1\n${own} zk3\n`;
 
-test("a leader that is called at another address than its own", async () => {
+test("a follower that uses a wrong address for the leader is told the right one", async () => {
   const cut = { kind: "cannot-follow", leader: 3, address: "zk3/10.0.0.33:2888" };
   const elsewhere = { name: "zk3", address: "10.0.0.3" };
   expect(await told({ "zk1.log": follower })).toMatchObject({ code: 1, found: [cut] });
@@ -60,7 +60,7 @@ const answer = (pod: number, mode: string) => `# zk-${pod}\nzk_version\t3.6.2\nz
 const rows = [0, 1, 2].map((pod) => `zk-${pod}   1/1     Running   0          52s\n`).join("");
 const pods = `$ kubectl get po\nNAME   READY   STATUS    RESTARTS   AGE\n${rows}`;
 
-test("answers, a list of pods and a log, of which only the log has ids", async () => {
+test("status output and a pod list take their server ids from a log", async () => {
   const all = [answer(0, "follower"), answer(1, "follower"), answer(2, "leader")].join("");
   const well = { code: 0, service: { leader: 3, following: [1, 2] }, found: [] };
   expect(await told({ "status.txt": `${pods}${all}`, "zk-1.log": log })).toMatchObject(well);

@@ -120,13 +120,13 @@ test.each(readdirSync(folder).filter((name) => !ill[name]))("%s: the program rai
   expect(findings.filter(({ severity }) => severity !== "note")).toEqual([]);
 });
 
-test("of one of two servers that look in vain, the other is known to be there", async () => {
+test("one log is enough to know that the other LOOKING server is running", async () => {
   const file = join(folder, "no-quorum/zookeeper-1.log");
   const { findings } = await diagnosed({ "zookeeper-1.log": readFileSync(file, "utf8") });
   expect(findings).toMatchObject([{ kind: "no-quorum", looking: [1, 2], support: { have: 2, need: 3, of: 5 } }]);
 });
 
-test("a leader tells when it served, also where the log of a supporter is not there", async () => {
+test("the leader's log shows when service resumed, even without a supporter's log", async () => {
   const files = [1, 3, 4, 5].map((sid) => `zookeeper-${sid}.log`);
   const { out } = await runIn(join(folder, "partition"), ["diagnose", ...files, "--json"]);
   const { changes } = JSON.parse(out) as Diagnosis;
@@ -137,7 +137,7 @@ test.each([
   "rejoin-established",
   "five-strimzi",
   "3.5.9-restarts-and-pauses",
-])("%s: service is gone from the failure on, as in the list of elections, also where the leader is started again", async (name) => {
+])("%s: the outage starts at the failure, as in the election list, even if the leader is restarted", async (name) => {
   const told = async (...argv: string[]) => JSON.parse((await runIn(folder, [...argv, name, "--json"])).out);
   const [{ changes }, list] = [(await told("diagnose")) as Diagnosis, await told("trace", "--list")];
   expect(changes.length).toBeGreaterThan(0);

@@ -5,7 +5,7 @@ import { diagnosed } from "../support/rule-tester.ts";
 
 const found = async (...said: readonly Said[]) => (await diagnosed({ "zk.log": logOf(1, ...said) })).findings;
 
-test("too many open files are the cause, and not an address", async () => {
+test("too many open files is reported instead of the listener errors that follow", async () => {
   const accept: Said = [0, "Error accepting new connection: Too many open files"];
   const listen: Said = [
     9,
@@ -18,7 +18,7 @@ test("too many open files are the cause, and not an address", async () => {
   expect((await found(accept, ended)).map(({ kind }) => kind)).toEqual(["open-files"]);
 });
 
-test("a leader that may open no more files is not followed, and that says why", async () => {
+test("a leader's file limit explains why its followers time out", async () => {
   const leads = logOf(
     3,
     [0, "LEADING"],
@@ -34,7 +34,7 @@ test("a leader that may open no more files is not followed, and that says why", 
   expect(findings.map(({ kind }) => kind)).toEqual(["open-files"]);
 });
 
-test("a server of 3.6 that has several addresses is not understood by older ones", async () => {
+test("the multi-address greeting of 3.6 is recognized in an older server's log", async () => {
   const said: Said = [
     0,
     "Initial message parsing error!",
@@ -43,7 +43,7 @@ test("a server of 3.6 that has several addresses is not understood by older ones
   expect(await found(said)).toMatchObject([{ kind: "bad-greeting", speaks: "newer" }]);
 });
 
-test("the first line about a configuration has what is wrong with it", async () => {
+test("an invalid configuration quotes the first line, which has the reason", async () => {
   const said: Said = [
     0,
     "Invalid config, exiting abnormally",
@@ -61,7 +61,7 @@ test.each([
   ["C: oolszk-data\\myid", true],
   ["C:\\zk-data\\myid", false],
   ["/var/lib/zookeeper/myid", false],
-])("the path %j has lost its backslashes: %s", async (path, cut) => {
+])("lost backslashes are detected in the path %j: %s", async (path, cut) => {
   const said: Said = [0, "x", `Caused by: java.lang.IllegalArgumentException: ${path} file is missing`];
   expect(await found(said)).toMatchObject([{ kind: "myid-missing", cut }]);
 });
@@ -72,7 +72,7 @@ test.each([
     "aborted",
   ],
   ["#  SIGBUS (0x7) at pc=0x00007f2b1d0a1c3e, pid=1, tid=35", "ended"],
-])("a JVM that does not get as far as to log: %s", async (line, kind) => {
+])("a JVM failure before any logging is reported: %s", async (line, kind) => {
   const { findings } = await diagnosed({ "zk.out": `${line}\n` });
   expect(findings).toMatchObject([{ kind, reason: expect.stringMatching(/NoClassDefFoundError|SIGBUS/) }]);
 });

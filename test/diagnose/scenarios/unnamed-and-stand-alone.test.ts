@@ -14,7 +14,7 @@ const refused = (peer: number): Said => [
   "java.net.ConnectException: Connection refused",
 ];
 
-test("who runs alone is the one that refuses the others, where there is but one", async () => {
+test("an unidentified stand-alone server gets the id of the only peer that refuses connections", async () => {
   const sidsBy = async (...peers: number[]) => {
     const own = logOf(3, [0, "LOOKING"], heard(1, 2), ...peers.map(refused), [2, "LEADING"]);
     const { findings } = await diagnosed({ "a.log": alone, "b.log": own });
@@ -24,7 +24,7 @@ test("who runs alone is the one that refuses the others, where there is but one"
   expect(await sidsBy(1, 4)).toEqual([]);
 });
 
-test("a pod whose name does not resolve may have been given another domain", async () => {
+test("a pod whose own name does not resolve is reported with that name", async () => {
   const address = "my-zk-0.my-zk-headless.mq.svc.cluster.local:3888";
   const log = logOf(
     1,
@@ -34,7 +34,7 @@ test("a pod whose name does not resolve may have been given another domain", asy
   expect((await diagnosed({ "zk.log": log })).findings).toMatchObject([{ kind: "cannot-bind", address }]);
 });
 
-test("an answer to Java's client for four-letter words is of the host that it names", async () => {
+test("a FourLetterWordMain response belongs to the host in the command", async () => {
   const text =
     "$ kafka-run-class org.apache.zookeeper.client.FourLetterWordMain zk3.lab 2181 srvr\nThis ZooKeeper instance is not currently serving requests\n";
   const { out } = await run(["diagnose", "a.txt"], { files: { "a.txt": text } });

@@ -23,13 +23,13 @@ const calls = (second: number, what: string) =>
 const refused = (second: number, at: string) => calls(second, `Socket error occurred: ${at}: Connection refused`);
 const zoo = "zoo/10.0.0.3";
 
-describe("a server that runs alone", () => {
-  test("without a port for clients", async () => {
+describe("a stand-alone server", () => {
+  test("is reported if it has no client port", async () => {
     const closed = await told({ "zk.log": logOf(1, ...unset, alone) });
     expect(closed).toMatchObject({ code: 1, problems: [{ kind: "no-client-port" }] });
   });
 
-  test("with the port that its server line has, or so far only", async () => {
+  test("is not reported if it binds a client port, or is still starting", async () => {
     expect(await told({ "zk.log": logOf(1, ...unset, alone, environment, listens) })).toEqual({
       code: 0,
       problems: [],
@@ -44,14 +44,14 @@ describe("a client that is refused", () => {
   test.each([
     ["at another port", "2182", [2181]],
     ["at the port of the server", "2181", []],
-  ])("%s", async (_, port, ports) => {
+  ])("is reported: %s", async (_, port, ports) => {
     const expected = { code: 1, problems: [{ kind: "client-cut-off", listens: ports }] };
     const client = refused(5, `${zoo}:${port}`);
     expect(await told({ "up.txt": log + client })).toMatchObject(expected);
     expect(await told({ "zk.log": log, "kafka.log": client })).toMatchObject(expected);
   });
 
-  test("before the server listens, or before it has a session, is none", async () => {
+  test("is not reported if the server was not listening yet, or if a session follows", async () => {
     const early = refused(1, `${zoo}:2181`);
     expect(await told({ "up.txt": early + log })).toEqual({ code: 0, problems: [] });
     expect(await told({ "zk.log": log, "kafka.log": early })).toEqual({ code: 0, problems: [] });
@@ -59,20 +59,20 @@ describe("a client that is refused", () => {
     expect(await told({ "up.txt": log + later })).toEqual({ code: 0, problems: [] });
   });
 
-  test("by servers that are ill is no news", async () => {
+  test("is not reported separately if the server has failed", async () => {
     const ill = logOf(1, [0, "Unexpected exception, exiting abnormally", "java.io.IOException: x"]);
     const { problems } = await told({ "up.txt": ill + refused(5, `${zoo}:2181`) });
     expect(problems.map(({ kind }) => kind)).not.toContain("client-cut-off");
   });
 });
 
-describe("a client that hears nothing", () => {
+describe("a client that gets no response", () => {
   const log = logOf(1, alone, [2, "binding to port 0.0.0.0/0.0.0.0:2182"]);
   const silent = (what: string) =>
     calls(3, `${what} localhost/127.0.0.1:2181`) +
     calls(9, "Client session timed out, have not heard from server in 6003ms for sessionid 0x0");
 
-  test("is not at a port where nobody listens, if it has a connection", async () => {
+  test("is not blamed for a wrong port if it has a connection", async () => {
     const client = silent("Socket connection established to");
     expect(await told({ "zk.log": log, "kafka.log": client })).toMatchObject({
       code: 1,
@@ -80,7 +80,7 @@ describe("a client that hears nothing", () => {
     });
   });
 
-  test("from the proxy on its machine has the trouble of that", async () => {
+  test("is reported with the trouble of its local proxy", async () => {
     const proxy =
       "2026.11.22 10:00:08 LOG3[1:1]: connect_blocking: s_poll_wait 10.0.0.3:2181: TIMEOUTconnect exceeded\n";
     const client = silent("Socket connection established to");

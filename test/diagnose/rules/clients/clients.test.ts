@@ -13,7 +13,7 @@ describe("clients that open more connections than maxClientCnxns", () => {
     ["3.6 to 3.9", `Message:Error accepting new connection: ${refused} Value:null`],
     ["3.6 to 3.9, again", `[12 times] Message: Error accepting new connection: ${refused}`],
     ["an address whose name is known", refused.replace("/", "app7.example/")],
-  ])("in the words of %s", async (_, message) => {
+  ])("are recognized in the wording of %s", async (_, message) => {
     const { findings } = await diagnosed({ "zk1.log": logOf(1, [0, message]) });
     expect(findings).toMatchObject([
       {
@@ -27,7 +27,7 @@ describe("clients that open more connections than maxClientCnxns", () => {
     ]);
   });
 
-  test("are told together, whatever server refuses them", async () => {
+  test("are one finding for all servers", async () => {
     const other = refused.replace("10.0.0.7", "0:0:0:0:0:0:0:1");
     const { findings } = await diagnosed({
       "zk1.log": logOf(1, [0, refused], [1, refused], [2, other]),
@@ -38,17 +38,17 @@ describe("clients that open more connections than maxClientCnxns", () => {
     ]);
   });
 
-  test("but not the limit of all connections together, which is another setting", async () => {
+  test("are not confused with the limit on all connections", async () => {
     const all = "Error accepting new connection: Too many connections max allowed is 1000";
     expect((await diagnosed({ "zk1.log": logOf(1, [0, all]) })).findings).toEqual([]);
   });
 });
 
-describe("clients that are turned away for as long as the log goes on", () => {
+describe("clients that are rejected throughout the log", () => {
   const every = (message: string, count: number) =>
     logOf(2, ...Array.from({ length: count }, (_, at) => [at * 10, message] as const));
 
-  test("since the server has no leader", async () => {
+  test("are reported if the server has no leader", async () => {
     const message = "Exception causing close of session 0x0 due to java.io.IOException: ZooKeeperServer not running";
     expect((await diagnosed({ "zk2.log": every(message, 9) })).findings).toMatchObject([
       { kind: "not-serving", sids: [2], count: 9 },
@@ -56,7 +56,7 @@ describe("clients that are turned away for as long as the log goes on", () => {
     expect((await diagnosed({ "zk2.log": every(message, 1) })).findings).toEqual([]);
   });
 
-  test("since they have seen newer data", async () => {
+  test("are reported if they have seen newer data", async () => {
     const message =
       "Refusing session request for client /10.0.0.9:5000 as it has seen zxid 0x700000001 our last zxid is 0x30000000a client must try another server";
     expect((await diagnosed({ "zk2.log": every(message, 9) })).findings).toMatchObject([
@@ -78,7 +78,7 @@ describe("clients that are turned away for as long as the log goes on", () => {
   });
 });
 
-test("clients without TLS at the port for it", async () => {
+test("repeated plain connections to the TLS port are reported", async () => {
   const log = (count: number) =>
     logOf(
       1,
@@ -117,7 +117,7 @@ describe("the log of a client", () => {
     ["closed", "INFO [main-EventThread] o.a.c.f.state.ConnectionStateManager State change: SUSPENDED"],
     ["silent", "org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss"],
     ["none", `${at} INFO Session establishment complete on server zoo1/10.0.0.3:2181`],
-  ])("shows who does not answer, and not why: %s", async (trouble, line) => {
+  ])("shows which server fails, but not why: %s", async (trouble, line) => {
     expect(await told(`${opening}\n${line}`)).toMatchObject({
       code: 4,
       findings: [{ kind: "client-log", severity: "note", trouble, servers: ["zoo1/10.0.0.3:2181"] }],
@@ -132,20 +132,20 @@ describe("the log of a client", () => {
       'upstream timed out (110: Connection timed out) while connecting to upstream, server: 0.0.0.0:2181, upstream: "10.0.0.3:2181"',
     ],
     ["refused", "socat[11] E connect(5, AF=2 10.0.0.3:2181, 16): Connection refused"],
-  ])("may be that of a proxy: %s", async (trouble, line) => {
+  ])("may be the log of a proxy: %s", async (trouble, line) => {
     expect(await told(line)).toMatchObject({
       code: 4,
       findings: [{ kind: "client-log", trouble, servers: ["10.0.0.3:2181"] }],
     });
   });
 
-  test("is also ClickHouse's, whose session expired", async () => {
+  test("may be a ClickHouse log with an expired session", async () => {
     const log =
       "2024.08.25 17:20:12.037182 [ 3634395 ] {} <Warning> my_db.t: ZooKeeper session has expired. Switching to a new session.";
     expect(await told(log)).toMatchObject({ code: 4, findings: [{ kind: "client-log", trouble: "silent" }] });
   });
 
-  test("is also what zkCli.sh shows, and Strimzi's operator", async () => {
+  test("may be the output of zkCli.sh or of the Strimzi operator", async () => {
     const shown = "2019-02-12 08:22:02,88";
     const cli = `${shown}2 [myid:] - INFO  [main:ZooKeeper@442] - Initiating client connection, connectString=localhost:2181
 ${shown}5 [myid:] - INFO  [main-SendThread(localhost:2181):ClientCnxn$SendThread@1162] - Unable to read additional data from server sessionid 0x0, likely server has closed socket
@@ -159,7 +159,7 @@ io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
   test.each([
     ["0x0", false],
     ["0x35a384d476e093b", true],
-  ])("whose session was %s when its server went away", async (id, hadSession) => {
+  ])("shows from the session id %s whether there was a session", async (id, hadSession) => {
     const line = `${at} INFO Unable to read additional data from server sessionid ${id}, likely server has closed socket`;
     expect(await told(`${opening}\n${line}`)).toMatchObject({ code: 4, findings: [{ trouble: "closed", hadSession }] });
   });
@@ -175,7 +175,7 @@ io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
     ["forbidden", null, "KeeperException$NoAuthException: KeeperErrorCode = NoAuth for /consumers"],
     ["unresolved", null, "IllegalArgumentException: Unable to canonicalize address x:1 because it's not resolvable"],
     ["paused", null, "Client session timed out, have not heard from server in 431000ms for sessionid 0x10"],
-  ])("shows what is wrong with the client itself: %s", async (trouble, speaks, line) => {
+  ])("can show a problem of the client itself: %s", async (trouble, speaks, line) => {
     const closing = `${at} WARN Session 0x0 for server zoo1/10.0.0.3:2181, unexpected error, closing socket connection`;
     expect(await told(`${opening}\n${closing}\n${line}`)).toMatchObject({
       code: 1,
@@ -200,7 +200,7 @@ io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
       "2021/05/05 10:10:10 Failed to connect to zk1:2181: dial tcp 10.0.0.1:2181: connect: connection refused",
       "zk1:2181",
     ],
-  ])("in other languages than Java: %s", async (log, server) => {
+  ])("may be from a client that is not written in Java: %s", async (log, server) => {
     expect(await told(log)).toMatchObject({ code: 4, findings: [{ trouble: "refused", servers: [server] }] });
   });
 });
@@ -209,13 +209,13 @@ test.each([
   ["kazoo.client WARNING Cannot resolve zk-hs: [Errno -2] Name or service not known", "zk-hs"],
   ["2026/11/22 10:00:01 error connecting: lookup zk-hs.ops on 10.96.0.10:53: no such host", "zk-hs.ops"],
   ["org.apache.curator.X: Failed\nCaused by: java.net.UnknownHostException: zk-hs: Name or service not known", "zk-hs"],
-])("a client that finds no address, in other words: %s", async (text, server) => {
+])("an unresolved name is recognized for other clients: %s", async (text, server) => {
   const { code, out } = await run(["diagnose", "a.log", "--json"], { files: { "a.log": `${text}\n` } });
   const { findings } = JSON.parse(out) as { findings: unknown[] };
   expect([code, findings]).toMatchObject([1, [{ kind: "client-log", trouble: "unresolved", servers: [server] }]]);
 });
 
-test("a client that notices too late that nobody answers stood still itself", async () => {
+test("a timeout that is far longer than the session means that the client paused", async () => {
   const session = "INFO Session establishment complete on server zk1/10.0.0.1:2181, negotiated timeout = 18000\n";
   const unheard = (ms: number) =>
     `${session}WARN Client session timed out, have not heard from server in ${ms}ms for sessionid 0x1 (x.ClientCnxn)\n`;
@@ -231,7 +231,7 @@ test("a client that notices too late that nobody answers stood still itself", as
   expect(await told(`${session}${slept}`)).toEqual([1, "paused", 97_452]);
 });
 
-describe("beside what servers say", () => {
+describe("a client log next to server output", () => {
   const told = async (files: Readonly<Record<string, string>>) => {
     const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
     const { findings } = JSON.parse(out) as { findings: { kind: string; explained?: true }[] };
@@ -242,14 +242,14 @@ describe("beside what servers say", () => {
   const reset =
     "WARN Session 0x0 for server zk/10.0.0.3:2181, closing socket (x.ClientCnxn)\nConnection reset by peer\n";
 
-  test("a client is not well since a server answers", async () => {
+  test("keeps its finding even if a server responds", async () => {
     const old =
       "ERROR x - it broke\norg.apache.zookeeper.KeeperException$UnimplementedException: KeeperErrorCode = Unimplemented for /a\n";
     expect(await told({ "a.txt": `${old}\n${answer}` })).toEqual({ code: 1, kinds: ["client-log", "stand-alone"] });
     expect(await told({ "a.txt": `${reset}\n${answer}` })).toMatchObject({ code: 4 });
   });
 
-  test("what a client sees of their trouble is not told again", async () => {
+  test("is not reported separately if a server's problem explains it", async () => {
     const server = logOf(1, [0, "Too many connections from /10.0.0.7 - max is 60"]);
     expect(await told({ "zk.log": server, "app.log": reset })).toEqual({ code: 1, kinds: ["too-many-connections"] });
     const login = logOf(1, [0, "cnxn.saslServer is null: cnxn object did not initialize its saslServer properly."]);
@@ -258,7 +258,7 @@ describe("beside what servers say", () => {
   });
 });
 
-test("a client that gives up, in the words of Kafka, HBase, Dubbo and ZkClient", async () => {
+test("the connection failures of Kafka, HBase, Dubbo and ZkClient are recognized as client logs", async () => {
   const texts = [
     "kafka.zookeeper.ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: CONNECTING",
     "x.SomeException: Failed\nCaused by: org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss for /hbase",
@@ -272,7 +272,7 @@ test("a client that gives up, in the words of Kafka, HBase, Dubbo and ZkClient",
   }
 });
 
-test("lines that say that it does not run, and no others, are enough", async () => {
+test("a single not-running exception shows that a server is not serving", async () => {
   const line =
     "2026-11-22 10:00:00,608 [myid:2] - WARN  [nioEventLoopGroup-7-2:NettyServerCnxn@9] - Closing connection";
   for (const cause of ["ZK down", "ZooKeeperServer not running"]) {
@@ -282,7 +282,7 @@ test("lines that say that it does not run, and no others, are enough", async () 
   }
 });
 
-test("a client that is refused at ::1, and then has a session, has no trouble", async () => {
+test("a refusal at ::1 is ignored if a session follows", async () => {
   const client = (text: string) =>
     `2021-11-02 21:15:02,152 [myid:localhost:2181] - INFO  [main-SendThread(localhost:2181):ClientCnxn$SendThread@1112] - ${text}\n`;
   const refused = client("Socket error occurred: localhost/0:0:0:0:0:0:0:1:2181: Connection refused");
@@ -299,7 +299,7 @@ test("a client that is refused at ::1, and then has a session, has no trouble", 
   expect(await kindOf(python)).toBe("none");
 });
 
-test("a shell of zkCli.sh that stays without a session", async () => {
+test("zkCli.sh output without a session is read as a client log", async () => {
   const text =
     "Connecting to localhost:2181\n[zk: localhost:2181(CONNECTING) 0] ls /\nKeeperErrorCode = ConnectionLoss for /\n";
   const { out, code } = await run(["diagnose", "a.txt", "--json"], { files: { "a.txt": text } });
@@ -307,7 +307,7 @@ test("a shell of zkCli.sh that stays without a session", async () => {
   expect([code, findings[0]?.kind, findings[0]?.trouble]).toEqual([4, "client-log", "silent"]);
 });
 
-test("a client whose session is gone when it finds a server again", async () => {
+test("a server's log shows that a client's session expired", async () => {
   const client = (id: string) =>
     `2026-11-22 10:00:00,000 INFO [org.apache.zookeeper.ClientCnxn] - Unable to read additional data from server sessionid ${id}, likely server has closed socket, closing socket connection\n`;
   const server = logOf(3, [7, "Expiring session 0x205f, timeout of 5000ms exceeded"]);
@@ -320,7 +320,7 @@ test("a client whose session is gone when it finds a server again", async () => 
   expect(await findings("0x1111")).toMatchObject([{ kind: "client-log", severity: "note" }]);
 });
 
-test("clients that have seen a new epoch begin", async () => {
+test("clients that have seen the start of a newer epoch are recognized", async () => {
   const refusal = (at: number): Said => [
     at,
     "Refusing session request for client /10.0.0.9:4 as it has seen zxid 0x300000000 our last zxid is 0x200000009 client must try another server",
@@ -329,7 +329,7 @@ test("clients that have seen a new epoch begin", async () => {
   expect(findings).toMatchObject([{ kind: "client-ahead", begun: true }]);
 });
 
-test("a client that knows no address of its server is a problem by itself", async () => {
+test("a client that cannot resolve its server is a problem even without server logs", async () => {
   const said = [1, 2, 3].map(
     (second) =>
       `[2026-11-22 10:00:0${second},113] ERROR Unable to resolve address: zookeeper:2181 (org.apache.zookeeper.client.StaticHostProvider)\njava.net.UnknownHostException: zookeeper: Name or service not known\n`,
@@ -338,7 +338,7 @@ test("a client that knows no address of its server is a problem by itself", asyn
   expect([code, out.split("\n")[0]]).toEqual([1, "A client cannot resolve the host name of zookeeper:2181."]);
 });
 
-describe("clients with which TLS fails", () => {
+describe("TLS failures with clients", () => {
   const caught = "Exception caught";
   const unsuccessful: Said = [1, "Unsuccessful handshake with session 0x0"];
   const thrice = (...said: Said[]) => logOf(2, ...said, ...said, ...said);
@@ -383,14 +383,14 @@ describe("clients with which TLS fails", () => {
       "server",
       [netty("The client supported protocol versions[TLSv1] are not accepted by server preferences [TLS12]")],
     ],
-  ])("%s", async (_, problem, by, said) => {
+  ])("are classified: %s", async (_, problem, by, said) => {
     const { findings } = await diagnosed({ "zk2.log": thrice(...said) });
     expect(findings).toMatchObject([
       { kind: "client-refused", severity: "warning", sids: [2], count: 3, tls: { problem, by } },
     ]);
   });
 
-  test("with a name that does not fit are no servers", async () => {
+  test("are not attributed to servers if the host name does not match", async () => {
     const failed: Said[] = [
       [
         1,
@@ -403,12 +403,12 @@ describe("clients with which TLS fails", () => {
     expect(findings).toMatchObject([{ kind: "client-refused", tls: { problem: "name" } }]);
   });
 
-  test("are told without a reason where warnings are not logged", async () => {
+  test("are reported without a reason if warnings are not logged", async () => {
     const { findings } = await diagnosed({ "zk2.log": thrice(unsuccessful) });
     expect(findings).toMatchObject([{ kind: "client-refused", count: 3, tls: { problem: "other", reason: null } }]);
   });
 
-  test("are no matter where somebody only hangs up", async () => {
+  test("are ignored if the client only disconnects", async () => {
     const reset: Said = [1, caught, "java.io.IOException: Connection reset by peer"];
     expect((await diagnosed({ "zk2.log": thrice(unsuccessful, reset) })).findings).toEqual([]);
   });

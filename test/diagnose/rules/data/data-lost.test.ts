@@ -16,7 +16,7 @@ const sync = (at: number, zxid: string): Said => [at, `Getting a snapshot from l
 const restarted = (sid: number, had: string, now: string, ...more: Said[]) =>
   logOf(sid, start(0, sid), look(1, sid, had), start(10, sid), look(11, sid, now), [12, "FOLLOWING"], ...more);
 
-test("servers that come back without their data are told first, with who still has them", async () => {
+test("servers that restart without their data are reported first, with the server that still has it", async () => {
   const { findings } = await diagnosed({
     ...three,
     "zk1.log": restarted(1, "100000003", "0"),
@@ -47,7 +47,7 @@ test("servers that come back without their data are told first, with who still h
   ]);
 });
 
-test("that one's own data are newer is shown by the votes for the leader, too", async () => {
+test("the votes for the leader show whether a follower has newer data", async () => {
   const said = "java.io.IOException: Leaders epoch, 1 is less than accepted epoch, 2";
   const follows = (zxid: string) =>
     logOf(
@@ -61,7 +61,7 @@ test("that one's own data are newer is shown by the votes for the leader, too", 
   expect((await diagnosed({ ...three, "zk3.log": follows("0") })).findings).toMatchObject([{ newer: false }]);
 });
 
-test("one server that lost its data gets them from the others, unless its leader has less", async () => {
+test("one server's lost data is an error only if its leader lacks the data too", async () => {
   const alone = restarted(1, "100000003", "0");
   expect(await findingsOf({ ...three, "zk1.log": alone })).toEqual(["warning data-lost [1] zk1.log:2 zk1.log:4"]);
   expect(await findingsOf({ ...three, "zk1.log": restarted(1, "100000003", "0", sync(13, "100000003")) })).toEqual([]);
@@ -70,7 +70,7 @@ test("one server that lost its data gets them from the others, unless its leader
   ]);
 });
 
-test("an ensemble whose logs differ in a number has its own data, and a piece of a log has not", async () => {
+test("rolled logs are compared for lost data, but the logs of different ensembles are not", async () => {
   const before = logOf(1, start(0, 1), look(1, 1, "100000003"));
   const after = logOf(1, start(10, 1), look(11, 1, "0"), [12, "FOLLOWING"]);
   const kinds = async (one: string, other: string) =>
@@ -81,7 +81,7 @@ test("an ensemble whose logs differ in a number has its own data, and a piece of
   expect(await kinds("zk-1.2026-11-22.log", "zk-1.2026-11-23.log")).toContain("data-lost");
 });
 
-test("a leader may take away what it does not have, and a new epoch without a transaction is no data", async () => {
+test("neither a truncation by the leader nor an epoch without transactions is lost data", async () => {
   const truncated = logOf(
     1,
     start(0, 1),
@@ -94,7 +94,7 @@ test("a leader may take away what it does not have, and a new epoch without a tr
   expect(await findingsOf({ ...three, "zk1.log": restarted(1, "100000000", "0") })).toEqual([]);
 });
 
-test("a copy of a log is noted, and not another server", async () => {
+test("a copy of a log is a note, not another server", async () => {
   const lines: Said[] = [start(0, 2), [0.1, "LOOKING"], look(0.1, 2, "0"), heard(1, 1), heard(2, 3), [9, "FOLLOWING"]];
   const whole = logOf(2, ...lines);
   const copy = await diagnosed({ ...three, "zk.log": whole, "copy-of-zk.log": whole });
@@ -106,13 +106,13 @@ test("a copy of a log is noted, and not another server", async () => {
   expect(await findingsOf({ ...three, "tail.log": tail, "zk.log": whole })).toEqual(["note log-copy [2] tail.log:1"]);
 });
 
-test("what a copy says of failures is counted once", async () => {
+test("failures in a copy of a log are counted once", async () => {
   const log = logOf(1, start(0, 1), [5, "Command mntr is not executed because it is not in the whitelist."]);
   const { findings } = await diagnosed({ "a.log": log, "b.log": log });
   expect(findings).toMatchObject([{ kind: "command-blocked", count: 1 }, { kind: "log-copy" }]);
 });
 
-test("data that those of an empty leader replace", async () => {
+test("data that an empty leader overwrites is reported", async () => {
   const led = (zxid: string): Said => [
     2,
     `Notification: my state:LOOKING; n.sid:3, n.state:LEADING, n.leader:3, n.round:0x1, n.peerEpoch:0x0, n.zxid:${zxid}, message format version:0x2, n.config version:0x0`,

@@ -32,26 +32,26 @@ test.each<[string, Said]>([
       "java.io.IOException: Len error. A message from /10.0.0.9:51428 with advertised length of 1195725856 is either a malformed message or too large to process (length is greater than jute.maxbuffer=1048575)",
     ],
   ],
-])("HTTP to the client port is no reason to raise jute.maxbuffer: %s", async (_, said) => {
+])("HTTP on the client port is not blamed on jute.maxbuffer: %s", async (_, said) => {
   const [finding, ...others] = await kinds(said);
   expect(others).toEqual([]);
   expect(finding).toMatchObject({ kind: "other-protocol", speaks: "http", port: "client", sids: [1] });
   expect(finding?.first?.at).toBe("2026-11-22 10:00:00,000");
 });
 
-test("letters that come once in place of a length may be the rest of a packet", async () => {
+test("text instead of a length is only a note if it occurs once", async () => {
   const stray: Said = [0, "Close of session 0x0", "java.io.IOException: Len error 794913900"];
   expect(await kinds(stray)).toMatchObject([{ kind: "other-protocol", speaks: "text", severity: "note" }]);
   expect(await kinds(stray, stray)).toMatchObject([{ kind: "other-protocol", severity: "warning" }]);
 });
 
-test("a request of a client that is too long is one", async () => {
+test("a client request that is really too long is reported as too long", async () => {
   expect(await kinds([0, "Exception causing close of session 0x1: Len error 1300456"])).toMatchObject([
     { kind: "too-long", length: 1_300_456 },
   ]);
 });
 
-test("data that are too long to be read are told once", async () => {
+test("a transaction that is too long to load is one finding", async () => {
   const said: Said = [0, "Unable to load database on disk", "java.io.IOException: Unreasonable length = 6559049"];
   expect(await kinds(said)).toMatchObject([{ kind: "database", problem: "too-long" }]);
 });
@@ -67,7 +67,7 @@ test.each([
   ["javax.net.ssl.SSLHandshakeException: PKIX path validation failed: NotAfter: Mon Jan 01 00:00:00 UTC 2024", "time"],
   ["javax.net.ssl.SSLHandshakeException: Received fatal alert: protocol_version", "version"],
   ["javax.net.ssl.SSLHandshakeException: Remote host terminated the handshake", "other"],
-])("TLS that fails with several servers is one finding, with its cause: %s", async (exception, problem) => {
+])("a TLS failure with several servers is one finding, with its cause: %s", async (exception, problem) => {
   const to = (peer: number): Said => [
     peer,
     `Cannot open channel to ${peer} at election address zk${peer}/10.0.0.${peer}:3888`,
@@ -76,7 +76,7 @@ test.each([
   expect(await kinds(to(2), to(3))).toMatchObject([{ kind: "tls", peer: 2, peers: [2, 3], problem }]);
 });
 
-test("the other side of it is not told again", async () => {
+test("a TLS failure explains the bad greeting in the peer's log", async () => {
   const tls: Said = [
     1,
     "Cannot open channel to 2 at election address zk2/10.0.0.2:3888",
@@ -93,7 +93,7 @@ test("the other side of it is not told again", async () => {
   expect(alone.findings).toMatchObject([{ kind: "bad-greeting", speaks: "tls" }]);
 });
 
-test("a client that says no more than its surroundings and that it closed its session shows no trouble", async () => {
+test("a client log with only its environment and a closed session is inconclusive", async () => {
   const says = (text: string) => `2026-11-22 10:00:00 | INFO | [main] | ${text} | org.apache.zookeeper.ZooKeeper\n`;
   const log = says("Client environment:os.name=Linux") + says("Session: 0x250e7a6128d0131 closed");
   const { code, out } = await run(["diagnose", "app.log"], { files: { "app.log": log } });

@@ -19,7 +19,7 @@ const calls = (at: number, to: number, below: readonly string[]): Said => [
 ];
 const waits = (at: number): Said => [at, "Notification time out: 25600 ms"];
 
-test("an expired certificate, whatever else comes of it", async () => {
+test("an expired certificate explains the other connection errors", async () => {
   const pipe = ["java.net.SocketException: Broken pipe"];
   const { findings } = await diagnosed({
     "zk1.log": logOf(1, [0, "LOOKING"], refused(1, 3), calls(2, 3, expired), heard(2.1, 2), [3, "FOLLOWING"]),
@@ -49,7 +49,7 @@ test("an expired certificate, whatever else comes of it", async () => {
   ]);
 });
 
-test("all of them expired, and nobody can be elected", async () => {
+test("expired certificates on all servers leave no quorum", async () => {
   const log = (sid: number) =>
     logOf(
       sid,
@@ -66,7 +66,7 @@ test.each([
   [{ "zk1.log": [3], "zk2.log": [3] }, { of: [3], by: [1, 2] }, [1, 2]],
   // It has another CA than all others.
   [{ "zk1.log": [3], "zk2.log": [3], "zk3.log": [1, 2] }, { of: [3], by: [1, 2] }, [1, 2]],
-])("the one that trusts nobody, or that nobody trusts, is the odd one: %o", async (called, certificate, left) => {
+])("the server that trusts no peer, or that no peer trusts, is the one left out: %o", async (called, certificate, left) => {
   const files = Object.entries(called).map(([file, peers]) => {
     const sid = Number(file[2]);
     const others = [1, 2, 3].filter((one) => one !== sid && !peers.includes(one));
@@ -77,12 +77,12 @@ test.each([
   expect(findings).toMatchObject([{ kind: "tls", problem: "untrusted", certificate, standing: { left } }]);
 });
 
-test("a certificate that was renewed is no matter any more", async () => {
+test("a certificate that was renewed is not reported", async () => {
   const log = logOf(1, [0, "LOOKING"], calls(1, 3, expired), heard(2, 2), [3, "FOLLOWING"], heard(60, 3));
   expect((await diagnosed({ "zk1.log": log })).findings).toEqual([]);
 });
 
-test("of several reasons, one after another, the last holds", async () => {
+test("only the last of several reasons is reported", async () => {
   const name = [
     "javax.net.ssl.SSLHandshakeException: General problem",
     "Caused by: java.security.cert.CertificateException: No subject alternative DNS name matching zk3 found.",
@@ -99,7 +99,7 @@ test("of several reasons, one after another, the last holds", async () => {
   expect(findings[0]).toMatchObject({ kind: "tls", problem: "name" });
 });
 
-test("who accepts no certificate was called before its start, too, and its first peers were slow", async () => {
+test("a server that rejects all certificates is the only problem, despite earlier refusals and slow peers", async () => {
   const notYet = [
     "javax.net.ssl.SSLHandshakeException: PKIX path validation failed: validity check failed",
     "Caused by: java.security.cert.CertificateNotYetValidException: NotBefore: Sun Nov 22 06:40:29 UTC 2026",
@@ -132,7 +132,7 @@ test("who accepts no certificate was called before its start, too, and its first
   expect(out).toContain("1 problem found");
 });
 
-test("a certificate for another name, whose ever it is, explains that nobody is heard", async () => {
+test("a certificate for another host name explains why no votes arrive", async () => {
   const other =
     "javax.net.ssl.SSLPeerUnverifiedException: Certificate for <10-0-0-1.clients.example> doesn't match any of the subject alternative names: [zk1.example]";
   const log = logOf(

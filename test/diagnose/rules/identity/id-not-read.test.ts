@@ -28,7 +28,7 @@ test.each([
   ["elsewhere", "2026-11-20 14:29:47.118402917 +0000"],
   // `ls` leaves out the year of what is younger than half a year: that was in the year before.
   ["elsewhere", "Dec 20 14:29", "2026-01-05"],
-])("that was %s, by its time", async (how, written, day = "2026-11-22") => {
+])("the time of the myid file gives the explanation %s", async (how, written, day = "2026-11-22") => {
   const findings = await told({
     "zk3.log": log.replaceAll("2026-11-22", day),
     "zoo.cfg": zoo,
@@ -37,7 +37,7 @@ test.each([
   expect(findings).toMatchObject([{ kind: "id-not-read", severity: "error", sids: [2], host: "zk3", file: 3, how }]);
 });
 
-test("beside the only log", async () => {
+test("a single myid file is compared with a single log", async () => {
   const changed = { kind: "id-not-read", severity: "error", file: 3, how: "changed" };
   expect(await told({ "zookeeper.log": log, "zoo.cfg": zoo, myid: "3\n" })).toMatchObject([changed]);
   // Where nothing else tells, it may be that of another server.
@@ -45,7 +45,7 @@ test("beside the only log", async () => {
   expect(findings).toContainEqual(expect.objectContaining({ kind: "id-not-read", severity: "note", how: "unknown" }));
 });
 
-test("of a server whose log is here, or is that of several, is no news", async () => {
+test("a myid file is not reported if it matches a log, or if there are several logs", async () => {
   const kinds = async (files: Record<string, string>) => (await told(files)).map(({ kind }) => kind);
   expect(await kinds({ "a.log": log, myid: "2\n" })).not.toContain("id-not-read");
   expect(await kinds({ "a.log": log, "b.log": logOf(3, ...looks), myid: "3\n" })).not.toContain("id-not-read");

@@ -21,7 +21,7 @@ const foreign = logOf(2, [
   "java.net.BindException: Cannot assign requested address (Bind failed)",
 ]);
 
-test("by the names in server lines", async () => {
+test("swapped ids are detected from the host names in the server lines", async () => {
   const config = cfg([1, 2, 3]);
   const folders = (...ids: number[]) =>
     Object.fromEntries(
@@ -35,14 +35,14 @@ test("by the names in server lines", async () => {
   expect(await moved(folders(1, 1, 3))).toEqual(["duplicate-sid"]);
 });
 
-test("by the numbers of pods, where one cannot listen; that says why", async () => {
+test("swapped ids are detected from pod numbers, if a pod cannot listen", async () => {
   const all = ["my-zk-0: 2, not 1", "my-zk-1: 3, not 2", "my-zk-2: 1, not 3"];
   expect(await moved({ "my-zk-0.log": foreign, "ids.txt": loop(2, 3, 1) })).toEqual([all]);
   expect(await moved({ "my-zk-0.log": foreign, "ids.txt": loop(1, 2, 3) })).toEqual(["id-not-read"]);
   expect(await moved({ "ids.txt": loop(2, 3, 1) })).toEqual([]);
 });
 
-describe("by the host that a server names at its start", () => {
+describe("the host name that a server logs at startup", () => {
   const starts = (sid: number, host: string, at: number): Said[] => [
     [at, `Starting quorum peer, myid=${sid}`],
     [at + 0.1, `Server environment:host.name=${host}`],
@@ -51,18 +51,18 @@ describe("by the host that a server names at its start", () => {
   const config = { "zoo.cfg": cfg([1, 2, 3]) };
   const copied = logOf(2, ...starts(2, "zk3", 20), [40, "Notification time out: 12800 ms"]);
 
-  test("a copied machine, beside the server that it was copied from and without it", async () => {
+  test("reveals a cloned host, with or without the log of the original", async () => {
     const real = logOf(2, ...starts(2, "zk2", 0), [60, "Notification time out: 25600 ms"]);
     expect(await moved({ ...config, "a.log": real, "b.log": copied })).toEqual([["zk3: 2, not 3"]]);
     expect(await moved({ ...config, "b.log": copied })).toEqual([["zk3: 2, not 3"]]);
   });
 
-  test("but not where all are on one machine, whose first name they say", async () => {
+  test("is ignored if all servers run on one host", async () => {
     const logs = [1, 2, 3].map((sid) => [`zk${sid}.log`, logOf(sid, ...starts(sid, "zk1", 0))]);
     expect(await moved({ ...config, ...Object.fromEntries(logs) })).toEqual([]);
   });
 
-  test("nor once that is mended", async () => {
+  test("is not reported once the id is corrected", async () => {
     const mended = logOf(3, ...starts(3, "zk3", 90));
     expect(await moved({ ...config, "b.log": copied + mended })).toEqual([]);
   });

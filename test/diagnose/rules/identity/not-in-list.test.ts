@@ -15,13 +15,13 @@ async function removed(files: Readonly<Record<string, string>>): Promise<unknown
   return findings.flatMap((one) => (one.kind === "not-in-list" ? [one.removed] : []));
 }
 
-test("an older list has it, or its own log", async () => {
+test("an older list or the server's own log shows that the server was removed", async () => {
   const lists = { "zoo.cfg.dynamic.100000000": members(1, 2, 3), "zoo.cfg.dynamic.200000003": members(1, 2) };
   expect(await removed({ "zk3.log": logOf(3, refuses), ...lists })).toEqual([true]);
   const followed = logOf(3, [0, "LOOKING"], heard(1, 2), [2, "FOLLOWING"], refuses);
   expect(await removed({ "zk3.log": followed })).toEqual([true]);
 });
 
-test("whoever was never there may have a wrong id", async () => {
+test("a server that was never a member is not marked as removed", async () => {
   expect(await removed({ "zk3.log": logOf(3, refuses), "zoo.cfg": cfg([1, 2]) })).toEqual([undefined]);
 });

@@ -13,7 +13,7 @@ test.each([
   ["of the sources in a container", `$ docker run my\n/opt/apache-zookeeper-3.6.1/bin/../conf\n${lacking}`, undefined],
   ["in a container", `zk1    | ${lacking}zk1 exited with code 1\n`, { image: "", path: "" }],
   ["in a pod", chart + lacking + image, { image: "hub.example:5000/zookeeper:3.4.13", path: "/apache-zookeeper-*" }],
-])("%s", async (_, text, unfit) => {
+])("a missing main class is blamed on the image only if the image lacks ZooKeeper: %s", async (_, text, unfit) => {
   const { out } = await run(["diagnose", "a.txt", "--json"], { files: { "a.txt": text } });
   const [finding] = (JSON.parse(out) as Diagnosis).findings;
   expect(finding).toMatchObject({ kind: "aborted", problem: "sources" });

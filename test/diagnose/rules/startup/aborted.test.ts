@@ -14,7 +14,7 @@ async function told(text: string, file = "pod.log"): Promise<string[]> {
     .map((one) => `${one.kind} ${"problem" in one ? one.problem : ""} :${one.evidence[0]?.line}`);
 }
 
-describe("Java does not start", () => {
+describe("a JVM that does not start", () => {
   test.each([
     [
       'java.lang.NullPointerException: Cannot invoke "jdk.internal.platform.CgroupInfo.getMountPoint()" because "anyController" is null\n\tat a.B.c(B.java:1)',
@@ -39,7 +39,7 @@ describe("Java does not start", () => {
     ],
     ["nohup: failed to run command '/usr/lib/jvm/bin/java': No such file or directory", "aborted no-java :2"],
     ["错误: 找不到或无法加载主类 org.apache.zookeeper.server.quorum.QuorumPeerMain", "aborted sources :2"],
-  ])("%s", async (text, expected) => {
+  ])("is classified: %s", async (text, expected) => {
     expect(await told(`ZooKeeper JMX enabled by default\n${text}\n`)).toEqual([expected]);
   });
 });
@@ -58,17 +58,17 @@ test.each([
   ["/opt/zk/bin/zkEnv.sh: 行 40: 未预期的记号 `(' 附近有语法错误", "aborted shell :2"],
   ["错误：找不到或无法加载主类 org.apache.zookeeper.server.quorum.QuorumPeerMain", "aborted sources :2"],
   ["grep: /opt/zk/bin/../conf/zoo.cfg: 没有那个文件或目录", "invalid-config no-file :2"],
-])("a shell that speaks Chinese: %s", async (text, expected) => {
+])("a shell error in Chinese is classified: %s", async (text, expected) => {
   const status = "Error contacting service. It is probably not running.";
   expect(await told(`$ zkServer.sh start\n${text}\n$ zkServer.sh status\n${status}\n`)).toEqual([expected]);
 });
 
-test("Windows in Chinese", async () => {
+test("a missing java is recognized in Chinese Windows output", async () => {
   const said = "C:\\zk\\bin>zkServer.cmd\n'java' 不是内部或外部命令，也不是可运行的程序\n或批处理文件。\n";
   expect(await told(said)).toEqual(["aborted no-java :2"]);
 });
 
-test("a program for a newer Java", async () => {
+test("a class version error means that Java is too old", async () => {
   const thrown = "java.lang.UnsupportedClassVersionError: org/apache/zookeeper/server/quorum/QuorumPeerMain";
   const text = `Exception in thread "main" ${thrown} : Unsupported major.minor version 52.0\n\tat a.B.c(B.java:1)\n`;
   expect(await told(text)).toEqual(["aborted old-java :1"]);
@@ -85,7 +85,7 @@ test.each([
     "org.a.DatadirException: Missing data directory /data/version-2, automatic data directory creation is disabled",
     "missing",
   ],
-])("what the server itself gives up for: %s", async (what, thrown, problem) => {
+])("a fatal startup error of the server is classified: %s", async (what, thrown, problem) => {
   const said = `${what}, exiting abnormally`;
   expect(
     await told(`2024-03-05 10:00:03,100 [myid:2] - ERROR [main:QuorumPeerMain@99] - ${said}\n${thrown}\n`),
@@ -103,11 +103,11 @@ test.each([
     "Mar 14 07:11:31 zk3 systemd[1]: zookeeper.service: start operation timed out. Terminating.",
     "aborted supervisor :1",
   ],
-])("what starts it gives up: %s", async (line, expected) => {
+])("an error from Docker, systemd or a script is classified: %s", async (line, expected) => {
   expect(await told(`${line}\n`)).toEqual([expected]);
 });
 
-test("a configuration that a script does not find, unless the server starts all the same", async () => {
+test("a script that cannot find zoo.cfg is reported, unless the server starts anyway", async () => {
   const copied = "cp: cannot stat '/opt/zk/conf/zoo_sample.cfg': No such file or directory";
   const searched = "grep: /opt/zk/bin/../conf/zoo.cfg: No such file or directory";
   const answer = "Error contacting service. It is probably not running.";
@@ -124,7 +124,7 @@ test.each([
   ["sed: can't read /opt/zk/conf/zoo.cfg: No such file or directory", "invalid-config no-file :1"],
   ["grep: /conf/zoo.cfg: No such file or directory", "invalid-config no-file :1"],
   ["cat: can't open '/conf/zoo.cfg': No such file or directory", "invalid-config no-file :1"],
-])("a configuration that the server does not take, since it is not there: %s", async (searched, expected) => {
+])("a missing zoo.cfg explains the invalid configuration: %s", async (searched, expected) => {
   expect(await told(`${searched}\nInvalid config, exiting abnormally\n`)).toEqual([expected]);
 });
 
@@ -137,12 +137,12 @@ test.each([
   ["/usr/bin/env: 'bash\\r': No such file or directory", "aborted script :1"],
   ["/docker-entrypoint.sh: line 31: ZOO_DATA_DIR: unbound variable", "aborted variable :1"],
   ["Command [/usr/local/bin/dub ensure ZOOKEEPER_CLIENT_PORT] FAILED !", "aborted variable :1"],
-])("a start script does not go on, each time it is started: %s", async (line, expected) => {
+])("a start script error is one finding, however often it repeats: %s", async (line, expected) => {
   expect(await told(`${line}\n`)).toEqual([expected]);
   expect(await told(`${line}\n`.repeat(6))).toEqual([expected]);
 });
 
-test("the line above may say why a script gave up", async () => {
+test("the reason for a script failure is taken from the line above", async () => {
   const { out } = await run(["diagnose", "a.txt"], {
     files: {
       "a.txt":
@@ -152,27 +152,27 @@ test("the line above may say why a script gave up", async () => {
   expect(out).toContain("failed to start: ZOOKEEPER_CLIENT_PORT is required.");
 });
 
-test("a myid file that could not be written is not missed again", async () => {
+test("a myid file that could not be written is not also reported as missing", async () => {
   const denied = "/usr/bin/gen.sh: line 130: /data/zk/myid: Permission denied";
   const missing = "Caused by: java.lang.IllegalArgumentException: /data/zk/myid file is missing";
   expect(await told(`${denied}\nInvalid config, exiting abnormally\n${missing}\n`)).toEqual(["disk-failed denied :1"]);
 });
 
-test("that it runs already says more than that it does not answer", async () => {
+test("an already running process explains the failed status check", async () => {
   const text =
     "$ zkServer.sh start\nStarting zookeeper ... already running as process 1187.\n$ zkServer.sh status\nError contacting service. It is probably not running.\n";
   expect(await told(text)).toEqual(["aborted running :2"]);
 });
 
-describe("a configuration that is not accepted", () => {
+describe("a rejected configuration", () => {
   const invalid = (cause: string) => logOf(1, [0, "Invalid config, exiting abnormally", `Caused by: ${cause}`]);
 
-  test("since a port is no number, though the exception speaks of an address", async () => {
+  test("is blamed on the port, although the exception names an address", async () => {
     const exception = "org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: Address unresolved: ";
     expect(await told(invalid(`${exception}zk2:3888 `))).toEqual(["invalid-config port :1"]);
   });
 
-  test("since its myid file is empty", async () => {
+  test("is blamed on an empty myid file if the server id is null", async () => {
     const { out } = await run(["diagnose", "zk1.log"], {
       files: { "zk1.log": invalid("java.lang.IllegalArgumentException: serverid null is not a number") },
     });
@@ -184,28 +184,28 @@ test.each([
   ['zkServer.sh: 81: /opt/zk/bin/zkEnv.sh: Syntax error: "(" unexpected (expecting "fi")', "aborted shell :1"],
   ["Classpath is empty. Please build the project first e.g. by running './gradlew jar'", "aborted sources :1"],
   ["Error: JAVA_HOME is incorrectly set: C:\\Java\\jdk", "aborted no-java :1"],
-])("a script that ends: %s", async (line, expected) => {
+])("a script that exits early is classified: %s", async (line, expected) => {
   expect(await told(`${line}\n`)).toEqual([expected]);
 });
 
-test("a configuration that is not accepted within another program", async () => {
+test("a rejected configuration is found in the log of an embedding program", async () => {
   const text =
     "2026-11-22 10:00:21,204 ERROR [main] o.a.nifi.controller.StandardFlowService Failed to start\njava.io.IOException: outer\nCaused by: org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException:  does not have the form server_config\n";
   expect(await told(text, "nifi-app.log")).toEqual(["invalid-config line :3"]);
 });
 
-test("that it failed to start says less than what is said in the foreground", async () => {
+test("a specific error replaces FAILED TO START", async () => {
   const text = "Starting zookeeper ... FAILED TO START\nUnable to start AdminServer, exiting abnormally\n";
   expect(await told(text)).toEqual(["cannot-bind  :2"]);
 });
 
-test("a server line that is told above the exception", async () => {
+test("an invalid server line is recognized from the message above the exception", async () => {
   const form = "zk1:2888 does not have the form host:port or host:port:port  or host:port:port:type";
   const invalid: Said = [1, "Invalid config, exiting abnormally", "java.lang.ArrayIndexOutOfBoundsException: 1"];
   expect(await told(logOf(1, [0, form], invalid))).toEqual(["invalid-config line :1"]);
 });
 
-test("several servers that are to listen on the addresses of others are one finding", async () => {
+test("several servers that cannot bind to other hosts' addresses are one finding", async () => {
   const cause = "java.net.BindException: Cannot assign requested address (Bind failed)";
   const files = Object.fromEntries(
     [2, 3].map((sid) => [`zk${sid}.log`, logOf(sid, [0, "Exception while listening", cause])]),
@@ -224,7 +224,7 @@ test.each([
   ["Starting zookeeper ... FAILED TO START", "aborted output :1"],
   ["Invalid maximum heap size: -Xmx1000mm\nError: Could not create the Java Virtual Machine.", "aborted option :1"],
   ['12s  Warning  FailedCreate  statefulset/zk  create Pod zk-0 failed error: pods "zk-0" is forbidden', "killed  :1"],
-])("what its host or cluster refuses: %s", async (text, expected) => {
+])("a refusal by the host or the cluster is classified: %s", async (text, expected) => {
   expect(await told(`${text}\n`)).toEqual([expected]);
 });
 
@@ -235,11 +235,11 @@ test.each([
   ['java.lang.NumberFormatException: For input string: "10s"', "invalid-config number :1"],
   ['java.lang.NumberFormatException: For input string: "5)"', "invalid-config number :1"],
   ['java.lang.NumberFormatException: For input string: ""', "invalid-config number :1"],
-])("a configuration with %s", async (cause, expected) => {
+])("a configuration error is classified: %s", async (cause, expected) => {
   expect(await told(logOf(1, [0, "Invalid config, exiting abnormally", `Caused by: ${cause}`]))).toEqual([expected]);
 });
 
-test("an address of IPv6 where the JVM speaks IPv4 alone", async () => {
+test("an unavailable protocol family points to preferIPv4Stack", async () => {
   const log = logOf(1, [0, "Exception while listening", "java.net.SocketException: Protocol family unavailable"]);
   const { out } = await run(["diagnose", "zk1.log"], { files: { "zk1.log": log } });
   expect(out).toContain("preferIPv4Stack");
@@ -253,11 +253,11 @@ test.each([
     "aborted missing :1",
   ],
   ["Could not start ZK at requested port of 2181.  ZK was started at port: 2182.", "cannot-bind  :1"],
-])("on Windows, on a Mac, and within HBase: %s", async (line, expected) => {
+])("a startup error on Windows, macOS or HBase is classified: %s", async (line, expected) => {
   expect(await told(`${line}\n`)).toEqual([expected]);
 });
 
-test("what kept a server from its start, and was mended, is a note", async () => {
+test("a startup error is a note once the server serves", async () => {
   const below = [
     "a.b.ConfigException: Error processing /zoo.cfg",
     "Caused by: a.b.SomeException: myid file is missing",
@@ -280,7 +280,7 @@ test("what kept a server from its start, and was mended, is a note", async () =>
   ]);
 });
 
-test("two servers with one id, whose logs were joined: the second finds the port of the first taken", async () => {
+test("a duplicate id in concatenated logs explains the port that is in use", async () => {
   const start = (seconds: number): Said => [seconds, "Starting quorum peer, myid=2"];
   const first = logOf(2, start(0), [30, "Notification time out: 12800"]);
   const taken: Said = [
@@ -294,7 +294,7 @@ test("two servers with one id, whose logs were joined: the second finds the port
   expect(await told(first + logOf(2, start(40), again))).toEqual(["cannot-bind  :4"]);
 });
 
-test("three machines with one id, whose logs were joined: none hears another", async () => {
+test("concatenated logs that overlap in time show a duplicate id", async () => {
   const of = (from: number) =>
     logOf(
       1,
@@ -307,7 +307,7 @@ test("three machines with one id, whose logs were joined: none hears another", a
   expect((await told(of(0) + of(39))).join()).not.toContain("duplicate-sid");
 });
 
-test("a myid file in /tmp may have been there", async () => {
+test("a missing myid file in /tmp is blamed on the cleanup of /tmp", async () => {
   const missing = (path: string) =>
     run(["diagnose", "a.log"], {
       files: { "a.log": logOf(1, [0, `Caused by: java.lang.IllegalArgumentException: ${path}/myid file is missing`]) },
@@ -316,7 +316,7 @@ test("a myid file in /tmp may have been there", async () => {
   expect((await missing("/data/zk")).out).not.toContain("/tmp");
 });
 
-test("a server whose log ends while it starts, though the others go on", async () => {
+test("a log that ends during startup is reported if the other logs continue", async () => {
   const starts = logOf(1, [0, "Starting quorum peer, myid=1"], [1, "zookeeper.snapshot.trust.empty : false"]);
   const serves = (sid: number, last: number) =>
     logOf(
@@ -350,7 +350,7 @@ test("a server whose log ends while it starts, though the others go on", async (
   expect(await told()).not.toContain("did not finish starting");
 });
 
-test("a process id that another program has by now", async () => {
+test("the fix names the program that now has the process id from the pid file", async () => {
   const start = "[root@zk1 ~]# zkServer.sh start\nStarting zookeeper ... already running as process 812.\n";
   const rows = {
     ps: "[root@zk1 ~]# ps -ef | grep 812\nroot   812     1  0 Jun23 ?   00:01:10 /usr/bin/python2 -Es /usr/sbin/tuned -l\n",
@@ -363,7 +363,7 @@ test("a process id that another program has by now", async () => {
   expect(await cure(rows.own)).not.toContain("not ZooKeeper");
 });
 
-test("a path where a port is expected", async () => {
+test("a path that is parsed as a port means that there are too many arguments", async () => {
   const thrown = 'java.lang.NumberFormatException: For input string: "C:\\zk\\bin\\..\\conf\\zoo.cfg"';
   expect(await told(logOf(1, [0, "Invalid arguments, exiting abnormally", thrown]))).toEqual(["aborted arguments :1"]);
 });

@@ -21,24 +21,24 @@ async function told(files: Record<string, string>) {
   return { kinds: json.findings.map(({ kind, sids }) => `${kind} ${sids}`), out: out.replace(/\s+/g, " ") };
 }
 
-describe("all on one host, at ports that this forwards", () => {
+describe("containers on one host that use its address and published ports", () => {
   const places = [1, 2, 3].map((id) => `10.20.0.5:${id}2888:${id}3888`);
   const ports = (id: number) => [`${id}2181:2181`, `${id}2888:2888`, `${id}3888:3888`];
   const stack = (more = "") =>
     `services:\n${[1, 2, 3].map((id) => service(id, places, ports(id), `zk${id}`, more)).join("")}`;
 
-  test("it is one finding, and the services have names", async () => {
+  test("get one finding, whose fix uses the service names", async () => {
     const { kinds, out } = await told({ "compose.yaml": stack() });
     expect(kinds).toEqual(["cannot-bind 1,2,3"]);
     expect(out).toContain("server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181");
   });
 
-  test("with the network of the host they can listen there, and clash at the port for clients", async () => {
+  test("can bind with the host network, but their client ports collide", async () => {
     expect((await told({ "compose.yaml": stack("    network_mode: host\n") })).kinds).toEqual(["port-collision 1,2,3"]);
   });
 });
 
-describe("one file on each host", () => {
+describe("one compose file on each host", () => {
   const places = [1, 2, 3].map((id) => `10.20.0.${id}:2888:3888`);
   const files = (placesOf: (id: number) => readonly string[], more = "") =>
     Object.fromEntries(
@@ -48,14 +48,14 @@ describe("one file on each host", () => {
       ]),
     );
 
-  test("the services have one name, which says nothing to the others", async () => {
+  test("the fix uses 0.0.0.0, because the service name is the same everywhere", async () => {
     const { kinds, out } = await told(files(() => places));
     expect(kinds).toEqual(["cannot-bind 1,2,3"]);
     expect(out).toMatch(/write\s+0\.0\.0\.0\s+for\s+the\s+container's\s+own\s+entry/);
     expect(out).not.toContain("zookeeper:2888");
   });
 
-  test("those that listen everywhere are right", async () => {
+  test("containers that listen on all addresses are not reported", async () => {
     const own = (id: number) => places.map((place, at) => (at + 1 === id ? "0.0.0.0:2888:3888" : place));
     expect((await told(files(own))).kinds.filter((one) => !one.startsWith("wildcard"))).toEqual([]);
     const all = files(() => places, "");

@@ -22,7 +22,7 @@ async function told(beside: Record<string, string>, path?: string) {
 const containers = (image: string, variables: (id: number) => string) =>
   [1, 2, 3].map((id) => `docker run -d --name zoo${id} ${variables(id)} ${image}\n`).join("");
 
-test("each server in a variable of its own, as no image reads it", async () => {
+test("one variable per server is reported, because no image reads such variables", async () => {
   const places = [1, 2, 3].map((id) => `10.1.0.${id}:2888:3888`);
   const own = (prefix: string) => places.map((place, at) => `-e ${prefix}_SERVER_${at + 1}=${place}`).join(" ");
   const confluents = containers(
@@ -42,7 +42,7 @@ test("each server in a variable of its own, as no image reads it", async () => {
   });
 });
 
-test("containers that are numbered, and have no list", async () => {
+test("numbered containers without a server list are reported", async () => {
   const bare = { kind: "no-server-list", hosts: ["zoo1", "zoo2", "zoo3"] };
   expect(await told({ "run.sh": containers("zookeeper:3.8", (id) => `-e ZOO_MY_ID=${id}`) })).toMatchObject({
     found: [bare],
@@ -57,7 +57,7 @@ test.each([
   ["later", { "zoo.cfg": cfg([1, 2, 3]) }, undefined],
   ["later", { "notes.txt": `$ cat /conf/zoo.cfg\n${cfg([1, 2, 3])}` }, "/conf/zoo.cfg"],
   ["elsewhere", { "zoo.cfg": cfg([1, 2, 3]) }, "config/zookeeper.properties"],
-])("server lines that it does not read: %s", async (why, beside, path) => {
+])("server lines that the server did not read are reported: %s", async (why, beside, path) => {
   expect(await told(beside, path)).toMatchObject({
     code: 1,
     found: [{ kind: "stand-alone", meant: true, unread: { why } }],
@@ -71,7 +71,7 @@ test.each([
     "hbase-site.xml",
     "<property>\n<name>hbase.zookeeper.quorum</name>\n<value>zk1:2181,zk2:2181,zk3:2181</value>\n</property>\n",
   ],
-])("clients that are to call several: %s", async (name, text) => {
+])("a client's list of several servers shows that an ensemble was intended: %s", async (name, text) => {
   const listed = ["zk1:2181", "zk2:2181", "zk3:2181"];
   expect(await told({ [name]: text })).toMatchObject({
     code: 1,
@@ -79,14 +79,14 @@ test.each([
   });
 });
 
-test("pods that are numbered", async () => {
+test("several numbered pods show that an ensemble was intended", async () => {
   const rows = [0, 1, 2].map((pod) => `zk-${pod}   1/1     Running   0          12m\n`);
   const list = (count: number) => `NAME   READY   STATUS    RESTARTS   AGE\n${rows.slice(0, count).join("")}`;
   expect(await told({ "pods.txt": list(3) })).toMatchObject({ code: 1, found: [{ kind: "stand-alone", meant: true }] });
   expect(await told({ "pods.txt": list(1) })).toMatchObject({ code: 0 });
 });
 
-test("one that is meant to be alone", async () => {
+test("a deliberately stand-alone server is not a problem", async () => {
   const one = "docker run -d --name zk -p 2181:2181 -e ZOOKEEPER_CLIENT_PORT=2181 confluentinc/cp-zookeeper:7.3.0\n";
   const broker = "zookeeper.connect=localhost:2181\nlisteners=PLAINTEXT://kafka1:9092,SSL://kafka1:9093\n";
   expect(await told({ "run.sh": one, "server.properties": broker })).toMatchObject({ code: 0 });

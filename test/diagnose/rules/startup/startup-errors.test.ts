@@ -8,6 +8,6 @@ test.each([
   ["Connection refused (Connection refused)", "kdc"],
   ["No password provided", "jaas"],
   ["Checksum failed", "jaas"],
-])("a login at Kerberos that fails with %j", (reason, problem) => {
+])("a login failure with %j is blamed on the KDC or on the JAAS file", (reason, problem) => {
   expect(classifyAbort(`javax.security.auth.login.LoginException: ${reason}`)).toBe(problem);
 });

@@ -16,14 +16,14 @@ test.each([
   [solr, ["ruok", "mntr", "conf"]],
   [`level=warning msg="'mntr' command isn't allowed at zk2:2181, see '4lw.commands.whitelist'"\n`, ["mntr"]],
   ['unexpected line in response of zk2:2181: "stat is not executed because it is not in the whitelist."\n', ["stat"]],
-])("%s", async (text, commands) => {
+])("a refused command is recognized in another program's output: %s", async (text, commands) => {
   const finding = { kind: "command-blocked", severity: "warning", probed: false, commands };
   expect(await told({ "status.txt": text })).toMatchObject({ code: 1, findings: [{ ...finding, sids: [] }] });
   const known = await told({ "status.txt": text, "zoo.cfg": cfg([1, 2, 3]) });
   expect(known).toMatchObject({ code: 1, findings: [{ ...finding, sids: [2] }] });
 });
 
-test("containers are told by a variable of their image", async () => {
+test("the finding names the image's variable for the whitelist", async () => {
   const service = (id: number, image: string) =>
     `  zk${id}:\n    image: ${image}\n    environment:\n      ZOO_MY_ID: ${id}\n      ZOO_SERVERS: server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181\n`;
   const compose = `services:\n${[1, 2, 3].map((id) => service(id, "zookeeper:3.8")).join("")}`;
@@ -31,6 +31,6 @@ test("containers are told by a variable of their image", async () => {
   expect(findings).toMatchObject([{ kind: "command-blocked", variable: "ZOO_4LW_COMMANDS_WHITELIST" }]);
 });
 
-test("who asks how to allow them tells of no refusal", async () => {
+test("a question about the whitelist is not a refusal", async () => {
   expect((await told({ "a.txt": "Do I need 4lw.commands.whitelist=mntr for stat?\n" })).findings).toEqual([]);
 });

@@ -9,7 +9,7 @@ const follows: Said[] = [
   [1, "FOLLOWING"],
 ];
 
-test("health checks at the election port are a note, and not told beside a fault", async () => {
+test("health checks on the election port are a note, which is omitted next to a real problem", async () => {
   const probes = hangsUp("Exception reading or writing challenge");
   const { findings } = await diagnosed({ "zk1.log": logOf(1, ...follows, ...probes) });
   expect(findings).toMatchObject([{ kind: "probed", severity: "note", ports: ["election"], sids: [1], count: 3 }]);
@@ -17,7 +17,7 @@ test("health checks at the election port are a note, and not told beside a fault
   expect((await diagnosed({ "zk1.log": looks })).findings.map(({ kind }) => kind)).not.toContain("probed");
 });
 
-test("health checks at the quorum port have not said who they are, and followers have", async () => {
+test("health checks on the quorum port differ from followers by sending no id", async () => {
   const handler = (address: string, text: string) =>
     text.replaceAll("main:Some", `LearnerHandler-${address}:LearnerHandler`);
   const leads = logOf(3, [0, "LOOKING"], [1, "LEADING"]);
@@ -29,7 +29,7 @@ test("health checks at the quorum port have not said who they are, and followers
   expect(known.findings.map(({ kind }) => kind)).not.toContain("probed");
 });
 
-test("where warnings alone are logged, a stack tells who had not said who it is", async () => {
+test("in a log with only warnings, the stack trace distinguishes health checks from followers", async () => {
   const logged = async (line: number) => {
     const stack = `\tat org.apache.zookeeper.server.quorum.LearnerHandler.run(LearnerHandler.java:${line})`;
     const said = hangsUp("Unexpected exception causing shutdown while sock still open");
@@ -41,7 +41,7 @@ test("where warnings alone are logged, a stack tells who had not said who it is"
   for (const line of [539, 657]) expect(await logged(line)).not.toContain("probed");
 });
 
-test("Netty's NullPointerException while there is no leader", async () => {
+test("Netty's NullPointerException without a leader is recognized", async () => {
   const log = logOf(1, ...hangsUp("Exception caught", "java.lang.NullPointerException: null"), ...follows);
   expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "probed", ports: ["client"] }]);
 });

@@ -24,7 +24,7 @@ test.each([
   ],
   ["java.lang.NegativeArraySizeException: -1191", "snapshot"],
   ["java.io.IOException: Found null in /data/version-2/currentEpoch", "epoch-file"],
-])("%s", async (thrown, problem) => {
+])("a load failure is classified: %s", async (thrown, problem) => {
   const { findings } = await diagnosed({ "zk.log": logOf(1, alone, gaveUp(1, thrown)) });
   expect(findings).toMatchObject([
     { kind: "database", problem, alone: true },
@@ -36,7 +36,7 @@ test.each([
   expect(found).not.toHaveProperty("alone");
 });
 
-test("the outer exception says what the inner one does not", async () => {
+test("the outer exception is used if the inner one is not specific", async () => {
   const log = gaveUp(
     1,
     "java.io.IOException: Failed to process transaction type: 1 error: KeeperErrorCode = NoNode for /a/b",
@@ -48,7 +48,7 @@ test("the outer exception says what the inner one does not", async () => {
   ]);
 });
 
-test("who is started again, and gives up again for the same reason, has one trouble", async () => {
+test("repeated failures for the same reason are one finding", async () => {
   const life = (seconds: number): Said[] => [
     gaveUp(seconds, "java.io.EOFException"),
     [seconds + 0.1, "Exiting JVM with code 1"],
@@ -58,7 +58,7 @@ test("who is started again, and gives up again for the same reason, has one trou
   ]);
 });
 
-test("a gap in a transaction log, where errors alone are logged", async () => {
+test("a gap in a transaction log is found in a log with only errors", async () => {
   const gap = "Committed proposal cached out of order: 0x500000007 is not the next proposal of 0x500000004";
   const { findings } = await diagnosed({ "zk.log": logOf(1, [0, gap]) });
   expect(findings).toMatchObject([{ kind: "database", problem: "gap", sids: [1] }]);

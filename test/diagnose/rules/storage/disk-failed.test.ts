@@ -27,7 +27,7 @@ test.each([
   ["No queda espacio en el dispositivo", "full"],
   ["デバイスに空き領域がありません", "full"],
   ["На устройстве не осталось свободного места", "full"],
-])("%s: told at the first time, for leader and follower alike", async (reason, problem) => {
+])("%s is reported at its first occurrence, for leaders and followers", async (reason, problem) => {
   const files = { "zk2.log": logOf(2, ...follows(reason)), "zk3.log": logOf(3, ...leads(reason)) };
   expect((await diagnosed(files)).findings).toMatchObject([{ kind: "disk-failed", problem, sids: [2, 3], runs: true }]);
 });

@@ -7,7 +7,7 @@ import { diagnosed } from "../../support/rule-tester.ts";
 const problemsOf = async (files: Readonly<Record<string, string>>) =>
   (await diagnosed(files)).findings.filter(({ severity }) => severity !== "note");
 
-describe("a server that stands still", () => {
+describe("a server that stalls", () => {
   const quits: Said = [
     0,
     "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]",
@@ -17,7 +17,7 @@ describe("a server that stands still", () => {
   test.each([
     ["as it reads its transaction logs", [240, "fastForwardFromEdits elapsed 230000ms"], 230_000],
     ["as it shuts down", [240, "LOOKING"], null],
-  ] as const)("%s is why another finds no quorum", async (_, back, dataMs) => {
+  ] as const)("%s explains why another server has no quorum", async (_, back, dataMs) => {
     const found = await problemsOf({ "zk2.log": logOf(2, ...waits), "zk3.log": logOf(3, quits, back) });
     expect(found.map(({ kind }) => kind)).toEqual(["standstill"]);
     expect(found[0]).toMatchObject({ sids: [3], ms: 240_000, dataMs, left: true });
@@ -27,14 +27,14 @@ describe("a server that stands still", () => {
     ["1200345 txns loaded in 95000 ms"],
     ["Snapshot taken in 95000 ms"],
     ["Snapshot loaded in 95000 ms, highest zxid is 0x100000001, digest is 1371985504"],
-  ])("is told by %s, and not where it took seconds", async (text) => {
+  ])("is reported for %s, but not if that took only seconds", async (text) => {
     const log = (said: string) => ({ "zk1.log": logOf(1, [0, "LOOKING"], [1, said], [2, "FOLLOWING"]) });
     expect(await problemsOf(log(text))).toMatchObject([{ kind: "standstill", severity: "warning", dataMs: 95_000 }]);
     expect(await problemsOf(log(text.replace("95000", "15000")))).toEqual([]);
   });
 });
 
-test("several followers that a leader loses are named by their addresses", async () => {
+test("followers that a leader loses are named by their addresses", async () => {
   const broken = "Unexpected exception causing shutdown while sock still open";
   const loses = (at: number, address: string, cause: string): Said[] => [
     [at, broken, cause],
@@ -47,7 +47,7 @@ test("several followers that a leader loses are named by their addresses", async
   ]);
 });
 
-test("so are those whose connections end at the same time, but not a health check that comes again and again", async () => {
+test("connections that close together are lost followers, unless they repeat like a health check", async () => {
   const ended = (at: number, address: string): Said[] => [
     [at, "Unexpected exception causing shutdown while sock still open", "java.io.EOFException"],
     [at, `******* GOODBYE /${address} ********`],
@@ -63,7 +63,7 @@ test("so are those whose connections end at the same time, but not a health chec
   expect(await told(...checks)).toEqual({ code: 4, hosts: [] });
 });
 
-test("a peer that takes a connection and does not call back is reached, and is not down", async () => {
+test("a peer that accepts a connection but does not connect back is not reported as down", async () => {
   const drops = (sid: number) => `Have smaller server identifier, so dropping the connection: (${sid}, 1)`;
   const log = logOf(1, [0, "Notification time out: 60000"], [0, drops(2)], [1, drops(3)]);
   expect(await problemsOf({ "zk1.log": log })).toMatchObject([
@@ -77,7 +77,7 @@ test("a peer that takes a connection and does not call back is reached, and is n
   ]);
 });
 
-describe("where no line says the state", () => {
+describe("in a log without state messages", () => {
   test("two lines of one failure count once", async () => {
     const timeout = "java.lang.InterruptedException: Timeout while waiting for epoch to be acked by quorum";
     const ends = (at: number): Said[] => [
@@ -93,7 +93,7 @@ describe("where no line says the state", () => {
     ["registerWithLeader(Learner.java:276)", "cannot-follow"],
     ["syncWithLeader(Learner.java:410)", "cannot-follow"],
     ["readPacket(Learner.java:156)", "leader-silent"],
-  ])("the stack tells which limit was over: %s", async (called, kind) => {
+  ])("the stack trace shows which limit expired: %s", async (called, kind) => {
     const frames = [
       "java.net.SocketInputStream.read(SocketInputStream.java:141)",
       `org.apache.zookeeper.server.quorum.Learner.${called}`,
