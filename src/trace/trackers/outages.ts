@@ -188,7 +188,8 @@ export class OutageTracker {
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    if (this.#failed.has(choice)) return;
+    // An elected server may wait for followers long after the first of them has given up.
+    if (this.#failed.has(choice) && reason !== "quorum-never") return;
     this.#failed.add(choice);
     this.#failures.push(now);
   }
