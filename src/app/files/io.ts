@@ -87,6 +87,8 @@ export interface Platform {
    */
   find(file: string): "file" | "directory" | undefined;
   create(file: string): OutputFile;
+  /** Tunes the runtime before an ensemble of this size is simulated. */
+  readonly prepareHeapFor?: (servers: number) => Promise<void>;
 }
 
 /** Thrown when the reader of the output has exited, as with `| head`. The program then stops without an error. */

@@ -78,6 +78,7 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
     return exitCode.negative;
   }
   const { source, arguments: words } = named;
+  if (source.kind === "cluster") await io.prepareHeapFor?.(source.cluster.servers.length);
   const { format, brief, whyNot, whatIf, lang, output } = options;
   const tools = {
     style: () => resolveStyle(options, context),

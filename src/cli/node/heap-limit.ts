@@ -1,4 +1,4 @@
-/** Tunes V8's garbage collector while long logs are read. By default, V8 uses twice the memory and is no faster. */
+/** Tunes V8's garbage collector for long logs and large ensembles. By default, V8 uses twice the memory and is no faster. */
 
 /** Total input size, in bytes, above which the tuning starts. Smaller input needs little memory anyway. */
 const tuningThresholdBytes = 4 << 20;
@@ -38,4 +38,17 @@ function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8):
   if (!young || young.space_size < maxYoungBytes) return;
   isCapped = true;
   setFlagsFromString("--semi-space-growth-factor=1");
+}
+
+/** With more servers than this, an election allocates enough for V8's guesses about object lifetimes to matter. */
+const largeEnsemble = 200;
+
+/**
+ * Tunes V8 for the simulation of a large ensemble. V8 may otherwise allocate all short-lived notifications in the old
+ * generation, which doubles both time and memory.
+ */
+export async function prepareHeapFor(servers: number): Promise<void> {
+  if (servers <= largeEnsemble) return;
+  v8 ??= await import("node:v8");
+  v8.setFlagsFromString("--no-allocation-site-pretenuring");
 }

@@ -5,7 +5,7 @@ import type { Platform, Sink, Terminal } from "../../app/files/io.ts";
 import type { ByteSource } from "../../archives/byte-source.ts";
 import { gunzipBounded } from "../../archives/size-limit.ts";
 import { decodeBytes, decodeStream } from "../../text/encoding.ts";
-import { limitHeapGrowth } from "./heap-limit.ts";
+import { limitHeapGrowth, prepareHeapFor } from "./heap-limit.ts";
 import { markIdlePeriods } from "./idle-detection.ts";
 import { hasPipeWriter } from "./pipe-writer.ts";
 import { readFileBytes, readFileRange } from "./read-file.ts";
@@ -19,6 +19,7 @@ export function createNodeIo(): Platform {
     stdinIsPiped: !isClosedOrNull(0) && !isTerminal(0),
     stdinBegins,
     elapsedMs: () => performance.now(),
+    prepareHeapFor,
     recall,
     remember,
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
