@@ -1,5 +1,14 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -7,34 +16,40 @@ import { findingKinds } from "../src/diagnose/model/kinds.ts";
 import { argumentsOf, runIn } from "./cli/fake-io.ts";
 import { renderFindingsPage } from "./diagnose/support/findings-page.ts";
 
-// Every sample in the documents is what the program prints: a block of ```console has commands, each behind "$ ",
-// and below each its output. Other blocks whose first line is a comment with a file name are that file.
-// UPDATE_DOCS=1 (npm run golden) puts the outputs in.
+// Checks the documentation against the program. In a ```console block, a line that starts with "$ " is a command, and
+// the lines below it are its output. Any block that starts with a file name in a comment is saved as that file first.
+// UPDATE_DOCS=1 (npm run golden) rewrites the outputs.
 
 const root = join(import.meta.dirname, "..");
 const documents = [
   "README.md",
   "README.zh-CN.md",
+  "CONTRIBUTING.md",
+  "test/recordings/README.md",
   ...readdirSync(join(root, "docs")).flatMap((name) => (name.endsWith(".md") ? [`docs/${name}`] : [])),
 ];
+/** A new user copies commands from these pages, so all their commands are run, even those without a sample output. */
+const firstPages = ["README.md", "README.zh-CN.md", "docs/guide.md"];
 const block = /^```(\w+)\n([\s\S]*?)^```$/gm;
 
+/** The working directory of the current page. Like a fresh clone, it has the fixtures but no files from other pages. */
 let folder = "";
-
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "zk-elect-docs-"));
-  mkdirSync(join(folder, "bin"));
-  mkdirSync(join(folder, "node_modules"));
-  symlinkSync(join(root, "bin/zk-elect.cjs"), join(folder, "bin/zk-elect"));
-  symlinkSync(root, join(folder, "node_modules/zk-elect"));
-  symlinkSync(join(root, "fixtures"), join(folder, "fixtures"));
-});
-
-afterAll(() => rmSync(folder, { recursive: true }));
 
 describe.each(documents)("%s", (name) => {
   const file = join(root, name);
   const text = readFileSync(file, "utf8");
+  const prose = text.replace(block, "");
+
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), "zk-elect-docs-"));
+    mkdirSync(join(folder, "bin"));
+    mkdirSync(join(folder, "node_modules"));
+    symlinkSync(join(root, "bin/zk-elect.cjs"), join(folder, "bin/zk-elect"));
+    symlinkSync(root, join(folder, "node_modules/zk-elect"));
+    symlinkSync(join(root, "fixtures"), join(folder, "fixtures"));
+  });
+
+  afterAll(() => rmSync(folder, { recursive: true }));
 
   test("shows what the program prints", async () => {
     let actual = "";
@@ -50,10 +65,59 @@ describe.each(documents)("%s", (name) => {
     else expect(text).toBe(actual);
   });
 
-  test("links to files that exist", () => {
-    const targets = [...text.matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(([, target]) => String(target));
-    for (const target of targets) expect(() => readdirOrFile(join(dirname(file), target)), target).not.toThrow();
+  if (firstPages.includes(name)) {
+    test.each(commandsWithoutOutput(text))("`%s` works in a fresh clone", (command) => {
+      const output = shell(`{ ${command}; } 2>&1 >/dev/null </dev/null; echo "exit code $?"`, "");
+      // The pages run `diagnose` on a broken ensemble, for which it exits with 1.
+      expect(output).toMatch(command.startsWith("zk-elect diagnose") ? /exit code 1\n$/ : /exit code 0\n$/);
+    });
+  }
+
+  test("links to files and headings that exist", () => {
+    for (const [link, path, anchor] of prose.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)/g)) {
+      const target = path ? join(dirname(file), path) : file;
+      expect(existsSync(target), link).toBe(true);
+      if (anchor) expect(anchorsOf(readFileSync(target, "utf8")), link).toContain(anchor);
+    }
   });
+
+  // The findings page is generated from the rules.
+  if (!["docs/findings.md", "docs/diagnose.md", "docs/accuracy.md"].includes(name)) {
+    test("has no table cell of more than 25 words", () => {
+      const cells = prose.split("\n").flatMap((line) => (/^ *\|/.test(line) ? line.split(/(?<!\\)\|/) : []));
+      // A code span counts as one word.
+      const countWords = (cell: string) => cell.replace(/`[^`]*`/g, "code").match(/\S+/g)?.length ?? 0;
+      expect(cells.filter((cell) => countWords(cell) > 25)).toEqual([]);
+    });
+  }
+});
+
+test("docs/commands.md has each command, and each option of its --help exactly once", async () => {
+  const page = readFileSync(join(root, "docs/commands.md"), "utf8");
+  const help = async (...command: string[]) => (await runIn(root, [...command, "--help"])).out;
+  const optionsIn = (text: string) => Array.from(text.matchAll(/^ {2}(?:-\w, )?(--[\w-]+)/gm), ([, option]) => option);
+  const mainHelp = await help();
+  const commands = Array.from(mainHelp.matchAll(/^ {2}(\w+) \[options\]/gm), ([, command = ""]) => command);
+  expect(commands).toContain("simulate");
+
+  // A table follows a line such as "Options of `table` and `trace`:". The table without one has the common options.
+  const tables = Array.from(
+    page.matchAll(/^(?:Options of (.*):\n\n)?\| Option \|.*\n((?:\|.*\n)+)/gm),
+    ([, owners, rows = ""]) => ({
+      owners,
+      options: Array.from(rows.matchAll(/^\| (?:`-\w`, )?`(--[\w-]+)/gm), ([, option]) => option),
+    }),
+  );
+  const common = tables.flatMap(({ owners, options }) => (owners ? [] : options));
+  const commonInHelp = new Set(optionsIn(mainHelp));
+  for (const command of commands) {
+    expect(page).toMatch(new RegExp(`^## .*\\b${command}\\b`, "m"));
+    const inHelp = optionsIn(await help(command));
+    const documented = tables.flatMap(({ owners, options }) => (owners?.includes(`\`${command}\``) ? options : []));
+    expect(documented.sort(), command).toEqual(inHelp.filter((option) => !common.includes(option)).sort());
+    for (const option of inHelp) if (common.includes(option)) commonInHelp.add(option);
+  }
+  expect(common.sort()).toEqual([...commonInHelp].sort());
 });
 
 test("docs/findings.md is generated from the rules, and has one row for each kind", () => {
@@ -71,7 +135,7 @@ async function sample(body: string): Promise<string> {
   return `${shown}\`\`\``;
 }
 
-/** Runs this program's own commands here, and starts a shell only for what follows them or needs one. */
+/** Runs a command line. For speed, leading zk-elect commands run in this process, and a shell runs the rest. */
 async function run(line: string): Promise<string> {
   const command = line.slice("$ ".length);
   const showsMoreThanOutput = /2>|\$/.test(command);
@@ -90,6 +154,7 @@ function shell(command: string, input: string): string {
     ...process.env,
     PATH: `${join(folder, "bin")}:${process.env["PATH"]}`,
     LC_ALL: "C.UTF-8",
+    XDG_STATE_HOME: folder,
     FORCE_COLOR: undefined,
   };
   return execFileSync("bash", ["-c", command], {
@@ -101,11 +166,21 @@ function shell(command: string, input: string): string {
   });
 }
 
-function readdirOrFile(path: string): unknown {
-  try {
-    return readFileSync(path);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "EISDIR") return readdirSync(path);
-    throw error;
-  }
+/** Returns the zk-elect commands in a page's `sh` blocks and code spans. test/build and test/package cover the npm commands. */
+function commandsWithoutOutput(text: string): string[] {
+  const lines = [...text.matchAll(block)].flatMap(([, language, body = ""]) =>
+    language === "sh" ? body.trim().split("\n") : [],
+  );
+  const spans = Array.from(text.replace(block, "").matchAll(/`(zk-elect [^`]+)`/g), ([, command = ""]) => command);
+  return [...lines, ...spans].filter((line) => !line.startsWith("npm ")).map((line) => line.replace(/ +#.*/, ""));
+}
+
+/** Returns the anchors that GitHub gives to the headings of a page. */
+function anchorsOf(text: string): string[] {
+  return Array.from(text.replace(block, "").matchAll(/^#+ (.*)/gm), ([, heading = ""]) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, "")
+      .replaceAll(" ", "-"),
+  );
 }

@@ -2,13 +2,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 
-// The README's table cites lines of the recordings as evidence. These tests check that those lines exist.
+// The README quotes lines of the recordings, so that people can check findings. These tests check the quotations.
 
 const recordings = join(import.meta.dirname, "../../fixtures/logs");
 const readme = readFileSync(join(import.meta.dirname, "README.md"), "utf8");
 const scenarios = readFileSync(join(import.meta.dirname, "scenarios.sh"), "utf8");
 
-const named = [...readme.matchAll(/^\| ([\w-]+) \| .* \| (`.*`) \|$/gm)].map(([, folder = "", lines = ""]) => ({
+const named = [...readme.matchAll(/^### ([\w-]+)\n((?:(?!#).*\n)+)/gm)].map(([, folder = "", lines = ""]) => ({
   folder,
   lines: [...lines.matchAll(/`([\w.-]+):(\d+)` `([^`]+)`/g)].map(([, file = "", number = "", text = ""]) => ({
     file,
@@ -28,7 +28,7 @@ describe.each(named)("$folder", ({ folder, lines }) => {
   });
 });
 
-test("every scenario is in the README's table and has a recording", () => {
+test("every scenario is in the README, and was recorded", () => {
   const [, list = ""] = /^scenarios=\(([^)]*)\)/m.exec(scenarios) ?? [];
   const known = list.trim().split(/\s+/);
   expect(named.map(({ folder }) => folder)).toEqual(known);
