@@ -209,12 +209,12 @@ export class Collector {
    * Runs the rules on everything that was added.
    *
    * @param elections the elections in the same logs; without them, repeated elections are not reported
-   * @param isTold returns whether to report a finding; `lasts` tells whether the problem lasts until the end. The
+   * @param isWanted returns whether to report a finding; `lasts` tells whether the problem lasts until the end. The
    * symptoms of an omitted finding are omitted too.
    */
   diagnose(
     elections: readonly ElectionSummary[],
-    isTold: (finding: Finding, lasts: () => boolean) => boolean = () => true,
+    isWanted: (finding: Finding, lasts: () => boolean) => boolean = () => true,
   ): Diagnosis {
     for (const lives of this.#lives.values()) lives.finish();
     const copies = findDuplicateLogs([...this.#logs.values()]);
@@ -265,7 +265,7 @@ export class Collector {
     const linked = ensembles ? runRulesOnMixedLogs(facts) : runRules(facts);
     const select = (sorted: Finding[]) =>
       sorted
-        .filter((one) => isTold(one, () => lasts(one, facts)))
+        .filter((one) => isWanted(one, () => lasts(one, facts)))
         .map(this.#renamed, this)
         .map((one) => ({ ...one, sids: one.sids.filter((sid) => !misnamed.has(sid)) }));
     const service = determineLeadership(facts);

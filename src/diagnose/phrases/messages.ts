@@ -5,7 +5,7 @@ import type { FindingOf, Kind } from "../model/finding-helpers.ts";
 /** The three sentences that describe a finding of each of these kinds. */
 export type Messages<Kinds extends Kind = Kind> = {
   readonly [K in Kinds]: {
-    /** What is wrong, and where. */
+    /** The heading: the problem, and the servers that have it. */
     readonly what: (finding: FindingOf<K>) => string;
     /** The effect on the ensemble or its clients. */
     readonly effect: (finding: FindingOf<K>) => string;

@@ -7,7 +7,7 @@ import { renderGithubAnnotations } from "./github-annotations.ts";
 import { diagnoseMessagesOf } from "./messages.ts";
 import { buildDiagnosisBlocks } from "./render.ts";
 
-type ToldToPrograms<T> = Omit<T, "findings" | "explained"> & {
+type JsonForm<T> = Omit<T, "findings" | "explained"> & {
   /** Whether the input shows that the ensemble is healthy. There may still be notes. */
   readonly healthy: boolean;
   /** Ordered with the cause first, then by severity, then by time. Findings that are only symptoms come last. */
@@ -18,13 +18,13 @@ type ToldToPrograms<T> = Omit<T, "findings" | "explained"> & {
 };
 
 /** The output of `diagnose --json`. */
-export interface DiagnosisDocument extends ToldToPrograms<Omit<Diagnosis, "ensembles">> {
+export interface DiagnosisDocument extends JsonForm<Omit<Diagnosis, "ensembles">> {
   readonly type: "diagnosis";
   readonly version: 1;
   /**
    * One diagnosis per ensemble, if the logs are from several ensembles. The other fields then combine these diagnoses.
    */
-  readonly ensembles?: readonly ToldToPrograms<EnsembleDiagnosis>[];
+  readonly ensembles?: readonly JsonForm<EnsembleDiagnosis>[];
 }
 
 export type DiagnosisFormat = "text" | "markdown" | "json" | "github";
@@ -47,8 +47,8 @@ export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, s
 }
 
 /** Converts a diagnosis to its JSON form, in which symptoms are listed in `findings` and marked as `explained`. */
-function documentOf<T extends Omit<Diagnosis, "ensembles">>(diagnosis: T): ToldToPrograms<T> {
-  const { explained, findings, ...told } = diagnosis;
+function documentOf<T extends Omit<Diagnosis, "ensembles">>(diagnosis: T): JsonForm<T> {
+  const { explained, findings, ...rest } = diagnosis;
   const all = [...findings, ...explained.map((one) => ({ ...one, explained: true as const }))];
-  return { healthy: diagnosis.verdict.kind === "healthy", ...told, findings: all };
+  return { healthy: diagnosis.verdict.kind === "healthy", ...rest, findings: all };
 }

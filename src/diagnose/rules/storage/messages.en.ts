@@ -114,7 +114,8 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         if (problem === "mixed-up") return sortDataFiles(sids);
         if (leader !== undefined) return `S${leader} is the leader. ${resyncFromLeader(sids)}`;
         if (alone) return standaloneDatabaseFix(sids, problem);
-        if (problem === "no-snapshot") return `${trustEmptySnapshotFix(sids)} ${resyncFromLeader(sids)}`;
+        if (problem === "no-snapshot")
+          return `${trustEmptySnapshotFix(sids)} Continue only if ${name} was not upgraded. ${resyncFromLeader(sids)}`;
         return problem === "cut-short"
           ? `If a log.* file of ${name} has 0 bytes, use procedure A. Otherwise use B.\nA: ${removeEmptyLogs(sids)}\nB: ${resyncFromLeader(sids)}`
           : resyncFromLeader(sids);
