@@ -71,7 +71,7 @@ since 09:53:45.
     const input = readFileSync(join(folder, "no-quorum/zookeeper-1.log"), "utf8");
     const { code, out } = await run(["diagnose", "-", "--lang", "zh-TW"], { stdin: input });
     expect(code).toBe(1);
-    expect(out).toContain("S1、S2 找 Leader 已有 19 秒");
+    expect(out).toContain("S1、S2 尋找 Leader 已有 19 秒");
     expect(out).toContain("-:89  Cannot open channel to 3");
   });
 
@@ -100,7 +100,7 @@ since 09:53:45.
 
   test("prints a diagnosis as Markdown", async () => {
     const { out } = await runIn(folder, ["diagnose", "no-quorum", "-f", "markdown"]);
-    expect(out).toMatch(/^### No quorum: S1 and S2 have looked .*\n\n- no-quorum\/zookeeper-1\.log:89 /);
+    expect(out).toMatch(/^### No quorum: S1 and S2 have been looking .*\n\n- no-quorum\/zookeeper-1\.log:89 /);
   });
 
   test("reads rolled files in chronological order, regardless of their names", async () => {

@@ -161,7 +161,7 @@ test("duplicate ids in the server lines explain the duplicate myid files", async
 test("a server with a different id in one file is one finding", async () => {
   const moved = hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 4], 4]);
   expect(await kindsOf(moved)).toEqual(["members-differ"]);
-  expect(await diagnosisOf(moved)).toMatch(/^hostc is server\.4 in c\/zoo\.cfg, and server\.3 elsewhere\./);
+  expect(await diagnosisOf(moved)).toMatch(/^hostc is server\.4 in c\/zoo\.cfg, but server\.3 in the other files\./);
   // All are counted from 0 there.
   expect(await kindsOf(hosts([[1, 2, 3], 1], [[1, 2, 3], 2], [[0, 1, 2], 2]))).toEqual(["members-differ"]);
   // Of its own id it has no line.
@@ -183,8 +183,8 @@ test("different ports in one configuration explain two leaders", async () => {
   };
   expect(await kindsOf(files)).toEqual(["two-leaders"]);
   const told = await diagnosisOf(files);
-  expect(told).toContain("since h3/zoo.cfg has other ports in the server lines than the rest");
-  expect(told).toContain("Stop S3 now, before more is written.");
+  expect(told).toContain("because h3/zoo.cfg has different ports in the server lines");
+  expect(told).toContain("Stop S3 now, before clients write more.");
   // With one list against another nobody knows which is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
   const logs = { "h2/zk.log": files["h2/zk.log"], "h3/zk.log": files["h3/zk.log"] };
@@ -233,7 +233,7 @@ test("a refusal at the address that the server listens on points to a proxy in f
   const files = { "zk1.log": log(1, 2, 3), "zk2.log": log(2, 1, 3), "zk3.log": log(3, 1, 2) };
   const told = await diagnosisOf(files);
   expect(told).toContain("My election bind port: zoo2/10.0.3.2:3888");
-  expect(told).toContain("In Docker Swarm the address is that of the service");
+  expect(told).toContain("In Docker Swarm, that is the virtual address of the service");
   const open = Object.entries(files).map(([file, text]) => [file, text.replace(/zoo\d\/10\S*$/m, "0.0.0.0:3888")]);
   expect(await diagnosisOf(Object.fromEntries(open))).not.toContain("Swarm");
 });
@@ -339,7 +339,7 @@ test("a connection that the leader closes after initLimit is not blamed on a pro
   ]);
   const named = logOf(3, [0, "LEADING"], ...leader).replaceAll("[main:", "[LearnerHandler-/10.0.0.1:39638:");
   const told = await diagnosisOf({ "zk1.log": logOf(1, ...follower), "zk3.log": named });
-  expect(told).toMatch(/^Leader S3 gave up S1, not synchronised within initLimit ticks.* Error, /);
+  expect(told).toMatch(/^Leader S3 dropped S1: synchronization did not finish within initLimit ticks.* Error, /);
   expect(told).not.toContain("proxy");
 });
 
@@ -436,5 +436,5 @@ test("the configurations of two ensembles on the same hosts are distinguished by
   ]);
   const told = await diagnosisOf(files);
   expect(told).toContain("2 ensembles");
-  expect(told).not.toContain("other ports");
+  expect(told).not.toContain("different ports");
 });

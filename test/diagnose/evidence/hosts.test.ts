@@ -292,7 +292,7 @@ describe("other host output", () => {
 test("output that was saved per host takes the host from the file name", async () => {
   const files = { "jps-zk1.txt": "2311 QuorumPeerMain\n2398 Jps\n", "jps-zk2.txt": "2290 Jps\n" };
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
-  expect(out).toContain("No ZooKeeper server runs on S2");
+  expect(out).toContain("No ZooKeeper server is running on S2");
 });
 
 test("the firewall commands open the port that the log names", async () => {

@@ -46,7 +46,7 @@ test("notification timeouts show that a server is LOOKING, even if the log start
   const { code, kinds } = await diagnosis(...waits);
   expect({ code, kinds }).toEqual({ code: 1, kinds: ["no-quorum"] });
   const { out } = await run(["diagnose", "zk.log"], { files: { "zk.log": logOf(1, ...waits) } });
-  expect(out).toContain("S1 has looked for a leader for 46 s");
+  expect(out).toContain("S1 has been looking for a leader for 46 s");
   expect(out.replace(/\s+/g, " ")).toContain("whether others have a leader only their logs tell");
 });
 

@@ -56,6 +56,6 @@ test("a server that does not start is listed before one that was killed and runs
   const { heads } = await told({ a: `${pods}$ kubectl logs zk-1\n${broken}${killed}` });
   expect(heads).toEqual([
     broke("zk-1"),
-    "Server zk-0 was killed for using too much memory, and started again 3 times.\n  a",
+    "Server zk-0 was killed for using too much memory, and restarted 3 times.\n  a",
   ]);
 });

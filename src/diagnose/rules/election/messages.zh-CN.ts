@@ -5,6 +5,7 @@ import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { MissingCause } from "../../model/findings/replication.ts";
 import type { Messages } from "../../phrases/messages.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 import {
   duration,
   leaderName,
@@ -25,10 +26,10 @@ const missingCauses: Record<MissingCause, string> = {
   unresolved: "主机名无法解析",
   tls: "TLS 失败",
   exited: "进程已经退出",
-  silent: "没有消息",
+  silent: "没有收到选票",
   local: "在 127.0.0.1 无法连接",
   mute: "能连上，但不连回来",
-  unheard: "在运行，也收得到消息，但它的消息传不过来",
+  unheard: "正在运行，也收得到选票，但回复传不过来",
 };
 
 function missingText(all: readonly { readonly sid: number; readonly why: MissingCause }[]): string {
@@ -56,17 +57,17 @@ const addVotersFix = ({ sids, isStatic }: { readonly sids: readonly number[]; re
 export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" | "two-leaders"> = {
   "left-out": {
     what: ({ sids, leader, ms, why }) => {
-      const looks = `${of(sids)}找 Leader 已有 ${duration(ms)}`;
+      const looks = `${of(sids)}寻找 Leader 已有 ${duration(ms)}`;
       const led = leader === null ? "而别的服务器已有 Leader" : `而 S${leader} 正是 Leader`;
       switch (why?.is) {
         case "few":
-          return `${looks}：S${leader} 已当选，但看到${why.followers.length === 0 ? "没有服务器" : `只有 ${servers(why.followers)} `}跟随它，没有过半。`;
+          return `${looks}：S${leader} 已当选，但${why.followers.length === 0 ? "没有服务器" : `只有 ${servers(why.followers)} `}跟随它，没有过半。`;
         case "leads":
           return `${of(sids)}自认为是 Leader 已有 ${duration(ms)}，却没有服务器跟随它：${leader === null ? "过半的服务器另有 Leader" : `过半的服务器跟随 S${leader}`}。`;
         case "old-list":
-          return `${looks}，${led}：它连接的是已经移除的 ${servers(why.removed)}。`;
+          return `${looks}，${led}。${of(sids)}仍在连接已经移除的 ${servers(why.removed)}。`;
         case "rounds":
-          return `${looks}，${led}；它们应答的选举轮次不同（${list(why.rounds.map(({ sid, round }) => `S${sid} 是 ${round}`))}），它无法把这些选票算在一起。`;
+          return `${looks}，${led}。其他服务器回复的选举轮次不同（${list(why.rounds.map(({ sid, round }) => `S${sid} 是 ${round}`))}），这些选票无法合计为过半。`;
         default:
           return `${looks}，${led}。`;
       }
@@ -80,15 +81,15 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
     cure: ({ sids, leader, why }) => {
       switch (why?.is) {
         case "old-list":
-          return `S${sids[0]} 的成员列表是旧的。先备份其动态配置文件，再把正在服务的服务器的 server 行（最新的动态配置文件）复制到 S${sids[0]} 的动态配置文件中，然后重启 S${sids[0]}。`;
+          return `S${sids[0]} 的成员列表已经过时。${numberSteps([`备份 S${sids[0]} 的动态配置文件。`, `从正常服务器最新的动态配置文件中，把 server 行复制到 S${sids[0]} 的动态配置文件。`, `重启 S${sids[0]}。`])}`;
         case "few":
-          return `${why.unheard.length === 0 ? "" : `启动 ${servers(why.unheard)}，或查明为什么收不到它的消息。`}其余的在下一次选举后会自行恢复；initLimit 太长会推迟它，通常设为 10 即可。`;
+          return `${why.unheard.length === 0 ? "" : `启动 ${servers(why.unheard)}，或查明为什么收不到 ${servers(why.unheard)} 的选票。`}其余问题在下一次选举后会自行恢复；initLimit 太大会推迟选举，通常设为 10 即可。`;
         case "leads":
-          return `等待 initLimit 个 tick：它会退位，转而跟随${leader === null ? "另一台" : ` S${leader}`}。如果没有，重新启动 S${sids[0]}。`;
+          return `等待 initLimit 个 tick，之后 S${sids[0]} 会退位，转而跟随${leader === null ? "另一台" : ` S${leader}`}。如果没有，重新启动 S${sids[0]}。`;
         case "rounds":
           return `在空闲时重新启动 ${leaderName(leader)}，其余服务器都要在运行：重新选举之后，各台的轮次就一致了。不要动数据。3.4.4 及以后的版本没有这个问题（ZOOKEEPER-1514）。`;
         case "waits":
-          return `等待，或重启 S${sids[0]}：它上次询问时还没有 Leader，${duration(why.asksInMs)}后才会再问。`;
+          return `等待，或重启 S${sids[0]}。S${sids[0]} 上次发出选票时还没有 Leader，${duration(why.asksInMs)}后才会再次发送。`;
         default:
           return `检查 S${sids[0]} 与${leader === null ? "其他服务器" : ` S${leader} `}能否互相连到选举端口和 quorum 端口，服务器列表是否一致。`;
       }
@@ -96,9 +97,9 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
   },
   "no-quorum": {
     what: ({ looking, missing: away, support, ms, voteless }) => {
-      const who = `${servers(looking)} 找 Leader 已有 ${duration(ms)}`;
+      const who = `${servers(looking)} 寻找 Leader 已有 ${duration(ms)}`;
       const short = away.length === 0 ? "" : `；缺少 ${missingText(away)}`;
-      if (support.of === 1 && short === "") return `${who}，收不到任何其他服务器的消息。`;
+      if (support.of === 1 && short === "") return `${who}，没有收到其他服务器的选票。`;
       if (support.guessed) return `${who}，没有选出来${short}。`;
       if (support.have >= support.need) {
         const mute = away.flatMap(({ sid, why }) => (why === "timeout" ? [sid] : []));
@@ -107,13 +108,13 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       const others = voteless?.sids.filter((sid) => !looking.includes(sid)) ?? [];
       const more = others.length === 0 ? "" : `${servers(others)} 也在运行，但不在成员名单中，没有投票权。`;
       if (voteless && support.have === 0) return `没有过半：${who}，但不在成员名单中，没有投票权${short}。`;
-      // Who votes counts for one at least.
+      // A voting server would count itself, so these are observers.
       if (support.have === 0 && support.unit === "votes")
         return `没有过半：${who}，但只是观察者；${support.of} 台有投票权的服务器中，需要 ${support.need} 台${short}。`;
       return `没有过半：${who}，只有 ${amount(support)}，需要 ${support.need} ${support.unit === "votes" ? "票" : "组"}${short}。${more}`;
     },
     effect: ({ looking, perhaps, support }) => {
-      if (support.guessed) return `${servers(looking)} 不提供服务；其他服务器有没有 Leader，只有它们的日志知道。`;
+      if (support.guessed) return `${servers(looking)} 不提供服务。要判断集群有没有 Leader，需要其他服务器的日志。`;
       return perhaps.length === 0
         ? "没有 Leader，整个集群不提供服务。"
         : `${servers(looking)} 不提供服务；除非 ${servers(perhaps)} 自己选出了 Leader，否则整个集群都没有服务。`;
@@ -121,28 +122,28 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
     cure: ({ looking, missing: away, support, voteless, unwalled, pinged, open }) => {
       const short = support.need - support.have;
       if (support.of === 1 && away.length === 0)
-        return "检查其他服务器是否在运行，以及所有服务器之间的选举端口（默认 3888）双向是否都能连通。请再给出它的 zoo.cfg 和其他服务器的日志。";
+        return "检查其他服务器是否在运行，以及所有服务器之间的选举端口（默认 3888）双向是否都能连通。提供 zoo.cfg 和其他服务器的日志，可以得到更准确的诊断。";
       const sids = away.map(({ sid }) => sid);
       if (support.guessed === "weights" && sids.length > 0)
-        return `启动 ${servers(sids)}。集群使用了分组或权重：其中哪几台就够，只有 zoo.cfg 知道，请把它也一起给出。`;
+        return `启动 ${servers(sids)}。集群使用了分组或权重，请同时提供 zoo.cfg，以便判断哪几台就够。`;
       if (short <= 0)
         return away.some(({ why }) => why === "timeout")
           ? `启动 ${servers(away.map(({ sid }) => sid))}，或使用 3.5.8、3.6.1 及以后的版本：在那之前，等待一台没有应答的服务器时，发给其他服务器的选票也会被耽搁。升级之前，可以设置系统属性 zookeeper.cnxTimeout=500。`
-          : `逐台重新启动 ${servers(looking)}，让它们重新连接和投票。如果仍然如此，比较它们的 server 行和版本；zoo.cfg 中有 group 或 weight 时，请把它也一起给出。`;
+          : `逐台重新启动 ${servers(looking)}，让它们重新连接和投票。如果仍然如此，比较它们的 server 行和版本；zoo.cfg 中有 group 或 weight 时，请同时提供该文件。`;
       const isShut = away.every(({ why }) => why === "timeout" || why === "no-route");
       if (pinged && isShut && !(unwalled && pinged === "all")) return pingHint(sids, pinged, open);
       if (away.every(({ why }) => why === "no-route")) return noRouteHint(sids, unwalled, open);
       const mute = away.flatMap(({ sid, why }) => (why === "mute" ? [sid] : []));
       if (mute.length > 0) {
         const others = sids.filter((sid) => !mute.includes(sid));
-        return `${others.length === 0 ? "" : `启动 ${servers(others)}。`}${servers(mute)} 接受了连接，应当连回来：让所有服务器的 server 行一致，再${mute.length === 1 ? "" : "逐台"}重新启动 ${servers(mute)}，它们可能还在使用旧的列表。如果已经一致，检查从那里能否连到 ${servers(looking)} 的选举端口。`;
+        return `${servers(mute)} 可能还在使用旧的服务器列表。${numberSteps([others.length === 0 ? "" : `启动 ${servers(others)}。`, "让所有服务器的 server 行一致。", `${mute.length === 1 ? "" : "逐台"}重启 ${servers(mute)}。`, `如果 server 行本来就一致，检查 ${servers(mute)} 能否连到 ${servers(looking)} 的选举端口。`])}`;
       }
       const unheard = away.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
       if (unheard.length > 0) {
         const others = sids.filter((sid) => !unheard.includes(sid));
-        return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `同时启动 ${servers(others)}。`}`;
+        return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\n同时启动 ${servers(others)}。`}`;
       }
-      // Where nobody runs a connection is refused, or ends.
+      // A host on which no server runs would refuse the connection.
       if (away.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)
@@ -152,7 +153,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
           ? `在 ${servers(sids)} 中再启动 ${short} 台。`
           : `启动 ${servers(sids)}。`;
       return away.every(({ why }) => why === "local")
-        ? `${start}${of(looking)}是在本机上连接它们的：如果它们在别的机器上，启动转发这些端口的程序（sidecar、stunnel），或在 server 行中写上实际的地址。`
+        ? `${start}${of(looking)}在本机上连接 ${servers(sids)}。如果 ${servers(sids)} 应当在别的主机上运行，启动转发这些端口的程序（sidecar、stunnel），或在 server 行中写上实际的地址。`
         : `${start}${voteless ? addVotersFix(voteless) : ""}`;
     },
   },

@@ -7,153 +7,160 @@ import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../phrase
 import type { Messages } from "../../phrases/messages.ts";
 
 interface MishapMessage {
-  /** @param who "S1", "A server" */
+  /** @param who the subject of the sentence: "S1" or "A server" */
   readonly what: (who: string, about: string) => string;
   readonly effect: string;
   readonly cure: string | ((sids: readonly number[]) => string);
 }
 
+const inSentence = (who: string) => who.replace(/^A /, "a ");
+
 const repairFix = (sids: readonly number[]) =>
-  `Files are cut short when a disk is full. Nothing is needed if ${nameServers(sids)} serves. Continue only if ${nameServers(sids)} does not start. ${resyncFromLeader(sids)}`;
+  `A full disk can truncate files. No action is needed if ${nameServers(sids)} serves. Continue only if ${nameServers(sids)} does not start. ${resyncFromLeader(sids)}`;
 
 const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
-    what: (who) => `${who} cannot write its list of members (the file zoo.cfg.dynamic.VERSION)`,
-    effect: "It goes on with the new members, and has the old ones again after its next start.",
-    cure: "Let its user write to the folder of zoo.cfg. Where that comes from a ConfigMap or is read-only, copy zoo.cfg to a volume at the start, and start the server with that file.",
+    what: (who) => `${who} cannot write its member list (the file zoo.cfg.dynamic.VERSION)`,
+    effect: "The server uses the new member list now, but returns to the old one after a restart.",
+    cure: "Give the ZooKeeper user write access to the folder of zoo.cfg. If that folder is a ConfigMap or read-only, copy zoo.cfg to a volume at startup, and start the server with the copy.",
   },
   "members-stale": {
-    what: (who) => `${who} is given an older list of members than it has`,
-    effect: "A server that came back with old files counts quorums of an ensemble that is no more.",
+    what: (who) => `${who} received a member list that is older than its own`,
+    effect: "A server that restarted with old files counts the quorum by an outdated list.",
     cure: (sids) =>
-      `Compare the zoo.cfg.dynamic files of all servers: find the newest one, with the greatest number at the end of its name. Keep a copy of the old file of ${nameServers(sids)}, put the newest file in its place, and ${restart(sids)}.`,
+      `Compare the zoo.cfg.dynamic files of all servers. The newest has the highest number at the end of its name. Keep a copy of the old file of ${nameServers(sids)}, put the newest file in its place, and ${restart(sids)}.`,
   },
   "epoch-unwritten": {
     what: (who, about) => `${who} cannot write its epoch${about === "" ? "" : ` (${about})`}`,
-    effect: "It cannot follow a new leader.",
+    effect: "The server cannot follow a new leader.",
     cure: (sids) =>
-      `Let the user that runs ${nameServers(sids)} write to dataDir, and see whether that disk is full or read-only; then ${restart(sids)}.`,
+      `Give the user that runs ${nameServers(sids)} write access to dataDir, and check whether that disk is full or read-only. Then ${restart(sids)}.`,
   },
   "log-damaged": {
-    what: (who) => `A transaction log of ${who} ends too soon`,
-    effect: "What stands behind that place is lost to it; it takes it from the leader.",
+    what: (who) => `A transaction log of ${inSentence(who)} is truncated`,
+    effect: "The end of this file is lost. The server copies the missing data from the leader.",
     cure: repairFix,
   },
   "snapshot-damaged": {
     what: (who, about) => `${who} cannot read a snapshot${about === "" ? "" : ` (${about})`}`,
-    effect: "It starts from an older one.",
+    effect: "The server starts from an older snapshot.",
     cure: repairFix,
   },
   "init-short": {
     what: (who) =>
-      `${who} was elected, and its followers were not synchronised within initLimit ticks, though enough came`,
-    effect: "It gives up, and the next election begins.",
-    cure: "Raise initLimit on all servers, and see whether a large snapshot, the disk or the network is slow.",
+      `${who} was elected and enough followers connected, but they did not synchronize within initLimit ticks`,
+    effect: "The leader steps down, and a new election begins.",
+    cure: "Raise initLimit on all servers, and check for a large snapshot, a slow disk or a slow network.",
   },
   "syncs-limited": {
-    what: (who) => `${who} turns away servers that come to be synchronised: too many do at once`,
-    effect: "They try again until it is their turn.",
-    cure: "Start them one after another, or allow more (leader.maxConcurrentSnapshots in 3.5, leader.maxConcurrentSnapSyncs and leader.maxConcurrentDiffSyncs from 3.6).",
+    what: (who) => `${who} rejects followers, because too many are synchronizing at once`,
+    effect: "The rejected followers retry until they are accepted.",
+    cure: "Start the followers one at a time, or raise the limit (leader.maxConcurrentSnapshots in 3.5, leader.maxConcurrentSnapSyncs and leader.maxConcurrentDiffSyncs from 3.6).",
   },
   unpurged: {
     what: (who) => `${who} cannot remove old snapshots and logs`,
-    effect: "They fill its disk.",
-    cure: "See that dataDir and dataLogDir, version-2 in them, belong to the user that runs ZooKeeper (chown).",
+    effect: "The old files will fill the disk.",
+    cure: "Check that dataDir, dataLogDir and their version-2 folders belong to the user that runs ZooKeeper (chown).",
   },
   "user-unknown": {
     what: (who, about) =>
-      `${who} does not know the user ${about === "" ? "that somebody authenticates as" : `"${about}"`}`,
-    effect: "Who authenticates so is turned away.",
-    cure: 'Write user_NAME="PASSWORD" into its JAAS file, for clients in the Server part, for other servers in QuorumServer; or correct the name on the other side.',
+      `${who} does not know the user ${about === "" ? "in an authentication request" : `"${about}"`}`,
+    effect: "Connections that authenticate as this user are rejected.",
+    cure: 'Add user_NAME="PASSWORD" to the JAAS file of the server: in the Server section for clients, or in QuorumServer for other servers. Or correct the user name on the connecting side.',
   },
   "no-login": {
-    what: (who) => `${who} has no SASL login of its own, and clients want to authenticate by SASL`,
-    effect: "They are connected, and cannot authenticate.",
-    cure: "Give it a JAAS file with a part Server (-Djava.security.auth.login.config=FILE; for Kerberos its keytab and the principal zookeeper/HOST), and authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider in zoo.cfg. If clients need not authenticate, take the part Client away from theirs.",
+    what: (who) => `${who} has no SASL login configured, but clients try to authenticate with SASL`,
+    effect: "The clients can connect, but cannot authenticate.",
+    cure: "Give the server a JAAS file with a Server section (-Djava.security.auth.login.config=FILE). For Kerberos, include the keytab and the principal zookeeper/HOST. Set authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider in zoo.cfg. If clients do not need to authenticate, remove the Client section from their JAAS files.",
   },
   "settings-lost": {
-    what: (_, about) => `The shell cannot read ${about === "" ? "a file with settings" : about}`,
-    effect: "The server starts all the same, without the settings that stand there, such as its heap.",
+    what: (_, about) => `The shell cannot read ${about === "" ? "a settings file" : about}`,
+    effect: "The server starts without the settings in that file, such as the heap size.",
     cure: (sids) =>
-      `Mend the line that is named, or one above it: a value with blanks stands between two quotation marks, and no blank beside =. Then ${restart(sids)}.`,
+      `Correct the reported line, or one above it. Quote values that contain spaces, and put no spaces around =. Then ${restart(sids)}.`,
   },
   "keys-unread": {
     what: (who) => `${who} cannot read a key store or trust store`,
     effect:
-      "TLS goes on with what it read before. Where that is nothing, or after its next start, connections with TLS fail.",
-    cure: "Check path, password and type of the store that was changed last (ssl.quorum.keyStore and ssl.quorum.trustStore, ssl.keyStore and ssl.trustStore for clients), and that its user may read it. Write a new one beside it and rename it (mv), so that none is read half written.",
+      "The server keeps using the keys that it loaded before. TLS connections fail if there are none, or after the next restart.",
+    cure: "Check the path, password, type and permissions of the store that was changed last. Servers use ssl.quorum.keyStore and ssl.quorum.trustStore, and clients use ssl.keyStore and ssl.trustStore. To replace a store safely, write a new file and rename it (mv).",
   },
   "keys-unwatched": {
-    what: (who) => `${who} does not notice when its key store or trust store is changed`,
-    effect: "It goes on with its old certificate, also when that has expired.",
-    cure: (sids) => `Let the folder of the stores stay where it is, and its user read it; then ${restart(sids)}.`,
+    what: (who) => `${who} cannot watch its key store or trust store for changes`,
+    effect: "The server keeps using its old certificate, even after that expires.",
+    cure: (sids) =>
+      `Check that the folder of the stores exists, and that the ZooKeeper user can read it. Then ${restart(sids)}.`,
   },
   "auth-unloaded": {
-    what: (who, about) => `${who} cannot load ${about || "a class"}, by which clients are to authenticate`,
-    effect: "It starts without it, and turns away who authenticates so.",
-    cure: `Put its jar, and those that it needs, into the folder lib of every server, or correct the name of the class (authProvider.N in zoo.cfg). Then restart the servers ${oneAtATime}.`,
+    what: (who, about) =>
+      `${who} cannot load ${about ? `the authentication provider ${about}` : "an authentication provider"}`,
+    effect: "The server starts without the provider, and rejects clients that use its scheme.",
+    cure: `Put the provider's jar and its dependencies in the lib folder of every server, or correct the class name (authProvider.N in zoo.cfg). Then restart the servers ${oneAtATime}.`,
   },
   "auth-refused": {
-    what: (who, about) => `${who} turns away clients that authenticate${about === "" ? "" : ` by "${about}"`}`,
-    effect: "They lose their connection, and get AuthFailed.",
-    cure: "See what they give as user and password. Where the servers know no such scheme, name its class on all of them (authProvider.N in zoo.cfg), or let the clients use another one.",
+    what: (who, about) =>
+      `${who} rejects clients that try to authenticate${about === "" ? "" : ` with the scheme "${about}"`}`,
+    effect: "The clients get AuthFailed, and are disconnected.",
+    cure: "Check the clients' user names and passwords. If the servers do not support the scheme, add its provider on all servers (authProvider.N in zoo.cfg), or use a different scheme.",
   },
   "ensemble-strange": {
-    what: (who, about) => `${who} has clients that want another ensemble${about === "" ? "" : `, "${about}"`}`,
-    effect: "They are turned away.",
-    cure: "Correct the servers in the connect string of these clients; or, if they are right, zookeeper.ensembleAuthName on the servers.",
+    what: (who, about) => `${who} has clients that expect a different ensemble${about === "" ? "" : `, "${about}"`}`,
+    effect: "These clients are rejected.",
+    cure: "Correct the connect string of these clients. If the connect string is right, correct zookeeper.ensembleAuthName on the servers.",
   },
   "log-uncut": {
     what: (who, about) =>
       `${who} cannot remove ${about || "a transaction log"}, which has transactions that the leader discarded`,
-    effect: "After its next start it has them again, and other data than the rest.",
+    effect:
+      "After a restart, the server loads those transactions again, and its data differs from that of the other servers.",
     cure: (sids) => resyncFromLeader(sids, { change: "Give dataLogDir to the user that runs ZooKeeper (chown)." }),
   },
   "log-short": {
-    what: (who) => `The transaction logs of ${who} end before its last snapshot does`,
-    effect: "Logs were lost or moved, or it was killed as it wrote them: it may have other data than the rest.",
+    what: (who) => `The transaction logs of ${inSentence(who)} end before its last snapshot`,
+    effect:
+      "Logs were lost or moved, or the server was killed while writing them. Its data may differ from that of the other servers.",
     cure: (sids) =>
       `Check that dataLogDir of ${nameServers(sids)} is still the same folder as before. ${resyncFromLeader(sids)}`,
   },
   "proposal-missed": {
-    what: (who) => `${who} has not got a transaction that the leader commits`,
-    effect: "It may have other data than the rest, and clients read old values there.",
+    what: (who) => `${who} never received a transaction that the leader committed`,
+    effect: "The server's data may differ from that of the other servers, and its clients may read old values.",
     cure: (sids) =>
       `${resyncFromLeader(sids)}\nReleases before 3.9.4 keep running after such a gap: upgrade all servers, one at a time.`,
   },
   "snapshots-skipped": {
     what: (who) => `${who} is still writing a snapshot when the next one is due`,
-    effect: "It skips that. Its transaction logs grow, and its next start takes longer.",
-    cure: "Give it a faster disk, for dataLogDir one of its own, or raise snapCount.",
+    effect: "The server skips the snapshot. Its transaction logs grow, and its next start takes longer.",
+    cure: "Use a faster disk, put dataLogDir on a separate disk, or raise snapCount.",
   },
   "quota-exceeded": {
     what: (who, about) =>
       `${who} has clients that write more${about === "" ? "" : ` below ${about}`} than the quota allows`,
-    effect: "Where it is a hard limit, and quotas are enforced, these writes fail.",
-    cure: "Find what writes there, or raise the quota (setquota in zkCli.sh).",
+    effect: "If the quota is a hard limit and quotas are enforced, these writes fail.",
+    cure: "Find the client that writes to that path, or raise the quota (setquota in zkCli.sh).",
   },
   "vote-unread": {
-    what: (who, about) =>
-      `${who} cannot read what ${about === "" ? "another server" : `S${about}`} sends it in elections`,
+    what: (who, about) => `${who} cannot parse the votes of ${about === "" ? "another server" : `S${about}`}`,
     effect: "Those votes do not count.",
-    cure: "See that both have the same release, and that nothing between them changes what they send.",
+    cure: "Check that both servers run the same release, and that no proxy changes the traffic between them.",
   },
   "answer-misread": {
-    what: (who, about) => `${who} has clients that speak as those from before 3.4${about === "" ? "" : ` (${about})`}`,
+    what: (who, about) =>
+      `${who} has clients that use the protocol from before 3.4${about === "" ? "" : ` (${about})`}`,
     effect:
-      "ZooKeeper 3.9.0 to 3.9.2 answers them with a byte too many: some lose the connection, and come again and again.",
-    cure: "Update the servers to 3.9.3 or later, or these clients.",
+      "ZooKeeper 3.9.0 to 3.9.2 sends these clients one byte too many, which probably makes some of them reconnect repeatedly.",
+    cure: "Upgrade the servers to 3.9.3 or later, or upgrade these clients.",
   },
   "login-ended": {
     what: (who) => `${who} cannot renew its Kerberos ticket`,
-    effect: "When that has expired, nobody can authenticate there any more, and it cannot to others.",
+    effect: "Once the ticket expires, SASL authentication to and from this server fails.",
     cure: (sids) =>
-      `See that it reaches the KDC (kinit with its keytab), that their clocks agree, and that it has a keytab (useKeyTab=true in its JAAS file) and no mere ticket cache. Then ${restart(sids)}.`,
+      `Check that the server can reach the KDC (kinit with its keytab), and that their clocks agree. Use a keytab (useKeyTab=true in the JAAS file), not only a ticket cache. Then ${restart(sids)}.`,
   },
   "learner-strange": {
-    what: (who) => `Somebody connects to the quorum port of ${who}, and is no server that wants to follow it`,
+    what: (who) => `Something other than a follower connects to the quorum port of ${inSentence(who)}`,
     effect: "The connection is dropped.",
-    cure: "Find who connects there: a health check, a port scanner, or a server of a much older release.",
+    cure: "Find out what connects to that port: a health check, a port scanner, or a server of a much older release.",
   },
 };
 
@@ -161,40 +168,41 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   harmless: {
     what: ({ sids, what }) =>
       ({
-        "hang-up": `Clients of ${sids.length === 0 ? "the server" : servers(sids)} hang up without closing their session: these lines say no more than that.`,
+        "hang-up": `Clients of ${sids.length === 0 ? "the server" : servers(sids)} disconnect without closing their sessions.`,
         refusal:
-          "Such a KeeperException is an answer to a client: it asked for a node that is there already, or is not.",
-        expiry: "Sessions of clients expire: nothing was heard from them for that long.",
-        command: "Somebody connects without opening a session, as health checks do (ruok, srvr, or the port alone).",
-        early: "Servers were called that had not started yet: whoever starts calls all others at once.",
-        admin: `${sids.length === 0 ? "A server runs" : `${Servers(sids)} ${verb(sids, "runs", "run")}`} without an AdminServer: it could not start one, as a rule since its port is taken.`,
+          "This KeeperException is a normal reply to a client, for example because a znode already exists or does not exist.",
+        expiry: "Client sessions expire, because the clients sent nothing within the session timeout.",
+        command: "Something connects without opening a session, as health checks do (ruok, srvr, or a port check).",
+        early:
+          "Some peers could not be reached, probably because they had not started yet. A starting server connects to all peers at once.",
+        admin: `${sids.length === 0 ? "A server runs" : `${Servers(sids)} ${verb(sids, "runs", "run")}`} without an AdminServer, which failed to start. The usual reason is that its port is in use.`,
       })[what],
     effect: ({ what }) =>
       what === "expiry"
-        ? "Their ephemeral nodes are removed; the server takes no harm."
+        ? "The clients' ephemeral znodes are removed. The server is not affected."
         : what === "early"
-          ? "None, once they run: they call back."
+          ? "None, if those peers start later. They then connect by themselves."
           : what === "admin"
-            ? "Elections and clients take no harm; only its commands over HTTP are missing."
-            : "The server takes no harm, nor do other clients.",
+            ? "Elections and clients are not affected. Only the HTTP commands are unavailable."
+            : "The server and other clients are not affected.",
     cure: ({ what }) =>
       ({
         "hang-up":
-          "None is needed. Let programs close their client when they end; health checks that only try the port leave such lines, too.",
-        refusal: "None is needed, unless a client complains itself.",
+          "None needed. Applications should close their ZooKeeper client before they exit. Health checks that only open the port cause these lines too.",
+        refusal: "None needed, unless a client reports an error.",
         expiry:
-          "None, where these clients ended. If they run, look there for long pauses (GC) and a slow network, or give them a longer session timeout.",
-        command: "None is needed.",
-        early: "None is needed where all have been started since; zkServer.sh status on each shows it.",
+          "None needed if these clients have exited. Otherwise, check the clients for long GC pauses and a slow network, or raise their session timeout.",
+        command: "None needed.",
+        early: "None needed if all servers have started since. To check, run zkServer.sh status on each server.",
         admin:
-          "None is needed. To have it, give it another port than 8080 (admin.serverPort); without it admin.enableServer=false keeps the log quiet.",
+          "None needed. To use the AdminServer, set admin.serverPort to a free port. To silence the error, set admin.enableServer=false.",
       })[what],
   },
   "log-copy": {
     what: ({ files }) =>
       `${pluralForm(files, "A log was", "Some logs were")} given twice: ${list(files.map(({ file, of }) => `${file} repeats ${of}`))}.`,
-    effect: () => "What is said twice is counted once.",
-    cure: () => "Nothing need be done.",
+    effect: () => "Repeated lines are counted once.",
+    cure: () => "None needed.",
   },
   mishap: {
     what: ({ sids, what, about, reason }) =>
@@ -208,13 +216,16 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   "other-times": {
     what: ({ spans }) =>
       `The logs have no time in common: ${list(spans.map(({ sid, from, to }) => `S${sid} from ${from} to ${to}`))}.`,
-    effect: () => "What one of them shows says nothing of the others.",
-    cure: () => "Give the logs of all servers from the same time.",
+    effect: () => "These logs cannot be compared with each other.",
+    cure: () => "Collect the logs of all servers for the same period.",
   },
   "unknown-error": {
-    what: ({ sids, said, reason }) => `${first(sids)} logged an error that is not known here: ${reason ?? said}.`,
+    what: ({ sids, said, reason }) =>
+      `${first(sids)} logged an error that zk-elect does not recognize: ${reason ?? said}.`,
     effect: ({ serves }) =>
-      serves ? "It went on; what it was about to do may not be done." : "It may be why nobody is shown to serve.",
-    cure: () => "See what stands below that line, and mend what it names; search for its text, too.",
+      serves
+        ? "The server kept running, but the operation may have failed."
+        : "This may be why the logs do not show a leader.",
+    cure: () => "Read the stack trace below that line, and search for the error's text.",
   },
 };

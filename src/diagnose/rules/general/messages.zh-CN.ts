@@ -20,8 +20,8 @@ const shown = (about: string) => (about === "" ? "" : `（${about}）`);
 const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
     what: (who) => `${who}无法写入成员名单（文件 zoo.cfg.dynamic.VERSION）`,
-    effect: "它现在使用新的成员名单，但下次启动后又会用旧的。",
-    cure: "让它的用户能写入 zoo.cfg 所在的目录。如果该目录来自 ConfigMap 或是只读的，就在启动时把 zoo.cfg 复制到卷中，并用那个文件启动。",
+    effect: "该服务器现在使用新的成员名单，但下次启动后又会用旧的。",
+    cure: "让运行 ZooKeeper 的用户能写入 zoo.cfg 所在的目录。如果该目录来自 ConfigMap 或是只读的，就在启动时把 zoo.cfg 复制到卷中，并用那个文件启动。",
   },
   "members-stale": {
     what: (who) => `${who}收到的成员名单比它自己的旧`,
@@ -31,64 +31,64 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "epoch-unwritten": {
     what: (who, about) => `${who}无法写入它的纪元（epoch）${shown(about)}`,
-    effect: "它无法跟随新的 Leader。",
+    effect: "该服务器无法跟随新的 Leader。",
     cure: (sids) => `让运行${nameServers(sids)}的用户能写入 dataDir，并查看磁盘是否已满或只读，再${restart(sids)}。`,
   },
   "log-damaged": {
     what: (who) => `${who}有一个事务日志不完整`,
-    effect: "它读不到后面的内容，会从 Leader 取得。",
+    effect: "该文件的末尾已经丢失，服务器会从 Leader 同步缺少的数据。",
     cure: repairFix,
   },
   "snapshot-damaged": {
     what: (who, about) => `${who}有一个快照无法读取${shown(about)}`,
-    effect: "它从更早的快照开始恢复。",
+    effect: "该服务器从更早的快照开始恢复。",
     cure: repairFix,
   },
   "init-short": {
     what: (who) => `${who}当选后，虽然有足够的 Follower 连上，却没有在 initLimit 个 tick 内完成同步`,
-    effect: "它放弃领导，接着开始下一次选举。",
+    effect: "Leader 退位，接着开始下一次选举。",
     cure: "在所有服务器上调大 initLimit，并查看是否快照太大、磁盘或网络太慢。",
   },
   "syncs-limited": {
     what: (who) => `${who}拒绝了要来同步的服务器：同时来的太多`,
-    effect: "它们会一再重试，直到轮到自己。",
-    cure: "逐台启动它们，或允许更多（3.5 中是 leader.maxConcurrentSnapshots，3.6 起是 leader.maxConcurrentSnapSyncs 和 leader.maxConcurrentDiffSyncs）。",
+    effect: "被拒绝的跟随者会一再重试，直到轮到自己。",
+    cure: "逐台启动跟随者，或调大上限（3.5 中是 leader.maxConcurrentSnapshots，3.6 起是 leader.maxConcurrentSnapSyncs 和 leader.maxConcurrentDiffSyncs）。",
   },
   unpurged: {
     what: (who) => `${who}无法删除旧快照和旧日志`,
-    effect: "它们会占满磁盘。",
+    effect: "旧文件会占满磁盘。",
     cure: "检查 dataDir 和 dataLogDir（包括其中的 version-2）是否属于运行 ZooKeeper 的用户（chown）。",
   },
   "user-unknown": {
     what: (who, about) => `${who}不认识${about === "" ? "请求认证的用户" : `用户 "${about}"`}`,
     effect: "用这个名字认证的一方会被拒绝。",
-    cure: '在它的 JAAS 文件中写入 user_NAME="PASSWORD"：客户端用 Server 一节，服务器之间用 QuorumServer 一节；或在另一方改正用户名。',
+    cure: '在该服务器的 JAAS 文件中写入 user_NAME="PASSWORD"：客户端用 Server 一节，服务器之间用 QuorumServer 一节；或在另一方改正用户名。',
   },
   "no-login": {
     what: (who) => `${who}没有自己的 SASL 登录，而客户端要用 SASL 认证`,
     effect: "客户端连得上，但无法通过认证。",
-    cure: "给它配置含有 Server 一节的 JAAS 文件（-Djava.security.auth.login.config=文件；使用 Kerberos 时，还要写上 keytab 和 principal zookeeper/主机名），并在 zoo.cfg 中设置 authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider。如果客户端不需要认证，就删掉客户端 JAAS 文件中的 Client 一节。",
+    cure: "给该服务器配置含有 Server 一节的 JAAS 文件（-Djava.security.auth.login.config=文件；使用 Kerberos 时，还要写上 keytab 和 principal zookeeper/主机名），并在 zoo.cfg 中设置 authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider。如果客户端不需要认证，就删掉客户端 JAAS 文件中的 Client 一节。",
   },
   "settings-lost": {
     what: (_, about) => `shell 无法读取${about === "" ? "含有设置的文件" : ` ${about}`}`,
     effect: "服务器照样启动，但其中的设置（例如堆大小）没有生效。",
     cure: (sids) =>
-      `改正它指出的那一行，或前面的某一行：含空格的值要用成对的引号括起来，= 两边不能有空格。然后${restart(sids)}。`,
+      `改正报错的那一行，或前面的某一行：含空格的值要用成对的引号括起来，= 两边不能有空格。然后${restart(sids)}。`,
   },
   "keys-unread": {
     what: (who) => `${who}无法读取 keyStore 或 trustStore`,
     effect: "TLS 继续使用以前读到的证书；如果以前没有读到过，或在下次启动之后，TLS 连接就会失败。",
-    cure: "检查最近改过的那个文件的路径、密码和类型（服务器之间是 ssl.quorum.keyStore 和 ssl.quorum.trustStore，客户端是 ssl.keyStore 和 ssl.trustStore），以及它的用户能否读取。更换时先在旁边写好新文件，再改名（mv），以免读到只写了一半的文件。",
+    cure: "检查最近改过的那个文件的路径、密码和类型（服务器之间是 ssl.quorum.keyStore 和 ssl.quorum.trustStore，客户端是 ssl.keyStore 和 ssl.trustStore），以及运行 ZooKeeper 的用户能否读取。更换时先在旁边写好新文件，再改名（mv），以免读到只写了一半的文件。",
   },
   "keys-unwatched": {
     what: (who) => `${who}发现不了 keyStore 或 trustStore 的更改`,
-    effect: "它继续使用旧证书，过期了也不换。",
-    cure: (sids) => `不要移动或删除这些文件所在的目录，并让它的用户能读取；然后${restart(sids)}。`,
+    effect: "该服务器继续使用旧证书，过期了也不换。",
+    cure: (sids) => `不要移动或删除这些文件所在的目录，并让运行 ZooKeeper 的用户能读取；然后${restart(sids)}。`,
   },
   "auth-unloaded": {
     what: (who, about) => `${who}无法加载客户端认证所用的类${about === "" ? "" : ` ${about}`}`,
-    effect: "它照样启动，但会拒绝用这种方式认证的客户端。",
-    cure: `把它的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。然后逐台重启服务器${oneAtATime}。`,
+    effect: "该服务器照样启动，但会拒绝用这种方式认证的客户端。",
+    cure: `把该类的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。然后逐台重启服务器${oneAtATime}。`,
   },
   "auth-refused": {
     what: (who, about) => `${who}拒绝了${about === "" ? "" : `用 "${about}" 方式`}认证的客户端`,
@@ -97,7 +97,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "ensemble-strange": {
     what: (who, about) => `${who}有客户端要连接的是另一个集群${about === "" ? "" : ` "${about}"`}`,
-    effect: "它们会被拒绝。",
+    effect: "这些客户端会被拒绝。",
     cure: "改正这些客户端连接串中的服务器；如果连接串没错，就改正服务器上的 zookeeper.ensembleAuthName。",
   },
   "log-uncut": {
@@ -112,12 +112,12 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "proposal-missed": {
     what: (who) => `${who}缺少一个 Leader 已提交的事务`,
-    effect: "它的数据可能与其他服务器不同，客户端在它那里会读到旧值。",
+    effect: "该服务器的数据可能与其他服务器不同，连到那里的客户端会读到旧值。",
     cure: (sids) => `${resyncFromLeader(sids)}\n3.9.4 之前的版本出现这种缺口后会继续运行：请逐台升级所有服务器。`,
   },
   "snapshots-skipped": {
     what: (who) => `该写下一个快照时，${who}还没有写完上一个`,
-    effect: "它跳过这个快照；事务日志越来越大，下次启动也更慢。",
+    effect: "该服务器跳过这个快照；事务日志越来越大，下次启动也更慢。",
     cure: "换用更快的磁盘，并让 dataLogDir 独占一块盘；或调大 snapCount。",
   },
   "quota-exceeded": {
@@ -132,14 +132,14 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   },
   "answer-misread": {
     what: (who, about) => `${who}有客户端使用 3.4 之前的协议${shown(about)}`,
-    effect: "ZooKeeper 3.9.0 到 3.9.2 给它们的应答多一个字节：有些客户端会因此断开，并一再重连。",
+    effect: "ZooKeeper 3.9.0 到 3.9.2 给它们的应答多一个字节：有些客户端很可能因此断开，并一再重连。",
     cure: "把服务器升级到 3.9.3 或更高版本，或者升级这些客户端。",
   },
   "login-ended": {
     what: (who) => `${who}无法更新它的 Kerberos 票据`,
-    effect: "票据过期后，别人无法在它那里通过认证，它也无法向别人认证。",
+    effect: "票据过期后，与该服务器之间的 SASL 认证都会失败。",
     cure: (sids) =>
-      `检查它能否连上 KDC（用它的 keytab 运行 kinit）、两边的时钟是否一致，以及它用的是 keytab（JAAS 文件中 useKeyTab=true）而不只是票据缓存。然后${restart(sids)}。`,
+      `检查该服务器能否连上 KDC（用其 keytab 运行 kinit）、两边的时钟是否一致，以及使用的是 keytab（JAAS 文件中 useKeyTab=true）而不只是票据缓存。然后${restart(sids)}。`,
   },
   "learner-strange": {
     what: (who) => `${who}的 quorum 端口有程序在连接，但不是要跟随它的服务器`,
@@ -152,18 +152,18 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   harmless: {
     what: ({ sids, what }) =>
       ({
-        "hang-up": `${sids.length === 0 ? "" : `${servers(sids)} 的`}客户端没有关闭会话就断开了连接：这些行说的只是这件事。`,
+        "hang-up": `${sids.length === 0 ? "" : `${servers(sids)} 的`}客户端没有关闭会话就断开了连接。`,
         refusal: "这种 KeeperException 是给客户端的答复：它要创建的节点已经存在，或它要访问的节点不存在。",
         expiry: "有客户端的会话过期了：在那么长的时间里没有收到它的消息。",
         command: "有人连接后没有建立会话，健康检查就是这样（ruok、srvr，或只测试端口）。",
-        early: "呼叫了当时还没有启动的服务器：每台服务器一启动就会呼叫所有其他服务器。",
+        early: "有些服务器连不上，很可能是当时还没有启动。每台服务器一启动就会连接所有其他服务器。",
         admin: `${all(sids)}没有 AdminServer：它没能启动，通常是端口已被占用。`,
       })[what],
     effect: ({ what }) =>
       what === "expiry"
-        ? "它们的临时节点会被删除；服务器不受影响。"
+        ? "这些客户端的临时节点会被删除；服务器不受影响。"
         : what === "early"
-          ? "它们启动后会自己连回来，没有影响。"
+          ? "只要这些服务器随后启动，就没有影响：它们会主动连接。"
           : what === "admin"
             ? "选举和客户端都不受影响，只是不能通过 HTTP 使用它的命令。"
             : "服务器和其他客户端都不受影响。",
@@ -174,9 +174,9 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
         expiry:
           "如果这些客户端已经结束，不必处理。如果还在运行，检查那里有没有长时间停顿（GC）、网络是否太慢，或调大会话超时。",
         command: "不必处理。",
-        early: "如果它们后来都已启动，不必处理；在每台上运行 zkServer.sh status 就能看到。",
+        early: "如果所有服务器后来都已启动，不必处理；在每台上运行 zkServer.sh status 就能看到。",
         admin:
-          "不必处理。需要它时，换一个不是 8080 的端口（admin.serverPort）；不需要时，设置 admin.enableServer=false，日志就不再报错。",
+          "不必处理。需要 AdminServer 时，换一个不是 8080 的端口（admin.serverPort）；不需要时，设置 admin.enableServer=false，日志就不再报错。",
       })[what],
   },
   "log-copy": {
@@ -202,7 +202,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   "unknown-error": {
     what: ({ sids, said, reason }) => `${of(sids)}记录了一个本工具不认识的错误：${reason ?? said}。`,
     effect: ({ serves }) =>
-      serves ? "它仍在运行，但当时要做的事也许没有做成。" : "没有服务器提供服务，原因也许就在这里。",
-    cure: () => "查看那一行下面的内容，解决它所指的问题；也可以用它的文字搜索。",
+      serves ? "该服务器仍在运行，但当时要做的事也许没有做成。" : "没有服务器提供服务，原因也许就在这里。",
+    cure: () => "查看那一行下面的堆栈，并搜索该错误的文本。",
   },
 };

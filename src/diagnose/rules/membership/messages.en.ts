@@ -6,10 +6,10 @@ import { oneAtATime, restart } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
 
 const refusals = {
-  off: "reconfiguration is switched off",
-  auth: "who asked for it may not",
+  off: "reconfiguration is disabled",
+  auth: "the client does not have permission",
   few: "too few voting members would be left",
-  groups: "with groups or weights members cannot be added or removed one by one",
+  groups: "incremental changes are not allowed with groups or weights",
   quorum: "too few of the new members are connected and up to date",
 };
 
@@ -29,126 +29,120 @@ export const messages: Messages<
     what: ({ ids, how, files, ports, renamed = [] }) => {
       const [one] = renamed;
       if (one && renamed.length === 1)
-        return `${one.host} is server.${one.id} in ${list(files)}, and server.${one.other} elsewhere.`;
+        return `${one.host} is server.${one.id} in ${list(files)}, but server.${one.other} in the other files.`;
       if (how === "id")
-        return `${list(renamed.map(({ host }) => host))} have other ids in ${list(files)} than elsewhere: ${list(renamed.map(({ id }) => String(id)))}, not ${list(renamed.map(({ other }) => String(other)))}.`;
+        return `${list(renamed.map(({ host }) => host))} have different ids in ${list(files)} than in the other files: ${list(renamed.map(({ id }) => String(id)))}, not ${list(renamed.map(({ other }) => String(other)))}.`;
       const lines = ids.length > 2 ? `The server lines of ${servers(ids)}` : list(ids.map((id) => `server.${id}`));
       if (how === "missing") return `${lines} ${pluralForm(ids, "is", "are")} missing in ${list(files)}.`;
       const other =
         how === "role"
-          ? pluralForm(ids, "another role", "other roles")
+          ? pluralForm(ids, "a different role", "different roles")
           : ports
-            ? "other ports"
-            : pluralForm(ids, "another address", "other addresses");
+            ? "different ports"
+            : pluralForm(ids, "a different address", "different addresses");
       return `${lines} ${pluralForm(ids, "has", "have")} ${other} in ${list(files)}.`;
     },
     effect: ({ ids, how, standing }) => {
       if (standing)
         return withQuorumState(
-          `The others call ${servers(standing.without)} where nobody listens, and hear nothing from ${pluralForm(standing.without, "it", "them")}`,
+          `The other servers connect to ${servers(standing.without)} at an address where nothing listens, and receive no votes from ${servers(standing.without)}`,
           standing,
         );
       if (how === "missing")
-        return `Those servers ignore the votes of ${servers(ids)}, and count quorums of another ensemble.`;
+        return `Servers with those files ignore the votes of ${servers(ids)}, and count the quorum differently.`;
       if (how === "id")
-        return "A server ignores votes from an id that its own list does not have, and does not start when its own is missing there.";
+        return "A server ignores votes from ids that are not in its list, and does not start if its own id is missing.";
       return how === "role"
-        ? "The servers count quorums of different ensembles."
-        : `Some servers may look for ${servers(ids)} in the wrong place.`;
+        ? "The servers disagree about who counts towards a quorum."
+        : `Some servers may connect to ${servers(ids)} at the wrong address.`;
     },
     cure: ({ sids, files, right, how, renamed = [] }) => {
       const [one] = renamed;
       if (how === "id")
         return one && right !== undefined
-          ? `Write ${right} in ${list(files)}, as the others have it, and ${one.other} into the myid file of ${one.host} if it is not there; then restart the changed servers ${oneAtATime}.`
-          : `Make the server lines equal in all files, write each server's number there into its myid file, and restart the changed servers ${oneAtATime}.`;
+          ? `Write ${right} in ${list(files)}, to match the other files. Check that the myid file of ${one.host} contains ${one.other}. Then restart the changed servers ${oneAtATime}.`
+          : `Make the server lines equal in all files, and make each myid file match its server line. Then restart the changed servers ${oneAtATime}.`;
       return right === undefined
         ? "Make the server lines equal in all files."
-        : `Write ${right} in ${list(files)}, as the others have it, and ${restart(sids)}; the others can stay up.`;
+        : `Write ${right} in ${list(files)}, to match the other files. Then ${restart(sids)}. The other servers can keep running.`;
     },
   },
   "members-disagree": {
     what: ({ sids, stranger, how }) => {
-      if (isRemoved(sids, stranger)) return `S${stranger} is no voting member by its own list of servers.`;
-      const does = {
-        sender: "hear votes from",
-        vote: "hear votes for",
-        target: "are to send to",
-        leader: "were to follow",
+      if (isRemoved(sids, stranger)) return `S${stranger} is not a voting member according to its own server list.`;
+      const action = {
+        sender: "received votes from",
+        vote: "received votes for",
+        target: "tried to send to",
+        leader: "tried to follow",
       }[how];
-      const one = {
-        sender: "hears votes from",
-        vote: "hears votes for",
-        target: "is to send to",
-        leader: "was to follow",
-      }[how];
-      return `${Servers(sids)} ${verb(sids, one, does)} S${stranger}, which ${verb(sids, "it does", "they do")} not take for a ${how === "target" || how === "leader" ? "server" : "voting member"}.`;
+      return `${Servers(sids)} ${action} S${stranger}, but ${verb(sids, "does", "do")} not list S${stranger} as a ${how === "target" || how === "leader" ? "server" : "voting member"}.`;
     },
     effect: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? "It can elect nobody, not even itself."
-        : `Its votes do not count, and the servers count quorums of different ensembles; S${stranger} may be left out, or two leaders be possible.`,
+        ? `S${stranger} cannot take part in elections.`
+        : `The votes of S${stranger} do not count, and the servers count the quorum differently. S${stranger} may be unable to join, or there may be two leaders.`,
     cure: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again (reconfig -add in zkCli.sh, at a server that serves), or correct server.${stranger} in its configuration, the dynamic file too, and restart S${stranger}.`
-        : `Make the server lines equal on all, ${servers(sids)} first, and restart the servers ${oneAtATime}.`,
+        ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again (reconfig -add in zkCli.sh, connected to a working server). Or correct server.${stranger} in the configuration of S${stranger}, including the dynamic file, and restart S${stranger}.`
+        : `Make the server lines equal on all servers, starting with ${servers(sids)}. Then restart the servers ${oneAtATime}.`,
   },
   "no-vote": {
     what: ({ sids, leader, observes }) =>
-      `${first(sids)} ${observes ? "observes" : "follows"} S${leader} without a vote: it is not on the list of members.`,
-    effect: ({ sids }) => `S${sids[0]} serves clients, and counts neither in elections nor towards a quorum.`,
+      `${first(sids)} ${observes ? "observes" : "follows"} S${leader} without a vote, because S${sids[0]} is not in the leader's member list.`,
+    effect: ({ sids }) => `S${sids[0]} serves clients, but does not count in elections or towards a quorum.`,
     cure: ({ sids, isStatic }) =>
       isStatic
-        ? `If S${sids[0]} is to vote, write server.${sids[0]} into the zoo.cfg of all servers, and restart the servers ${oneAtATime}.`
+        ? `If S${sids[0]} should vote, add server.${sids[0]} to zoo.cfg on all servers, and restart the servers ${oneAtATime}.`
         : `If S${sids[0]} was removed, stop S${sids[0]}. To give S${sids[0]} a vote, use reconfig -add in zkCli.sh.`,
   },
   "observer-counted": {
-    what: ({ sids, leader }) => `${first(sids)} is an observer, and S${leader} takes it for a voting member.`,
+    what: ({ sids, leader }) => `${first(sids)} is an observer, but S${leader} counts S${sids[0]} as a voting member.`,
     effect: ({ sids }) =>
-      `Writes need a quorum in which S${sids[0]} is counted, and it acknowledges none: they stop when fewer servers fail.`,
+      `S${sids[0]} raises the size of the quorum, but never acknowledges a write. The ensemble therefore tolerates fewer failures.`,
     cure: ({ sids }) =>
-      `Write :observer at the end of server.${sids[0]} on all servers, and restart the servers ${oneAtATime}; or let it vote: take that from its own line, and peerType=observer from its zoo.cfg.`,
+      `Add :observer to the end of server.${sids[0]} on all servers, and restart the servers ${oneAtATime}. If S${sids[0]} should vote instead, remove :observer and peerType=observer from the zoo.cfg of S${sids[0]}.`,
   },
   "old-list": {
     what: ({ sids, strangers, how }) =>
       how === "unread"
-        ? `${servers(sids)} still ${pluralForm(sids, "runs", "run")} with an old list of members: ${pluralForm(sids, "it calls", "they call")} ${servers(strangers)}, which ${pluralForm(strangers, "is", "are")} in no zoo.cfg any more.`
-        : `${servers(sids)} ${pluralForm(sids, "calls", "call")} ${servers(strangers)}, which ${pluralForm(strangers, "is", "are")} in no zoo.cfg: the others have handed on an old list of members.`,
+        ? `${servers(sids)} still ${pluralForm(sids, "runs", "run")} with an old member list, and ${pluralForm(sids, "connects", "connect")} to ${servers(strangers)}, which ${pluralForm(strangers, "is", "are")} no longer in any zoo.cfg.`
+        : `${servers(sids)} ${pluralForm(sids, "connects", "connect")} to ${servers(strangers)}, which ${pluralForm(strangers, "is", "are")} not in any zoo.cfg. The old member list probably came from the other servers.`,
     effect: ({ sids, strangers, isLed }) =>
       isLed
-        ? `${servers(strangers)} still ${pluralForm(strangers, "counts", "count")} as down, so that fewer others may fail.`
-        : `${pluralForm(sids, "It counts", "They count")} ${servers(strangers)} as down, so that a quorum takes more of the others, and ${pluralForm(sids, "hears", "hear")} nobody who is new.`,
+        ? `${servers(strangers)} still ${pluralForm(strangers, "counts", "count")} as down, so the ensemble tolerates fewer failures.`
+        : `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${servers(strangers)} as down, so a quorum needs more of the remaining servers. Votes from new members are ignored.`,
     cure: ({ sids, strangers, how }) =>
       how === "unread"
-        ? `To load the new zoo.cfg, ${restart(sids)}. The data stay as they are.`
+        ? `To load the new zoo.cfg, ${restart(sids)}. Do not change any data.`
         : how === "dynamic"
-          ? `Remove ${servers(strangers)} in zkCli.sh on a member: reconfig -remove ${strangers.join(",")}. With reconfigEnabled=true a change of zoo.cfg alone does not do that.`
-          : "Upgrade all servers to 3.5.9, 3.6.2 or later, one after the other, the leader last: before that they keep the old list through restarts (ZOOKEEPER-3829). No data and no host name need be changed.",
+          ? `Remove ${servers(strangers)} in zkCli.sh on a member: reconfig -remove ${strangers.join(",")}. With reconfigEnabled=true, editing zoo.cfg does not remove a member.`
+          : "Upgrade all servers to 3.5.9, 3.6.2 or later, one at a time and the leader last. Older releases keep the old list across restarts (ZOOKEEPER-3829). You do not need to change data or host names.",
   },
   "reconfig-refused": {
     what: ({ why, joins, sids }) =>
       joins
-        ? `${first(sids)} does not start: the change of members that is to add it is refused, as ${refusals[why]}.`
-        : `A change of members was refused: ${refusals[why]}.`,
+        ? `${first(sids)} does not start. Its request to join the ensemble was refused, because ${refusals[why]}.`
+        : `A reconfiguration was refused: ${refusals[why]}.`,
     effect: ({ why, joins, waiting = [] }) =>
       joins
-        ? `It ends again and again.${waiting.length === 0 ? "" : ` ${servers(waiting)} ${pluralForm(waiting, "looks", "look")} for a leader meanwhile and ${pluralForm(waiting, "is", "are")} no quorum: nobody is served, and it does not mend itself.`}`
-        : `The members stay as they were${why === "few" ? "" : ": a server that was to join does not vote"}.`,
+        ? `The server exits repeatedly.${waiting.length === 0 ? "" : ` ${servers(waiting)} ${pluralForm(waiting, "is", "are")} LOOKING without a quorum, so no client is served. This does not resolve itself.`}`
+        : `The member list is unchanged${why === "few" ? "" : ", so a server that was being added has no vote"}.`,
     cure: ({ why, joins }) =>
       joins && why === "quorum"
-        ? "Bring up a quorum without that step: start the servers that are away with their old data and the old list of members, or update the operator whose script asks for the change. Keep all data. From then on delete one pod at a time, and wait until it is ready."
+        ? "Keep all data. Restore a quorum without a reconfiguration: start the missing servers with their old data and the old member list. Or update the operator whose script requests the change. In future, delete one pod at a time, and wait until the new pod is ready."
         : {
             off: `Set reconfigEnabled=true on all servers, or change the server lines on all servers. Then restart the servers ${oneAtATime}.`,
-            few: "Leave two voting members at least; with standaloneEnabled=false one is enough.",
-            groups: "Give the whole new list: reconfig -members, or -file, in zkCli.sh.",
-            auth: "Ask as the super user (zookeeper.DigestAuthenticationProvider.superDigest), or give that user the rights to /zookeeper/config.",
+            few: "Keep at least two voting members. With standaloneEnabled=false, one is enough.",
+            groups: "Pass the complete new list, with reconfig -members or reconfig -file in zkCli.sh.",
+            auth: "Run reconfig as the super user (zookeeper.DigestAuthenticationProvider.superDigest), or give the user write permission on /zookeeper/config.",
             quorum:
-              "See first why the other members are not up: a change needs a quorum of the old ones and of the new ones. Take out who is gone for good, while a quorum still runs: reconfig -remove ID. Let the servers that join start as observers, and add them one by one.",
+              "First find out why the other members are down. A reconfiguration needs a quorum of both the old and the new members. While there is a quorum, remove servers that are permanently gone (reconfig -remove ID). Start new servers as observers, and add them one at a time.",
           }[why],
   },
   "voter-left": {
-    what: ({ sids }) => `Leader S${sids[0]} gave up, because servers that had voted for it were LOOKING again.`,
+    what: ({ sids }) => `Leader S${sids[0]} stepped down, because some of its voters were LOOKING again.`,
     effect: () => "Another election follows.",
-    cure: () => "See why those servers changed their mind: lost connections, or restarts.",
+    cure: () => "Check whether those servers lost their connections or restarted.",
   },
 };

@@ -70,11 +70,11 @@ export const messages: Messages<
     },
     effect: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? "它谁也选不出来，包括它自己。"
-        : `它的选票不算数，各台按不同的成员名单计算过半；S${stranger} 可能被排除在外，也可能出现两个 Leader。`,
+        ? `S${stranger} 无法参加选举。`
+        : `S${stranger} 的选票不计入，各台按不同的成员名单计算过半；S${stranger} 可能被排除在外，也可能出现两个 Leader。`,
     cure: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
-        ? `如果是有意通过重新配置移除的，停止 S${stranger}。否则重新加入 S${stranger}（连到正在服务的服务器，用 zkCli.sh 执行 reconfig -add），或在它的配置（包括动态配置文件）中改正 server.${stranger}，再重新启动 S${stranger}。`
+        ? `如果是有意通过重新配置移除的，停止 S${stranger}。否则重新加入 S${stranger}（连到正在服务的服务器，用 zkCli.sh 执行 reconfig -add），或在 S${stranger} 的配置（包括动态配置文件）中改正 server.${stranger}，再重新启动 S${stranger}。`
         : `让所有服务器的 server 行一致，先改 ${servers(sids)}，再逐台重启${oneAtATime}。`,
   },
   "no-vote": {
@@ -88,19 +88,19 @@ export const messages: Messages<
   },
   "observer-counted": {
     what: ({ sids, leader }) => `${of(sids)}是观察者，S${leader} 却把它当作有投票权的成员。`,
-    effect: ({ sids }) => `写入所需的过半把 S${sids[0]} 也算在内，而它从不确认写入：不用那么多台出故障，就不能写入了。`,
+    effect: ({ sids }) => `写入所需的过半把 S${sids[0]} 也算在内，而观察者从不确认写入，所以集群能容忍的故障更少。`,
     cure: ({ sids }) =>
-      `在所有服务器上，都在 server.${sids[0]} 行末尾加上 :observer，再逐台重启${oneAtATime}；或者让它投票：去掉它自己那一行的 :observer 和 zoo.cfg 中的 peerType=observer。`,
+      `在所有服务器上，都在 server.${sids[0]} 行末尾加上 :observer，再逐台重启${oneAtATime}。如果要让 S${sids[0]} 投票，就去掉 S${sids[0]} 的 zoo.cfg 中的 :observer 和 peerType=observer。`,
   },
   "old-list": {
     what: ({ sids, strangers, how }) =>
       how === "unread"
         ? `${servers(sids)} 仍按旧的成员名单运行：还在连接 ${servers(strangers)}，而 zoo.cfg 中已经没有${strangers.length > 1 ? "它们" : "它"}。`
-        : `${servers(sids)} 在连接 ${servers(strangers)}，而各个 zoo.cfg 中都没有${strangers.length > 1 ? "它们" : "它"}：旧的成员名单是其他服务器传给${sids.length > 1 ? "它们" : "它"}的。`,
+        : `${servers(sids)} 在连接 ${servers(strangers)}，而各个 zoo.cfg 中都没有${strangers.length > 1 ? "它们" : "它"}。旧的成员名单很可能来自其他服务器。`,
     effect: ({ sids, strangers, isLed }) =>
       isLed
         ? `${servers(strangers)} 仍算作宕机的成员，其余服务器能容忍的故障因此更少。`
-        : `${sids.length > 1 ? "它们" : "它"}把 ${servers(strangers)} 算作宕机的成员，过半就需要更多的其余服务器；新加入的服务器则被忽略。`,
+        : `${servers(sids)} 把 ${servers(strangers)} 算作宕机的成员，过半就需要更多的其余服务器；新加入的服务器则被忽略。`,
     cure: ({ sids, strangers, how }) =>
       how === "unread"
         ? `${restart(sids)}，以读取新的 zoo.cfg。数据不用动。`
@@ -115,7 +115,7 @@ export const messages: Messages<
         : `更改成员的请求被拒绝：${refusals[why]}。`,
     effect: ({ why, joins, waiting = [] }) =>
       joins
-        ? `它反复退出。${waiting.length === 0 ? "" : `${servers(waiting)} 在找 Leader，但不过半：整个集群不提供服务，而且不会自行恢复。`}`
+        ? `该服务器反复退出。${waiting.length === 0 ? "" : `${servers(waiting)} 在找 Leader，但不过半：整个集群不提供服务，而且不会自行恢复。`}`
         : `成员保持原样${why === "few" ? "" : "：要加入的服务器没有投票权"}。`,
     cure: ({ why, joins }) =>
       joins && why === "quorum"

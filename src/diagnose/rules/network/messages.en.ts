@@ -21,11 +21,12 @@ import {
 import { oneAtATime, restart } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { isOfPod, loopbackOf } from "../../phrases/shared/addresses.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 
 const connectionErrors: Record<ConnectCause, string> = {
   refused: "the connection is refused",
   timeout: "the connection times out",
-  "no-route": "there is no route",
+  "no-route": "there is no route to the host",
   other: "the connection cannot be opened",
 };
 
@@ -53,106 +54,117 @@ export const messages: Messages<
 > = {
   "ends-at-once": {
     what: ({ sids, peers, count }) =>
-      `S${sids[0]} connects to ${servers(peers)} and loses the connection at once${count > 1 ? `, ${plural(count, "time")}` : ""}, before a vote comes.`,
+      `S${sids[0]} loses its connection to ${servers(peers)} before any vote arrives${count > 1 ? ` (${plural(count, "time")})` : ""}.`,
     effect: ({ sids, peers }) => `S${sids[0]} exchanges no votes with ${servers(peers)}.`,
     cure: () =>
-      "See what stands between them: a proxy or sidecar takes the connection and finds nobody behind it. With Istio exclude the ports 2888 and 3888, or set quorumListenOnAllIPs=true.",
+      "A proxy or sidecar probably accepts the connection, but cannot forward it. Check whether there is one between the servers. With Istio, exclude ports 2888 and 3888, or set quorumListenOnAllIPs=true.",
   },
   firewalled: {
     what: ({ sids, hosts, ports, callers }) => {
       const closed =
         ports.length === 0 ? "" : ` and does not open ${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`;
-      const cut = callers.length === 0 ? "" : `: ${servers(callers)} cannot connect there`;
+      const cut =
+        callers.length === 0
+          ? ""
+          : `${ports.length === 0 ? ", which is probably why" : ", so"} ${servers(callers)} cannot connect`;
       return `The firewall of ${serversAndHosts(sids, hosts)} is on${closed}${cut}.`;
     },
     effect: ({ sids, hosts, callers, peers, standing }) =>
       callers.length > 0 && peers.length === 0
-        ? `${serversAndHosts(sids, hosts)} may be elected, and nobody can follow: the next election begins.`
+        ? `${serversAndHosts(sids, hosts)} can be elected, but no server can follow, so a new election begins.`
         : peers.length > 0
           ? withQuorumState(`${servers(peers)} cannot vote`, standing)
-          : "Other servers cannot connect there, unless a rule that is not shown lets them in.",
+          : "Other servers cannot connect to that host, unless a rule that is not shown allows it.",
     cure: ({ by, ports, open }) =>
-      `Open the quorum and the election port on every server: ${openPortsFix(open, by, ports)}.`,
+      `Open the quorum and election ports on every server: ${openPortsFix(open, by, ports)}.`,
   },
   loopback: {
     what: ({ sids, addresses, reached, unlisted }) =>
       reached
-        ? `${first(sids)} listens for elections at ${list(addresses)} alone, and the others come to ${list(reached)}.`
+        ? `${first(sids)} listens for elections only on ${list(addresses)}, but the other servers connect to ${list(reached)}.`
         : unlisted
-          ? `A machine finds its own name at an address that no other can reach: ${list(addresses)}.`
-          : `${sids.length === 0 ? "A server" : servers(sids)} ${verb(sids, "listens", "listen")} for elections on the loopback interface alone: ${list(addresses)}.`,
+          ? `A host resolves its own name to an address that no other host can reach: ${list(addresses)}.`
+          : `${sids.length === 0 ? "A server" : servers(sids)} ${verb(sids, "listens", "listen")} for elections only on the loopback interface: ${list(addresses)}.`,
     effect: ({ unlisted }) =>
       unlisted
-        ? "Where its server line has that name, its server listens there alone, and no votes come in."
-        : "The other servers cannot connect there, and no votes come in.",
+        ? "If the server line uses that name, the server probably listens only on that address, and receives no votes."
+        : "The other servers cannot connect to that address, so their votes do not arrive.",
     cure: ({ sids, reached }) =>
       reached
-        ? `Set quorumListenOnAllIPs=true, or write 0.0.0.0 into its own server line (from 3.5.8 and 3.6.1 on), then ${restart(sids)}. In a Docker swarm endpoint_mode: dnsrr makes the name of a service that of its container.`
-        : `Let no server have localhost in its own server line, and correct /etc/hosts, so that a host's own name is not 127.0.1.1 or 127.0.0.1; or set quorumListenOnAllIPs=true. Then ${restart(sids)}.`,
+        ? `Set quorumListenOnAllIPs=true, or use 0.0.0.0 in the server's own server line (3.5.8, 3.6.1 or later). Then ${restart(sids)}. In Docker Swarm, you can instead set endpoint_mode: dnsrr, so that the service name resolves to the container.`
+        : numberSteps([
+            "Replace localhost in the server lines with the real host name.",
+            "Correct /etc/hosts, so that the host's own name does not resolve to 127.0.1.1 or 127.0.0.1. Alternatively, set quorumListenOnAllIPs=true.",
+            `Then ${restart(sids)}.`,
+          ]),
   },
   "not-listening": {
     what: ({ sids, hosts, ports, isUp }) => {
       const where = `${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}`;
       return isUp
-        ? `On ${serversAndHosts(sids, hosts)} a server listens for clients, and none on ${where}, for elections.`
-        : `Nobody listens on ${where} of ${serversAndHosts(sids, hosts)}.`;
+        ? `On ${serversAndHosts(sids, hosts)}, a server listens for clients, but not for elections (${where}).`
+        : `No process listens on ${where} of ${serversAndHosts(sids, hosts)}.`;
     },
     effect: ({ isUp }) =>
-      isUp ? "It takes no part in elections: it runs stand-alone, or could not listen there." : "No server runs there.",
+      isUp
+        ? "The server takes no part in elections. Either it runs standalone, or it could not open the port."
+        : "No server is running on that host.",
     cure: ({ isUp }) =>
       isUp
-        ? "See whether the file that zkServer.sh names behind Using config has the server lines, and the log for why it could not listen."
-        : "Start it; if it ends at once, the end of its log (logs/zookeeper-*.out) says why. Give that log, too.",
+        ? 'Check that the configuration file has the server lines (zkServer.sh prints its path after "Using config"). Then search the log for a bind error.'
+        : "Start the server. If it exits immediately, add its log (logs/zookeeper-*.out) to the diagnosis.",
   },
   "one-way": {
     what: ({ sids, peers, mutual, silentMs, isHeard }) => {
       const time = silentMs === null ? "" : ` for ${duration(silentMs)}`;
-      const hear = time === "" ? "hear" : "heard";
+      const noVotes = silentMs === null ? "have received no votes" : "received no votes";
       if (mutual && peers.length > 1)
-        return `S${sids[0]} and the others (${servers(peers)}) ${hear} nothing of each other${time}, though all run.`;
-      if (mutual) return `${servers(sids)} ${hear} nothing of each other${time}, though both run.`;
-      const runs = isHeard
-        ? `${pluralForm(peers, "runs and hears", "run and hear")} S${sids[0]}`
-        : pluralForm(peers, "runs", "run");
-      return `${first(sids)} ${time === "" ? "never hears" : "did not hear"} ${servers(peers)}${time}, though ${servers(peers)} ${runs}.`;
+        return `S${sids[0]} and its peers (${servers(peers)}) ${noVotes} from each other${time}, although all are running.`;
+      if (mutual) return `${servers(sids)} ${noVotes} from each other${time}, although both are running.`;
+      const running = `${pluralForm(peers, "is", "are")} running${isHeard ? ` and receiving the votes of S${sids[0]}` : ""}`;
+      return `${first(sids)} ${silentMs === null ? "has " : ""}received no votes from ${servers(peers)}${time}, although ${servers(peers)} ${running}.`;
     },
     effect: ({ sids, peers, longestWaitMs }) =>
-      `Votes between ${servers([...sids, ...peers])} are lost${longestWaitMs > 0 ? `; the wait between two tries has grown to ${duration(longestWaitMs)}` : ""}.`,
+      `Votes between ${servers([...sids, ...peers])} are probably lost${longestWaitMs > 0 ? `. The wait between retries has grown to ${duration(longestWaitMs)}` : ""}.`,
     cure: ({ sids, peers, mutual, isHeard }) =>
       isHeard && !mutual
         ? reconnectFix(peers, sids)
-        : "Check the election port in both directions (firewall, NAT); against connections that die in silence set tcpKeepAlive=true.",
+        : "Check whether a firewall or NAT blocks the election port in either direction. To detect dead connections, set tcpKeepAlive=true.",
   },
   "other-address": {
-    what: ({ name, called, own }) => `${name} is looked for at ${called}, and has the address ${list(own)}.`,
-    effect: () => "No other server finds it there.",
+    what: ({ name, called, own }) => `Other servers connect to ${name} at ${called}, but its address is ${list(own)}.`,
+    effect: ({ name }) => `No other server can reach ${name}.`,
     cure: ({ name }) =>
-      `Correct the entry of ${name} in /etc/hosts on every machine, and restart the servers ${oneAtATime}. Give virtual machines an address that stays (static, or reserved by DHCP).`,
+      numberSteps([
+        `Correct the entry for ${name} in /etc/hosts on every host.`,
+        `Restart the servers ${oneAtATime}.`,
+        "Give virtual machines a fixed address (static, or reserved in DHCP).",
+      ]),
   },
   partition: {
     what: ({ leader, groups }) =>
-      `The network parted ${groups.map((group) => servers(group)).join(" from ")}${leader === null ? ", and neither side hears the other" : `: leader S${leader} kept only its own side`}.`,
+      `A network partition probably separated ${groups.map((group) => servers(group)).join(" from ")}${leader === null ? ". Neither side receives votes from the other" : `. Leader S${leader} kept only the followers on its own side`}.`,
     effect: ({ halved }) =>
       halved
-        ? "No side is a quorum: nobody is served until they hear each other again."
-        : "Only a side that has a quorum can serve, once it has elected a leader.",
+        ? "Neither side has a quorum, so no client is served until the network is restored."
+        : "Only a side with a quorum can elect a leader and serve clients.",
     cure: ({ leader }) =>
-      `Look for what is broken between the two sides (switch, firewall, route)${leader === null ? "" : ": a leader that pauses would have lost all of them"}.`,
+      `Check the network between the two sides (switch, firewall, route)${leader === null ? "" : ". A paused leader would have lost all its followers, not only some"}.`,
   },
   unreachable: {
     what: ({ sids, peer, peers, cause, peerRuns, movedTo, port, uncalled }) =>
       port !== undefined
-        ? `${cannotReachText(sids, peers)}: S${peer} listens for elections on port ${port}, and is called at another one.`
+        ? `${cannotReachText(sids, peers)}: the election port of S${peer} is ${port}, but the connections go to a different port.`
         : movedTo !== null
-          ? `${cannotReachText(sids, peers)}: it calls an address that S${peer} had before; S${peer} listens at ${movedTo} now.${uncalled ? ` Nor ${pluralForm(uncalled.by, "does", "do")} ${servers(uncalled.by)} call ${servers(uncalled.sids)} back.` : ""}`
-          : `${cannotReachText(sids, peers)}: ${connectionErrors[cause]}${peerRuns ? `, though ${servers(peers)} ${pluralForm(peers, "runs", "run")}` : ""}.`,
+          ? `${cannotReachText(sids, peers)} at its old address. The new address of S${peer} is ${movedTo}.${uncalled ? ` Also, ${servers(uncalled.by)} ${pluralForm(uncalled.by, "does", "do")} not connect back to ${servers(uncalled.sids)}.` : ""}`
+          : `${cannotReachText(sids, peers)}: ${connectionErrors[cause]}${peerRuns ? `, although ${servers(peers)} ${pluralForm(peers, "is", "are")} running` : ""}.`,
     effect: ({ sids, peers, peerRuns, standing, uncalled }) =>
       uncalled
-        ? `${servers(uncalled.sids)} ${pluralForm(uncalled.sids, "hears", "hear")} nothing from ${servers(uncalled.by)}, and ${pluralForm(uncalled.sids, "is", "are")} left out.`
+        ? `${servers(uncalled.sids)} ${pluralForm(uncalled.sids, "receives", "receive")} no votes from ${servers(uncalled.by)}, and cannot join the ensemble.`
         : isMutual(sids, peers)
           ? hearsOnlyItself
           : peerRuns
-            ? withQuorumState(`No vote gets to ${servers(peers)} this way`, standing)
+            ? withQuorumState(`Votes do not reach ${servers(peers)} over this connection`, standing)
             : withQuorumState(`${servers(peers)} cannot vote`, standing),
     cure: ({
       sids,
@@ -170,28 +182,28 @@ export const messages: Messages<
       open,
     }) => {
       if (fronted)
-        return `S${peer} listens on just that address, so something before it refuses. In Docker Swarm the address is that of the service: write 0.0.0.0 in place of its own name into each server's own server line (or set quorumListenOnAllIPs=true), or give the services endpoint_mode: dnsrr. Elsewhere look for a firewall that rejects connections to ${address}.`;
+        return `S${peer} listens on exactly that address, so something in front of S${peer} probably refuses the connection. In Docker Swarm, that is the virtual address of the service: use 0.0.0.0 in each server's own server line, or set quorumListenOnAllIPs=true, or set endpoint_mode: dnsrr. Otherwise, look for a firewall that rejects connections to ${address}.`;
       if (port !== undefined)
-        return `Compare server.${peer} in all zoo.cfg files. If the others all have port ${/\d+$/.exec(address)?.[0]}, correct it on S${peer}, and restart S${peer} alone.`;
+        return `Compare server.${peer} in all zoo.cfg files. If the other servers all use port ${/\d+$/.exec(address)?.[0]}, correct the line on S${peer}, and restart only S${peer}.`;
       if (movedTo !== null && uncalled) {
         const all = [...new Set([...sids, ...uncalled.by])].sort((a, b) => a - b);
-        return `See what the name of S${peer} gives on ${servers(all)} (getent hosts NAME). If it is the old address, mend DNS; if the new one, ${restart(all)}: Java and older versions keep the address that they found first (networkaddress.cache.ttl). Leave the data as they are.`;
+        return `Do not change any data.${numberSteps([`On ${servers(all)}, look up the host name of S${peer} (getent hosts NAME).`, "If you get the old address, correct DNS.", `If you get the new address, ${restart(all)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`])}`;
       }
       if (movedTo !== null)
-        return `Check that the name resolves to the new address on ${servers(sids)}, then ${restart(sids)}: Java and older versions keep the address that they found first (networkaddress.cache.ttl).`;
+        return `Check that the name resolves to the new address on ${servers(sids)}, then ${restart(sids)}. Java and older ZooKeeper releases cache addresses (networkaddress.cache.ttl).`;
       if (peerRuns && !mayBeRefused(cause) && isMutual(sids, peers))
-        return `Something between them drops it: open the election and the quorum port between all (${firewallsFor(address)}).`;
+        return `The network probably drops the connections. Open the election and quorum ports between all servers (${firewallsFor(address)}).`;
       if (peerRuns)
-        return `Open ${address} to the others (${firewallsFor(address)}), and compare server.${peer} in zoo.cfg with where S${peer} listens.`;
+        return `Open ${address} to the other servers (${firewallsFor(address)}). Check that server.${peer} in zoo.cfg is the address on which S${peer} listens.`;
       if (pinged && !mayBeRefused(cause) && !(unwalled && pinged === "all")) return pingHint(peers, pinged, open);
       if (unwalled && !mayBeRefused(cause)) return noFirewallHint(peers);
       if (cause === "no-route") return noRouteHint(peers, unwalled, open);
       const self = loopbackOf(address);
       if (self)
-        return `If S${peer} is another machine, correct /etc/hosts on ${servers(sids)}: it has the name of S${peer} at ${self}, which is that machine itself. If all run on one, start ${servers(peers)}.`;
+        return `If S${peer} is on another host, correct /etc/hosts on ${servers(sids)}: the name of S${peer} resolves to the local address ${self}. If all servers share one host, start ${servers(peers)}.`;
       return mayBeRefused(cause)
-        ? `Start ${servers(peers)}, or see ${pluralForm(peers, "its log", "their logs")} for why ${pluralForm(peers, "it", "they")} ended; if S${peer} runs, check that it listens on ${address}.`
-        : `Check that ${servers(peers)} ${pluralForm(peers, "is", "are")} up and that nothing (firewall, network policy, route) stands between, as to ${address}.`;
+        ? `Start ${servers(peers)}, or check ${pluralForm(peers, "its log", "their logs")} for the reason for the exit. If S${peer} is running, check that S${peer} listens on ${address}.`
+        : `Check that ${servers(peers)} ${pluralForm(peers, "is", "are")} up, and that no firewall, network policy or route blocks ${address}.`;
     },
   },
   unresolved: {
@@ -206,14 +218,18 @@ export const messages: Messages<
           ),
     cure: ({ sids, peers, hosts, unanswered }) => {
       if (unanswered)
-        return `The name server of ${servers(sids)} does not answer: see nameserver in /etc/resolv.conf there, and whether DNS runs (CoreDNS in Kubernetes).`;
+        return `The DNS server of ${servers(sids)} does not answer. Check the nameserver line in /etc/resolv.conf, and that DNS is running (CoreDNS in Kubernetes).`;
       if (hosts.some(isOfPod))
-        return "See that those pods exist (kubectl get pods). If so, set publishNotReadyAddresses: true in the headless service, and podManagementPolicy: Parallel in the StatefulSet: no pod is ready without a quorum, and until then its name does not resolve. If both are set, compare the end of that name with the domain of the cluster (/etc/resolv.conf in a pod).";
+        return numberSteps([
+          "Check that those pods exist (kubectl get pods).",
+          "Set publishNotReadyAddresses: true in the headless Service, and podManagementPolicy: Parallel in the StatefulSet. Otherwise a pod's name does not resolve until the pod is ready, which needs a quorum.",
+          "If both are set, check that the name ends with the cluster's domain (/etc/resolv.conf in a pod).",
+        ]);
       const lines = peers.length === 0 ? "the server line" : list(peers.map((peer) => `server.${peer}`));
       const correct = `Correct ${lines} in zoo.cfg on ${servers(sids)}, or ${pluralForm(peers, "its entry", "their entries")} in /etc/hosts or DNS.`;
-      // As Docker has them.
+      // Names without a domain may be those of Docker containers.
       return hosts.every((host) => /^[a-z][\w-]*$/i.test(host))
-        ? `${correct} Between containers a name resolves only while the other one runs, and in a network that both are in.`
+        ? `${correct} A container's name resolves only while that container is running, and only within the same network.`
         : correct;
     },
   },
@@ -222,17 +238,17 @@ export const messages: Messages<
       peers.length === 0
         ? `${Servers(sids)} ${verb(sids, "has", "have")} 0.0.0.0 as ${verb(sids, "its", "their")} own election address.`
         : proven
-          ? `${first(sids)} has 0.0.0.0 as its own address, so that ${servers(peers)} cannot call it back.`
-          : `${first(sids)} drops its connections to ${servers(peers)} again and again, and ${pluralForm(peers, "that one never calls", "they never call")} back.`,
+          ? `${first(sids)} has 0.0.0.0 as its own address, so ${servers(peers)} cannot connect back.`
+          : `${first(sids)} repeatedly drops its connections to ${servers(peers)}, as the smaller id must, but ${servers(peers)} never ${pluralForm(peers, "connects", "connect")} back.`,
     effect: ({ sids, peers }) =>
       peers.length === 0
-        ? "From 3.5.0 to 3.5.7, and in 3.6.0, servers with larger sids cannot call back there; later versions can."
-        : `S${sids[0]} hears nothing from ${servers(peers)}, and is left out.`,
+        ? "In 3.5.0 to 3.5.7 and in 3.6.0, servers with larger ids cannot connect back to that address. Later releases are not affected."
+        : `S${sids[0]} receives no votes from ${servers(peers)}, and cannot join the ensemble.`,
     cure: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
-        ? `Write the real address in ${own} of ${verb(sids, "its", "each one's")} own zoo.cfg (with quorumListenOnAllIPs=true if need be), or run 3.5.8, 3.6.1 or later.`
-        : `Check that ${servers(peers)} can connect to S${sids[0]}'s election port (firewall, NAT, network policy). In 3.5.0 to 3.5.7 and 3.6.0 they cannot where ${own} is 0.0.0.0 in its own zoo.cfg: write the real address there. If S${sids[0]} has moved to another address, as a new pod does, ${restart(peers)}.`;
+        ? `Put the real address in ${own} in ${verb(sids, "that", "each")} server's own zoo.cfg, with quorumListenOnAllIPs=true if needed. Or upgrade to 3.5.8, 3.6.1 or later.`
+        : `The logs do not show why.${numberSteps([`Check whether ${servers(peers)} can connect to the election port of S${sids[0]} (firewall, NAT, network policy).`, `In 3.5.0 to 3.5.7 and in 3.6.0, check whether ${own} is 0.0.0.0 in the zoo.cfg of S${sids[0]}. If so, use the real address.`, `If S${sids[0]} has a new address, as a new pod does, ${restart(peers)}.`])}`;
     },
   },
 };

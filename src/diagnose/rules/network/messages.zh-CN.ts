@@ -5,6 +5,7 @@ import type { ConnectCause } from "../../model/findings/connections.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { isOfPod, loopbackOf } from "../../phrases/shared/addresses.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 import {
   all,
   duration,
@@ -24,7 +25,7 @@ import { oneAtATime, restart } from "../../phrases/zh-CN/procedures.ts";
 const connectionErrors: Record<ConnectCause, string> = {
   refused: "连接被拒绝",
   timeout: "连接超时",
-  "no-route": "没有到它的路由",
+  "no-route": "没有到该主机的路由",
   other: "无法建立连接",
 };
 
@@ -55,12 +56,13 @@ export const messages: Messages<
       `S${sids[0]} 连到 ${servers(peers)} 之后，连接立刻断开${count > 1 ? `，共 ${count} 次` : ""}，从未收到选票。`,
     effect: ({ sids, peers }) => `S${sids[0]} 与 ${servers(peers)} 之间的选票会丢失。`,
     cure: () =>
-      "查看它们之间有什么：代理或 sidecar 接受了连接，后面却没有服务器。使用 Istio 时，不要让 2888 和 3888 端口经过它，或设置 quorumListenOnAllIPs=true。",
+      "很可能是代理或 sidecar 接受了连接，却无法转发。检查服务器之间是否有这样的代理。使用 Istio 时，让 2888 和 3888 端口绕过 sidecar，或设置 quorumListenOnAllIPs=true。",
   },
   firewalled: {
     what: ({ sids, hosts, ports, callers }) => {
       const closed = ports.length === 0 ? "" : `，没有开放端口 ${list(ports.map(String))}`;
-      const cut = callers.length === 0 ? "" : `：${servers(callers)} 连不上那里`;
+      const cut =
+        callers.length === 0 ? "" : `，${ports.length === 0 ? "很可能因此" : "所以"} ${servers(callers)} 连不上该主机`;
       return `${serversAndHosts(sids, hosts)}的防火墙开着${closed}${cut}。`;
     },
     effect: ({ sids, hosts, callers, peers, standing }) =>
@@ -68,7 +70,7 @@ export const messages: Messages<
         ? `${serversAndHosts(sids, hosts)}即使当选，也没有服务器能跟随它，选举又会重新开始。`
         : peers.length > 0
           ? withQuorumState(`${servers(peers)} 不能投票`, standing)
-          : "别的服务器连不上那里，除非有这里没有显示的规则放行。",
+          : "其他服务器连不上该主机，除非有这里没有显示的规则放行。",
     cure: ({ by, ports, open }) => `在每台服务器上开放 quorum 端口和选举端口：${openPortsFix(open, by, ports)}。`,
   },
   loopback: {
@@ -80,12 +82,16 @@ export const messages: Messages<
           : `${all(sids)}只在回环接口上监听选举端口：${list(addresses)}。`,
     effect: ({ unlisted }) =>
       unlisted
-        ? "如果 server 行中写的是这个名字，服务器就只在那里监听，收不到选票。"
-        : "别的服务器连不到那里，选票也就进不来。",
+        ? "如果 server 行中写的是这个名字，服务器很可能只监听该地址，收不到选票。"
+        : "其他服务器连不到该地址，选票无法送达。",
     cure: ({ sids, reached }) =>
       reached
-        ? `设置 quorumListenOnAllIPs=true，或在它自己的 server 行中写 0.0.0.0（3.5.8、3.6.1 起），然后${restart(sids)}。在 Docker swarm 中，endpoint_mode: dnsrr 使服务名直接指向它的容器。`
-        : `自己的 server 行中不要写 localhost；改正 /etc/hosts，使主机自己的名字不指向 127.0.1.1 或 127.0.0.1；或者设置 quorumListenOnAllIPs=true。然后${restart(sids)}。`,
+        ? `设置 quorumListenOnAllIPs=true，或在该服务器自己的 server 行中写 0.0.0.0（3.5.8、3.6.1 起），然后${restart(sids)}。在 Docker swarm 中，endpoint_mode: dnsrr 使服务名直接指向它的容器。`
+        : numberSteps([
+            "把 server 行中的 localhost 改成真实的主机名。",
+            "改正 /etc/hosts，使主机自己的名字不指向 127.0.1.1 或 127.0.0.1；也可以改为设置 quorumListenOnAllIPs=true。",
+            `然后${restart(sids)}。`,
+          ]),
   },
   "not-listening": {
     what: ({ sids, hosts, ports, isUp }) => {
@@ -95,11 +101,11 @@ export const messages: Messages<
         : `${serversAndHosts(sids, hosts)}上没有进程监听端口 ${where}。`;
     },
     effect: ({ isUp }) =>
-      isUp ? "它不参加选举：要么是以单机模式运行，要么是没能监听那个端口。" : "那里没有服务器在运行。",
+      isUp ? "该服务器不参加选举：要么是以单机模式运行，要么是没能监听那个端口。" : "该主机上没有服务器在运行。",
     cure: ({ isUp }) =>
       isUp
         ? "查看 zkServer.sh 在 Using config 后面给出的文件里有没有那些 server 行，以及日志中没能监听的原因。"
-        : "启动它；如果一启动就退出，日志末尾（logs/zookeeper-*.out）写着原因。请把这份日志也一起给出。",
+        : "启动该服务器。如果一启动就退出，请同时提供日志（logs/zookeeper-*.out）。",
   },
   "one-way": {
     what: ({ sids, peers, mutual, silentMs, isHeard }) => {
@@ -109,21 +115,25 @@ export const messages: Messages<
       return `${of(sids)}${time}收不到 ${servers(peers)} 的消息，而 ${servers(peers)} 正在运行${isHeard ? `，并且收得到 S${sids[0]} 的消息` : ""}。`;
     },
     effect: ({ sids, peers, longestWaitMs }) =>
-      `${servers([...sids, ...peers])} 之间的选票会丢失${longestWaitMs > 0 ? `；两次尝试之间的等待已经长到 ${duration(longestWaitMs)}` : ""}。`,
+      `${servers([...sids, ...peers])} 之间的选票很可能丢失了${longestWaitMs > 0 ? `；重试间隔已经增加到 ${duration(longestWaitMs)}` : ""}。`,
     cure: ({ sids, peers, mutual, isHeard }) =>
       isHeard && !mutual
         ? reconnectFix(peers, sids)
         : "检查选举端口的两个方向（防火墙、NAT）；如果是连接悄悄失效，设置 tcpKeepAlive=true。",
   },
   "other-address": {
-    what: ({ name, called, own }) => `别的服务器到 ${called} 去找 ${name}，而它的地址是 ${list(own)}。`,
-    effect: () => "别的服务器在那里找不到它。",
+    what: ({ name, called, own }) => `其他服务器用 ${called} 连接 ${name}，而该主机的地址是 ${list(own)}。`,
+    effect: ({ name }) => `其他服务器连不上 ${name}。`,
     cure: ({ name }) =>
-      `在每台机器上改正 /etc/hosts 中 ${name} 的那一行，再逐台重启服务器${oneAtATime}。虚拟机要用固定的地址（静态 IP，或在 DHCP 中保留）。`,
+      numberSteps([
+        `在每台主机上改正 /etc/hosts 中 ${name} 的那一行。`,
+        `逐台重启服务器${oneAtATime}。`,
+        "给虚拟机使用固定的地址（静态 IP，或在 DHCP 中保留）。",
+      ]),
   },
   partition: {
     what: ({ leader, groups }) =>
-      `网络中断，把 ${groups.map((group) => servers(group)).join(" 与 ")} 隔开：${leader === null ? "两边互相收不到消息" : `Leader S${leader} 只剩下自己这一边`}。`,
+      `很可能发生了网络分区，把 ${groups.map((group) => servers(group)).join(" 与 ")} 隔开：${leader === null ? "两边互相收不到消息" : `Leader S${leader} 只剩下自己这一边`}。`,
     effect: ({ halved }) =>
       halved ? "哪一边都不过半：在重新连通之前，谁也不能提供服务。" : "只有过半的一边在选出 Leader 之后才能提供服务。",
     cure: ({ groups, leader }) =>
@@ -134,7 +144,7 @@ export const messages: Messages<
       port !== undefined
         ? `${cannotReachText(sids, peers)}：S${peer} 的选举端口是 ${port}，而对方连接的是另一个端口。`
         : movedTo !== null
-          ? `${cannotReachText(sids, peers)}：它用的是 S${peer} 主机名的旧地址，而 S${peer} 现在的地址是 ${movedTo}。${uncalled ? `${servers(uncalled.by)} 也从不连回 ${servers(uncalled.sids)}。` : ""}`
+          ? `${cannotReachText(sids, peers)}：连接用的是 S${peer} 的旧地址，而 S${peer} 现在的地址是 ${movedTo}。${uncalled ? `${servers(uncalled.by)} 也从不连回 ${servers(uncalled.sids)}。` : ""}`
           : `${cannotReachText(sids, peers)}：${connectionErrors[cause]}${peerRuns ? `，而 ${servers(peers)} 正在运行` : ""}。`,
     effect: ({ sids, peers, peerRuns, standing, uncalled }) =>
       uncalled
@@ -158,17 +168,17 @@ export const messages: Messages<
       open,
     }) => {
       if (fronted)
-        return `S${peer} 监听的正是这个地址，所以是它前面的什么拒绝了连接。在 Docker Swarm 中，这是服务的虚拟地址：在每台服务器自己的 server 行里，把自己的名字换成 0.0.0.0（或设置 quorumListenOnAllIPs=true），或为服务设置 endpoint_mode: dnsrr。在别处，检查是否有防火墙拒绝访问 ${address}。`;
+        return `S${peer} 监听的正是这个地址，所以很可能是中间的设备拒绝了连接。在 Docker Swarm 中，这是服务的虚拟地址：在每台服务器自己的 server 行里，把自己的名字换成 0.0.0.0（或设置 quorumListenOnAllIPs=true），或为服务设置 endpoint_mode: dnsrr。在别处，检查是否有防火墙拒绝访问 ${address}。`;
       if (port !== undefined)
         return `对照所有 zoo.cfg 中的 server.${peer}。如果其他服务器写的都是端口 ${/\d+$/.exec(address)?.[0]}，改正 S${peer} 上的，然后只重新启动 S${peer}。`;
       if (movedTo !== null && uncalled) {
         const all = [...new Set([...sids, ...uncalled.by])].sort((a, b) => a - b);
-        return `在 ${servers(all)} 上查看 S${peer} 的主机名解析成什么（getent hosts 主机名）。如果是旧地址，修正 DNS；如果已是新地址，${restart(all)}：Java 和较旧的版本会一直使用最初得到的地址（networkaddress.cache.ttl）。不要动数据。`;
+        return `不要改动数据。${numberSteps([`在 ${servers(all)} 上解析 S${peer} 的主机名（getent hosts 主机名）。`, "如果得到旧地址，修正 DNS。", `如果得到新地址，${restart(all)}。Java 和较旧的 ZooKeeper 会缓存地址（networkaddress.cache.ttl）。`])}`;
       }
       if (movedTo !== null)
         return `确认在 ${servers(sids)} 上该主机名已解析到新地址，然后${restart(sids)}：Java 和较旧的版本会一直使用最初得到的地址（networkaddress.cache.ttl）。`;
       if (peerRuns && !mayBeRefused(cause) && isMutual(sids, peers))
-        return `途中有东西丢弃了连接：在所有服务器之间放行选举端口和 quorum 端口（${firewallsFor(address)}）。`;
+        return `连接很可能在网络中被丢弃了。请在所有服务器之间放行选举端口和 quorum 端口（${firewallsFor(address)}）。`;
       if (peerRuns)
         return `让其他服务器能够连到 ${address}（${firewallsFor(address)}），并核对 zoo.cfg 中的 server.${peer} 与 S${peer} 实际监听的地址。`;
       if (pinged && !mayBeRefused(cause) && !(unwalled && pinged === "all")) return pingHint(peers, pinged, open);
@@ -178,7 +188,7 @@ export const messages: Messages<
       if (self)
         return `如果 S${peer} 在另一台机器上，改正 ${servers(sids)} 上的 /etc/hosts：那里把 S${peer} 的主机名写成了 ${self}，也就是本机。如果都在同一台机器上，启动 ${servers(peers)}。`;
       return mayBeRefused(cause)
-        ? `启动 ${servers(peers)}，或在日志中查看退出的原因；如果 S${peer} 在运行，检查它是否监听 ${address}。`
+        ? `启动 ${servers(peers)}，或在日志中查看退出的原因；如果 S${peer} 在运行，检查 S${peer} 是否监听 ${address}。`
         : `检查 ${servers(peers)} 是否在线，以及途中（例如到 ${address}）有没有阻断（防火墙、路由）。`;
     },
   },
@@ -192,10 +202,14 @@ export const messages: Messages<
       if (unanswered)
         return `${servers(sids)} 的域名服务器没有应答：查看那里 /etc/resolv.conf 中的 nameserver，以及 DNS（Kubernetes 中为 CoreDNS）是否在运行。`;
       if (hosts.some(isOfPod))
-        return "先看这些 Pod 是否存在（kubectl get pods）。如果存在，为 headless service 设置 publishNotReadyAddresses: true，并在 StatefulSet 中设置 podManagementPolicy: Parallel：没有过半，Pod 就不会就绪，在那之前它的名字无法解析。如果两者都已设置，再对照名字的末尾与集群的域名（Pod 内的 /etc/resolv.conf）。";
+        return numberSteps([
+          "检查这些 Pod 是否存在（kubectl get pods）。",
+          "为 headless Service 设置 publishNotReadyAddresses: true，并在 StatefulSet 中设置 podManagementPolicy: Parallel。否则 Pod 就绪之前名字无法解析，而就绪又需要过半的服务器。",
+          "如果两者都已设置，检查名字的末尾是否为集群的域名（Pod 内的 /etc/resolv.conf）。",
+        ]);
       const lines = peers.length === 0 ? "那一行 server" : ` ${list(peers.map((peer) => `server.${peer}`))}`;
       const correct = `在 ${servers(sids)} 上改正 zoo.cfg 中的${lines}，或改正 /etc/hosts 或 DNS 中的记录。`;
-      // As Docker has them.
+      // Names without a domain may be those of Docker containers.
       return hosts.every((host) => /^[a-z][\w-]*$/i.test(host))
         ? `${correct}容器之间，只有对方在运行、并且处于同一个网络时，名字才能解析。`
         : correct;
@@ -215,8 +229,8 @@ export const messages: Messages<
     cure: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
-        ? `在${sids.length > 1 ? "各自" : "它自己"}的 zoo.cfg 里，把 ${own} 写成真实地址（需要时加上 quorumListenOnAllIPs=true），或使用 3.5.8、3.6.1 及以后的版本。`
-        : `检查 ${servers(peers)} 能否连上 S${sids[0]} 的选举端口（防火墙、NAT、网络策略）。在 3.5.0 到 3.5.7 以及 3.6.0 中，如果它自己的 zoo.cfg 里 ${own} 是 0.0.0.0，它们就连不上：要写成真实地址。如果 S${sids[0]} 换了地址（例如新的 Pod），请${restart(peers)}。`;
+        ? `在${sids.length > 1 ? "各自" : "该服务器自己"}的 zoo.cfg 里，把 ${own} 写成真实地址（需要时加上 quorumListenOnAllIPs=true），或使用 3.5.8、3.6.1 及以后的版本。`
+        : `日志没有说明原因。${numberSteps([`检查 ${servers(peers)} 能否连上 S${sids[0]} 的选举端口（防火墙、NAT、网络策略）。`, `在 3.5.0 到 3.5.7 以及 3.6.0 中，检查 S${sids[0]} 的 zoo.cfg 里 ${own} 是否为 0.0.0.0；如果是，改成真实地址。`, `如果 S${sids[0]} 换了地址（例如新的 Pod），请${restart(peers)}。`])}`;
     },
   },
 };

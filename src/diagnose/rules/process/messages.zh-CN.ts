@@ -50,7 +50,7 @@ const exitFixes: Readonly<Record<ExitCause, (sids: readonly number[]) => string>
   "out-of-step": (sids) =>
     `再次启动${nameServers(sids).trimEnd()}，从 Leader 补上缺少的数据。如果又出现同样的错误，${resyncFromLeader(sids)}`,
   bug: (sids) =>
-    `重启${nameServers(sids).trimEnd()}。这是 ZooKeeper 的缺陷：如果再次出现，搜索该异常，并使用最新的版本。`,
+    `重启${nameServers(sids).trimEnd()}。这很可能是 ZooKeeper 的缺陷：如果再次出现，搜索该异常，并使用最新的版本。`,
 };
 
 export const messages: Messages<
@@ -70,25 +70,25 @@ export const messages: Messages<
   ended: {
     what: ({ sids, code, said, reason, thread, count }) => {
       const why = reason ?? said;
-      const told = why === null ? "" : `：${why}`;
-      if (thread) return `${of(sids)}有一个线程意外终止${told}。`;
-      return `${of(sids)}退出${count > 1 ? `了 ${count} 次` : "了"}${code === null ? "" : `，退出码 ${code}`}${told}。`;
+      const suffix = why === null ? "" : `：${why}`;
+      if (thread) return `${of(sids)}有一个线程意外终止${suffix}。`;
+      return `${of(sids)}退出${count > 1 ? `了 ${count} 次` : "了"}${code === null ? "" : `，退出码 ${code}`}${suffix}。`;
     },
     effect: ({ thread, severity, said }) =>
       severity === "warning" && !thread
         ? servedAfterRestart
         : thread
           ? /Worker(?:Receiver|Sender)\b/.test(said ?? "")
-            ? "它不再收发选票：在重启之前，无论谁在运行，它都找不到 Leader。"
+            ? "该服务器无法再收发选票，重启之前找不到 Leader。"
             : "服务器也许还在运行，但可能不再正常工作。"
-          : "它不提供服务，也不计入过半。",
+          : "该服务器不提供服务，也不计入过半。",
     cure: ({ sids, said, flaw }) =>
       /^#? ?SIG/.test(said ?? "")
         ? "JVM 自己崩溃了：详情见 hs_err_pid*.log。SIGBUS 通常是磁盘满了，包括 /tmp；否则请更新 Java。"
         : said === null
           ? "查看那一行之前的最后一个错误。"
           : flaw === null
-            ? "解决异常所指的问题，再启动它；前面几行也许有更多线索。"
+            ? "解决异常所指的问题，再启动该服务器；前面几行也许有更多线索。"
             : exitFixes[flaw](sids),
   },
   killed: {
@@ -109,10 +109,12 @@ export const messages: Messages<
       return `${all(sids)}没有通过存活探针，被重新启动${(restarts ?? 1) > 1 ? `了 ${restarts} 次` : ""}。`;
     },
     effect: ({ by, restarts, severity, ensemble }) => {
-      if (by === "emulated" && severity !== "error") return "它运行得很慢，Java 还可能崩溃（退出码 139）。";
+      if (by === "emulated" && severity !== "error") return "该服务器运行得很慢，Java 还可能崩溃（退出码 139）。";
       if (ensemble) return readyText(ensemble);
-      if (isUnstarted(by) || by === "stopped" || by === "uncalled") return "它不能投票。";
-      return by === "itself" && restarts === null ? "它不运行时不能投票。" : "每次都要等它重新启动并同步之后才能恢复。";
+      if (isUnstarted(by) || by === "stopped" || by === "uncalled") return "该服务器不能投票。";
+      return by === "itself" && restarts === null
+        ? "服务器宕机期间不能投票。"
+        : "每次都要等该服务器重新启动并同步之后才能恢复。";
     },
     cure: ({ by, unit, pod }) =>
       ({
@@ -123,26 +125,24 @@ export const messages: Messages<
           "查看是谁占用了存储卷（kubectl get pod -o wide、kubectl get volumeattachment）：要先让已失效的节点或旧的 Pod 释放它。",
         setup: `在该 Pod 的事件中查看${pod ? `（kubectl describe pod ${pod}）` : ""}缺少哪个 ConfigMap、Secret、存储卷或命令，创建或改正它。`,
         unit: "改正 systemd 的 unit（systemctl cat）：其中的命令路径、用户或目录不存在，或无权使用。",
-        evicted:
-          "为它的 Pod 设置合适的 requests（memory、ephemeral-storage），把数据和日志放在卷中，并为节点腾出空间。",
+        evicted: "为该 Pod 设置合适的 requests（memory、ephemeral-storage），把数据和日志放在卷中，并为节点腾出空间。",
         node: "恢复该节点。只有确定该节点已关机且不会再启动，才强制删除 Pod（kubectl delete pod --force），让新的 Pod 接替。保留存储卷申领，数据在那里。",
-        memory: "调大它的容器或机器的内存限制，或让堆明显小于该限制（SERVER_JVMFLAGS 中的 -Xmx，或 ZK_SERVER_HEAP）。",
+        memory: "调大容器或主机的内存限制，或让堆明显小于该限制（SERVER_JVMFLAGS 中的 -Xmx，或 ZK_SERVER_HEAP）。",
         probe:
-          "如果日志表明它当时在正常服务，问题就在探针：只问 ruok，因为没有过半时 srvr 和 mntr 都会失败；并调大 timeoutSeconds 和 failureThreshold。如果它当时还在读取数据，就给它更多的启动时间：使用 startupProbe，或调大 initialDelaySeconds。",
-        itself: `它的日志末尾写有原因：${
+          "如果日志表明服务器当时在正常服务，问题就在探针：只问 ruok，因为没有过半时 srvr 和 mntr 都会失败；并调大 timeoutSeconds 和 failureThreshold。如果服务器当时还在加载数据，就延长启动时间：使用 startupProbe，或调大 initialDelaySeconds。",
+        itself: `查看该服务器日志的末尾：${
           unit === undefined
             ? `kubectl logs --previous ${pod ?? "POD，或 docker logs CONTAINER"}`
             : `journalctl -u ${unit}，或日志目录中最新的文件（zookeeper*.out、*.log）；如果都没有写，就以该服务的用户执行 zkServer.sh start-foreground`
-        }。请把这份日志也一起给出。`,
+        }。请同时提供这份日志。`,
         crashed:
-          "在它运行的地方找 hs_err_pid*.log，里面写有出错的原因。为别的 CPU 构建的镜像、新内核上过旧的 Java、磁盘写满都会这样：换用更新的镜像，或更新 Java。",
+          "在服务器的工作目录中查看 hs_err_pid*.log，里面写有出错的原因。为别的 CPU 构建的镜像、新内核上过旧的 Java、磁盘写满都会这样：换用更新的镜像，或更新 Java。",
         emulated:
           "使用为那台机器的 CPU 构建的镜像：官方镜像（zookeeper）有 amd64 和 arm64 两种。同时检查 compose 文件中的 platform:，并重新拉取镜像。",
         uncalled:
-          "它的输出的最后一行写有该命令（docker logs CONTAINER、kubectl logs --previous POD）。改正 command 或 entrypoint；脚本必须可以执行（chmod +x），并使用 Linux 的换行符（LF）。",
-        stopped:
-          "启动它：systemctl start 加上 unit 的名称，或 docker start。执行 systemctl enable，它就会随机器一起启动。",
-        signal: "查出是谁终止了它：OOM killer（dmesg）、容器的限制、守护程序，还是人为操作。",
+          "容器输出的最后一行写有该命令（docker logs CONTAINER、kubectl logs --previous POD）。改正 command 或 entrypoint；脚本必须可以执行（chmod +x），并使用 Linux 的换行符（LF）。",
+        stopped: "启动该服务器（systemctl start UNIT，或 docker start）。要开机自动启动，执行 systemctl enable UNIT。",
+        signal: "查出是什么终止了进程：OOM killer（dmesg）、容器的限制、守护程序，还是人为操作。",
       })[by],
   },
   "killed-by-hand": {
@@ -165,20 +165,21 @@ export const messages: Messages<
   "not-running": {
     what: ({ sids, hosts }) =>
       `${serversAndHosts(sids, hosts)}上没有运行 ZooKeeper 服务器：进程中没有 QuorumPeerMain。`,
-    effect: () => "它不能投票。",
+    effect: () => "没有运行的服务器不能投票。",
     cure: () =>
-      "启动它（zkServer.sh start）。如果一启动就退出，日志末尾（logs/zookeeper-*.out）写着原因：请把这份日志也一起给出。除非由 root 执行，jps 只列出自己用户的进程。",
+      "启动该服务器（zkServer.sh start）。如果一启动就退出，请同时提供日志（logs/zookeeper-*.out）。除非由 root 执行，jps 只列出自己用户的进程。",
   },
   "open-files": {
     what: ({ sids }) => `${of(sids)}不能再打开文件或连接。`,
-    effect: () => "它不再接受客户端和其他服务器的连接，也可能退出。",
+    effect: () => "该服务器不再接受客户端和其他服务器的连接，也可能退出。",
     cure: () =>
-      "调大它的限制（ulimit -n，systemd 的 LimitNOFILE），并查明哪些客户端打开了这么多连接：echo cons | nc HOST 2181。",
+      "调大文件描述符上限（ulimit -n，systemd 的 LimitNOFILE），并查明哪些客户端打开了这么多连接：echo cons | nc HOST 2181。",
   },
   "out-of-memory": {
     what: ({ sids, reason, count }) =>
       `${of(sids)}${/thread/i.test(reason) ? "无法再创建线程" : "内存不足"}${count > 1 ? `（${count} 次）` : ""}：${reason}。`,
-    effect: ({ severity }) => (severity === "warning" ? servedAfterRestart : "它会退出，退出之前还会一再停顿。"),
+    effect: ({ severity }) =>
+      severity === "warning" ? servedAfterRestart : "该服务器会退出，退出之前往往多次长时间停顿。",
     cure: ({ reason }) =>
       /thread/i.test(reason)
         ? "调大它的用户或容器可以拥有的线程数（ulimit -u、pids 限制）。如果容器中报 EPERM，把 Docker 更新到 20.10.10 及以后的版本：旧版本不让新镜像创建线程。"
@@ -189,17 +190,17 @@ export const messages: Messages<
   paused: {
     what: ({ sids, longestMs, count }) =>
       `${of(sids)}的 JVM 或主机${count === 1 ? "停顿了" : "多次停顿，最长"} ${duration(longestMs)}。`,
-    effect: () => "超过 syncLimit 个 tick，Leader 和跟随者就会分开，会话也会过期。",
+    effect: () => "超过 syncLimit 个 tick，Leader 和跟随者就会断开，会话也可能过期。",
     cure: () => "查看垃圾回收日志（堆太小、使用了交换空间），以及主机是否被暂停或过载。",
   },
   "server-down": {
     what: ({ sids, since, until, standing: { support } }) => {
       if (until !== null) {
-        return `${servers(sids)} 至少在 ${timeOf(since ?? until)} 到 ${timeOf(until)} 之间宕机；只有警告的日志看不出它是否已恢复。`;
+        return `${servers(sids)} 很可能至少在 ${timeOf(since ?? until)} 到 ${timeOf(until)} 之间宕机；只有警告的日志看不出它是否已恢复。`;
       }
       const { have, need, of: all, unit, guessed } = support;
       const [count, short] = unit === "votes" ? ["台", `${need} 台`] : ["组", `${need} 组`];
-      const down = since === null ? "从未出现" : `自 ${timeOf(since)} 起宕机`;
+      const down = since === null ? "在这些日志中从未被连上，很可能已经宕机" : `很可能自 ${timeOf(since)} 起宕机`;
       if (guessed) return `${servers(sids)} ${down}。`;
       return `${servers(sids)} ${down}；${all} ${count}中有 ${have} ${count}在线，需要 ${short}。`;
     },
@@ -207,17 +208,17 @@ export const messages: Messages<
       until !== null ? `宕机期间，${servers(sids)} 不能投票。` : withQuorumState(`${servers(sids)} 不能投票`, standing),
     cure: ({ sids, until }) =>
       until !== null
-        ? `直接询问它：如果它在运行，echo srvr | nc HOST 2181 会返回它的角色。`
+        ? `检查 ${servers(sids)} 现在是否在线：echo srvr | nc HOST 2181。`
         : `启动 ${servers(sids)}，或在日志中查看退出的原因。`,
   },
   "stopped-outside": {
     what: ({ sids, starts, withinMs, led }) =>
-      `${servers(sids)} 在 ${padBeforeChinese(duration(withinMs))}内启动了 ${starts} 次，之前都没有错误：${led ? "每个 Leader 都" : ""}是被外部停掉的。`,
+      `${servers(sids)} 在 ${padBeforeChinese(duration(withinMs))}内启动了 ${starts} 次，之前都没有记录错误。很可能有外部程序一再停止${led ? " Leader" : "该进程"}。`,
     effect: ({ led }) => (led ? "每次都要重新选举，其间没有服务。" : "每次都要重新同步。"),
     cure: ({ mute }) =>
       mute
         ? "去掉 leaderServes=no：有了它，Leader 对 srvr 的应答就像出了故障，健康检查会把它重新启动；或者让健康检查改用 ruok。"
-        : "查出是谁停掉它：存活探针（kubectl describe pod）、OOM killer（退出码 137，dmesg）或守护程序；给探针更多时间。",
+        : "检查是什么停止了进程：存活探针（kubectl describe pod）、OOM killer（退出码 137，dmesg）或守护程序；给探针更多时间。",
   },
   supervised: {
     what: ({ by, problem, servers: count, list: managed }) => {
@@ -237,13 +238,13 @@ export const messages: Messages<
         return joinIfUsed(`启动 ${by} 时用 --hostname 指定别的主机能解析的名字，再改正它的服务器列表。`);
       return problem === "together"
         ? "要一台一台地重新启动：前一台回答 leader 或 follower 之后（echo srvr | nc HOST 2181），再重启下一台；修改配置会让所有服务器重新启动。"
-        : `原因写在 ZooKeeper 自己的日志里，请把它也一起给出：${serverLogLocations[by]}。`;
+        : `原因写在 ZooKeeper 自己的日志里，请同时提供：${serverLogLocations[by]}。`;
     },
   },
   "unit-returns": {
     what: ({ by }) =>
       `${by === "systemd" ? "systemd" : "Supervisor"} 执行的是 zkServer.sh start，服务器一启动，这个命令就结束了。`,
-    effect: () => "它会以为服务器已经退出，于是把它停掉，或一再重新启动。",
+    effect: () => "服务管理器会以为服务器已经退出，于是终止服务器，或一再重新启动。",
     cure: ({ by }) =>
       by === "systemd"
         ? "在 unit 的 [Service] 部分加上 Type=forking，或改为执行 zkServer.sh start-foreground；然后执行 systemctl daemon-reload。"

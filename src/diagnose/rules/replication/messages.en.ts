@@ -8,35 +8,35 @@ import type { Messages } from "../../phrases/messages.ts";
 import { anywhere } from "../../phrases/shared/addresses.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
-  if (address === "") return followFixes[cause];
+  if (address === "") return followProblems[cause];
   return cause === "unresolved"
     ? `the host name ${address} does not resolve`
-    : `its quorum port ${address} cannot be reached`;
+    : `the quorum port ${address} cannot be reached`;
 };
 
-const followFixes: Record<FollowCause, string> = {
-  "read-timeout": "nothing comes from it until the time is over",
-  unreachable: "its quorum port cannot be reached",
-  "leader-older": "that leader's epoch is lower than its own",
-  "no-address": "it finds no address of it that it can reach (IllegalArgumentException)",
-  unresolved: "its host name does not resolve",
-  closed: "the connection ends before it is synchronised",
+const followProblems: Record<FollowCause, string> = {
+  "read-timeout": "reading from the leader timed out",
+  unreachable: "the leader's quorum port cannot be reached",
+  "leader-older": "the leader's epoch is lower than the follower's",
+  "no-address": "the leader has no reachable address (IllegalArgumentException)",
+  unresolved: "the leader's host name does not resolve",
+  closed: "the connection ends before synchronization is complete",
   "too-long": "a packet is longer than jute.maxbuffer",
-  tls: "the TLS connection to it fails",
-  gap: "some of the changes that it sends are missing",
-  other: "it gives up before it is synchronised",
+  tls: "the TLS connection fails",
+  gap: "transactions are missing from what the leader sends",
+  other: "synchronization does not finish",
 };
 
 const syncedText = (synced: readonly number[] | null) =>
   synced === null
     ? ""
     : synced.length === 0
-      ? "none was synchronised"
-      : `only ${servers(synced)} ${pluralForm(synced, "was", "were")} synchronised`;
+      ? "no server was synchronized"
+      : `only ${servers(synced)} ${pluralForm(synced, "was", "were")} synchronized`;
 
 /** Omits the quorum size if that many servers were synchronized, because then there are more members than are known. */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
-  need > 1 && (synced?.length ?? 0) < need ? `; ${need} are needed` : "";
+  need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers` : "";
 
 /** Returns the fix for servers whose epoch is higher than the leader's. Only the user knows which side has the right data. */
 function chooseSide(sids: readonly number[]): string {
@@ -49,7 +49,7 @@ function chooseSide(sids: readonly number[]): string {
 const portsInBrackets = (ports: readonly number[] | undefined) =>
   ports?.length ? ` (${list(ports.map(String))})` : "";
 
-/** "S1 and S2", "S1 and the follower at 10.0.0.4"; `none` where nobody is known. */
+/** Names followers by id or address: "S1 and the follower at 10.0.0.4". Returns `none` if neither is known. */
 function lostFollowers(sids: readonly number[], hosts: readonly string[], none = "a follower"): string {
   const at = hosts.length === 0 ? [] : [`the ${pluralForm(hosts, "follower", "followers")} at ${list(hosts)}`];
   const all = [...(sids.length === 0 ? [] : [servers(sids)]), ...at];
@@ -68,135 +68,137 @@ export const messages: Messages<
 > = {
   "cannot-commit": {
     what: ({ sids }) =>
-      `${servers(sids)} leads, but may not commit anything: it takes another server for the leader that the configuration wants.`,
-    effect: () => "Nobody can write, or open a session.",
+      `${servers(sids)} leads, but is not allowed to commit, because its configuration designates another server as the leader.`,
+    effect: () => "Clients cannot write or open sessions.",
     cure: ({ sids }) =>
-      `Restart ${servers(sids)} when its own host name resolves; where the members never change, set reconfigEnabled=false.`,
+      `Restart ${servers(sids)} once its own host name resolves. If the members never change, set reconfigEnabled=false.`,
   },
   "cannot-follow": {
     what: ({ sids, leader, cause, reason, address, elsewhere, elected, ports }) =>
       elected
-        ? `Nobody can follow whoever is elected: ${servers(elected)} ${verb(elected, "was", "were")}, and ${pluralForm(elected, "its quorum port", "their quorum ports")}${portsInBrackets(ports)} cannot be reached.`
+        ? `No elected leader can be followed: ${servers(elected)} ${verb(elected, "was", "were")} elected, but ${pluralForm(elected, "its quorum port", "their quorum ports")}${portsInBrackets(ports)} cannot be reached.`
         : elsewhere
-          ? `${Servers(sids)} cannot follow ${leaderName(leader)}: ${pluralForm(sids, "it calls", "they call")} ${address}, but elsewhere ${elsewhere.name} is ${elsewhere.address}.`
+          ? `${Servers(sids)} cannot follow ${leaderName(leader)} at ${address}. On another host, ${elsewhere.name} is ${elsewhere.address}.`
           : `${Servers(sids)} cannot follow ${leaderName(leader)}: ${cause === "other" && reason !== "" ? reason : followProblem(cause, address)}.`,
     effect: ({ sids, observes, elected }) =>
       elected
-        ? "No leader has a quorum of followers: one election comes after the other, and nobody is served."
+        ? "No leader gets a quorum of followers, so elections repeat and no client is served."
         : observes
-          ? `${pluralForm(sids, "It serves", "They serve")} nobody. Observers have no vote: the others can do without.`
-          : `${pluralForm(sids, "It goes", "They go")} back to LOOKING, and without a quorum of followers the leader does, too.`,
+          ? `${Servers(sids)} ${verb(sids, "serves", "serve")} no clients. Observers have no vote, so the other servers are not affected.`
+          : `${Servers(sids)} ${verb(sids, "returns", "return")} to LOOKING. If too few followers remain, so does the leader.`,
     cure: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
       if (elected)
-        return `Open ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers, as the port for elections is (firewall, security group, network policy), and see that each listens there on the address in its server line.`;
+        return `Open ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers (firewall, security group, network policy). Check that each server listens on the address in its server line.`;
       if (elsewhere)
-        return `See which address ${elsewhere.name} has itself, correct it where it differs (/etc/hosts or DNS, on ${servers(sids)} first), and ${restart(sids)}.`;
+        return `Find the real address of ${elsewhere.name}, and correct /etc/hosts or DNS, starting with ${servers(sids)}. Then ${restart(sids)}.`;
       if (cause === "no-address")
         return wildcard
-          ? `Write the real address in place of 0.0.0.0 into the server line of each server's own zoo.cfg (with quorumListenOnAllIPs=true if need be), and restart the servers ${oneAtATime}.`
-          : `3.6.0 pings its leader before it calls it: run 3.6.1 or later. Until then let pings through (ICMP), or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. If server.${leader ?? "N"} is 0.0.0.0 in any zoo.cfg, write the real address there.`;
+          ? `In each server's own zoo.cfg, replace 0.0.0.0 in the server line with the real address, with quorumListenOnAllIPs=true if needed. Then restart the servers ${oneAtATime}.`
+          : `Upgrade to 3.6.1 or later, because 3.6.0 pings the leader before it connects. As a workaround, allow ICMP, or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. If server.${leader ?? "N"} is 0.0.0.0 in any zoo.cfg, use the real address.`;
       if (cause === "unresolved")
         return `Correct server.${leader ?? "N"} in zoo.cfg on ${servers(sids)}, or its entry in /etc/hosts or DNS.`;
       if (cause === "closed")
-        return `See the log of ${leaderName(leader)} at those times; if it has no error, a proxy or sidecar between them ends the connection: exclude the quorum port (2888 by default).`;
-      if (cause === "too-long") return "Set jute.maxbuffer larger, and alike on all servers.";
+        return `Check the log of ${leaderName(leader)} at those times. If there is no error, a proxy or sidecar probably closes the connection: let the quorum port (2888 by default) bypass the proxy.`;
+      if (cause === "too-long") return "Raise jute.maxbuffer to the same value on all servers.";
       if (cause === "tls")
-        return "Set sslQuorum alike on all servers, and compare their certificates, host names and trust stores (ssl.quorum.*).";
+        return "Use the same sslQuorum setting on all servers, and compare their certificates, host names and trust stores (ssl.quorum.*).";
       if (cause === "gap")
-        return `Check that the other servers are a quorum, then restart ${leaderName(leader)}: what is missing in its memory is read anew from its disk, or another one leads. 3.9.3 leaves such gaps: bring all servers to 3.9.4 or later.`;
+        return `Check that the other servers are a quorum, then restart ${leaderName(leader)} to reload its transactions from disk. 3.9.3 has a bug that causes such gaps, so upgrade all servers to 3.9.4 or later.`;
       if (cause === "other" && reason === "")
-        return `See the exception below that line in the log of ${servers(sids)}: it is missing here. Give it, too, and the log of ${leaderName(leader)} at the same time.`;
-      if (cause === "other") return "Mend what the exception names; see the leader's log at the same time.";
+        return `The exception below that line is missing from the input. Add the full log of ${servers(sids)}, and the log of ${leaderName(leader)} for the same time.`;
+      if (cause === "other")
+        return "Fix the problem that the exception names, and check the leader's log at the same time.";
       if (cause === "leader-older" && newer)
         return `The data of ${nameServers(sids)} is newer than that of ${leaderName(leader)}. ${chooseSide(sids)}`;
       if (cause === "unreachable" && anywhere.test(address))
-        return `${address} is ${servers(sids)} ${pluralForm(sids, "itself", "themselves")}: write the real address into server.${leader ?? "N"} in zoo.cfg on all servers. From 3.5.0 to 3.5.7, and in 3.6.0, a server passes 0.0.0.0 on to the others where its own line has that: run a later version, or write the real address there, too.`;
+        return `${address} is a local address on ${servers(sids)}. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader's own file. In 3.5.0 to 3.5.7 and in 3.6.0, a server passes 0.0.0.0 from its own line on to the other servers.`;
       if (cause === "unreachable")
-        return `Open ${address === "" ? "the leader's quorum port (2888 by default)" : `${address} to ${servers(sids)} (firewall, security group)`}, and compare the leader's server line, and the address that its name has, on both.`;
+        return `Open ${address === "" ? "the leader's quorum port (2888 by default)" : `${address} to ${servers(sids)} (firewall, security group)`}. Check that the leader and its followers have the same server line for the leader, and resolve its name to the same address.`;
       if (cause === "leader-older") return chooseSide(sids);
-      return "Raise initLimit if the snapshot is large; look for a slow disk or network, and long pauses (GC), on the leader. If small packets come through and large ones do not (ping -M do -s 1472), correct the MTU.";
+      return "If the snapshot is large, raise initLimit. Check the leader for a slow disk, a slow network and long GC pauses. If only small packets get through (ping -M do -s 1472), correct the MTU.";
     },
   },
   "follower-returns": {
-    what: ({ sids, follower, count }) => `S${follower} came to leader S${sids[0]} ${count} times, and went again.`,
-    effect: ({ follower }) => `Each time S${follower} is missing until it is synchronised again.`,
+    what: ({ sids, follower, count }) => `S${follower} joined leader S${sids[0]} ${count} times, and left again.`,
+    effect: ({ follower }) => `Each time, S${follower} is unavailable until synchronization is complete.`,
     cure: ({ sids, follower, reason }) =>
       reason === undefined
-        ? `See the log of S${follower} at those times for why it ends, or leaves. Give that log, too.`
-        : `${reason === "" ? `See the exceptions in the log of S${follower}, and` : `S${follower} says: ${reason}. See`} the log of leader S${sids[0]} at the same times; if that has no error, see what stands between them (proxy, firewall), and compare their versions.`,
+        ? `Add the log of S${follower} to the diagnosis. That log should show why S${follower} exits or disconnects.`
+        : `${reason === "" ? `Check the exceptions in the log of S${follower}.` : `S${follower} logged: ${reason}.`} Check the log of leader S${sids[0]} at the same times. If there is no error, look for a proxy or firewall between the two servers, and compare their versions.`,
   },
   "follower-silent": {
     what: ({ sids, followers, hosts, ended, late, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts);
-      if (loading) return `Leader S${sids[0]} gave up ${whom}, not synchronised within initLimit ticks.`;
-      if (mutual) return `Leader S${sids[0]} and ${whom} heard nothing of each other for syncLimit ticks.`;
+      if (loading) return `Leader S${sids[0]} dropped ${whom}: synchronization did not finish within initLimit ticks.`;
+      if (mutual) return `Leader S${sids[0]} and ${whom} received nothing from each other for syncLimit ticks.`;
       if (ended) return `Leader S${sids[0]} lost its connections to ${whom}.`;
       return late
-        ? `Leader S${sids[0]} dropped ${whom}: no acknowledgement of a write came for syncLimit ticks.`
-        : `Leader S${sids[0]} heard nothing from ${whom} for syncLimit ticks.`;
+        ? `Leader S${sids[0]} dropped ${whom}: a write was not acknowledged within syncLimit ticks.`
+        : `Leader S${sids[0]} received nothing from ${whom} for syncLimit ticks.`;
     },
     effect: ({ followers, hosts }) =>
-      `It drops ${followers.length + hosts.length > 1 ? "those followers, which have" : "that follower, which has"} to be synchronised again.`,
+      `${followers.length + hosts.length > 1 ? "Those followers" : "That follower"} must reconnect and synchronize again.`,
     cure: ({ sids, followers, hosts, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts, "that follower");
       if (loading)
-        return `Raise initLimit in the zoo.cfg of all, and restart S${sids[0]}, then the others, ${oneAtATime}: to take over much data, over a slow network or onto a slow disk, ${whom} needs longer.`;
+        return `Raise initLimit in zoo.cfg on all servers, because a large snapshot, a slow network or a slow disk needs more time. Restart S${sids[0]}, then the other servers, ${oneAtATime}.`;
       if (mutual)
-        return `Look at the network between S${sids[0]} and ${whom}: losses, a firewall or VPN that drops connections; or raise syncLimit.`;
+        return `Check the network between S${sids[0]} and ${whom} for packet loss, or a firewall or VPN that drops connections. Or raise syncLimit.`;
       return followers.length + hosts.length > 1
-        ? `Look first at what ${whom} have in common, the network to S${sids[0]}: a network policy, firewall or NAT that forgets open connections (does it come at equal intervals?). Then at pauses (GC) of S${sids[0]}, and whether somebody restarted them.`
-        : `Look for long pauses (GC, a stopped process), a slow disk or a broken network on ${whom}; or raise syncLimit.`;
+        ? `First check the network between S${sids[0]} and ${whom}. Drops at regular intervals suggest a network policy, firewall or NAT that forgets open connections. Then check whether S${sids[0]} had GC pauses, or the followers were restarted.`
+        : `Check ${whom} for long pauses (GC, a stopped process), a slow disk or network problems. Or raise syncLimit.`;
     },
   },
   "leader-lost": {
     what: ({ sids, leader, times: count, together }) =>
-      `${servers(sids)} lost ${leaderName(leader)} ${count} times${together ? ", each time at the same moment: it went away itself" : ""}.`,
+      `${servers(sids)} lost ${leaderName(leader)} ${count} times${together ? ", each time at the same moment, so the leader itself probably failed" : ""}.`,
     effect: () =>
-      "Each time nobody is served until a new election has ended. Only warnings are logged: who leads since then is not in these logs.",
+      "Each time, no client is served until a new leader is elected. These logs contain only warnings, so they do not show the new leader.",
     cure: ({ leader, together }) =>
-      `See why ${leaderName(leader)} ended, or was restarted, at those times; ${together ? "give its log, too, that of the process before included (kubectl logs --previous POD, and kubectl describe pod)" : "log at level INFO to see the elections"}.`,
+      `Check whether ${leaderName(leader)} exited or was restarted at those times. ${together ? "Add the leader's log, including that of its previous process (kubectl logs --previous POD, and kubectl describe pod)" : "Set the log level to INFO to see the elections"}.`,
   },
   "leader-silent": {
     what: ({ sids, leader, alone: isAlone }) =>
       isAlone
-        ? `Leader S${leader} lost all its followers at once: ${servers(sids)} heard nothing from it for syncLimit ticks.`
-        : `${Servers(sids)} heard nothing from ${leaderName(leader)} for syncLimit ticks.`,
+        ? `Leader S${leader} lost all its followers at once: ${servers(sids)} received nothing from S${leader} for syncLimit ticks.`
+        : `${Servers(sids)} received nothing from ${leaderName(leader)} for syncLimit ticks.`,
     effect: ({ sids, observed }) =>
       observed
-        ? "Observers serve nobody until they find it again; the others go on."
-        : `${pluralForm(Math.max(1, sids.length), "It leaves that one, and looks", "They leave it, and look")} for a leader anew.`,
+        ? "The observers serve no clients until they reconnect. The other servers are not affected."
+        : `${verb(sids, "The follower disconnects and starts", "The followers disconnect and start")} a new election.`,
     cure: ({ leader, ticks }) =>
-      `Look for long pauses (GC, a stopped process), a slow disk or a broken network on ${leaderName(leader)}; or raise syncLimit${ticks === undefined ? "" : `, which is ${ticks}: 5 is usual, and more between distant sites`}.`,
+      `Check ${leaderName(leader)} for long pauses (GC, a stopped process), a slow disk or network problems. Or raise syncLimit${ticks === undefined ? "" : `, which is ${ticks}. The usual value is 5, or more between distant sites`}.`,
   },
   "never-synchronised": {
     what: ({ sids, synced, count, deserted, late }) => {
       if (deserted)
-        return `${first(sids)} was elected, and ${late.length === 0 ? "nobody" : `only ${servers(late)}`} followed it: ${servers(deserted.by)} went over to S${deserted.to} as the election ended.`;
+        return `${first(sids)} was elected, but ${late.length === 0 ? "no server" : `only ${servers(late)}`} followed: ${servers(deserted.by)} switched to S${deserted.to} as the election ended.`;
       const known = syncedText(synced);
-      return `${first(sids)} was elected ${count === 1 ? "" : `${count} times `}but no quorum was synchronised within initLimit ticks${known === "" ? "" : `: ${known}`}.`;
+      return `${first(sids)} was elected${count === 1 ? "" : ` ${count} times`}, but no quorum synchronized within initLimit ticks${known === "" ? "" : `: ${known}`}.`;
     },
     effect: (finding) =>
       finding.deserted
-        ? `Nobody is served until S${finding.sids[0]} gives up, after initLimit ticks; then the next election begins${neededText(finding)}.`
-        : `It gives up, and the next election begins${neededText(finding)}.`,
+        ? `No client is served until S${finding.sids[0]} steps down after initLimit ticks. Then a new election begins${neededText(finding)}.`
+        : `S${finding.sids[0]} steps down, and a new election begins${neededText(finding)}.`,
     cure: ({ sids, deaf, late, deserted }) =>
       deserted
-        ? "It mends itself with the next election. Set initLimit no longer than a follower needs for all data (10 as a rule), or run 3.6 or later with the system property zookeeper.leader.maxTimeToWaitForEpoch=5000, in ms: then such a leader gives up sooner."
+        ? "The next election resolves this. To shorten the wait, keep initLimit no larger than a full synchronization needs (usually 10). From 3.6 on, you can also set the system property zookeeper.leader.maxTimeToWaitForEpoch=5000 (in ms)."
         : deaf.length > 0
-          ? `Mend first that S${sids[0]} does not hear ${servers(deaf)}: it learns too late that it is elected.`
+          ? `First find out why S${sids[0]} receives no votes from ${servers(deaf)}. Without them, S${sids[0]} learns of its election too late.`
           : late.length > 0
-            ? `${servers(late)} did come, and had not taken over the data in time: raise initLimit, and see whether a large snapshot, the disk or the network is slow.`
-            : "See why the followers do not come: blocked quorum port, slow disk; for a large snapshot raise initLimit.",
+            ? `${servers(late)} connected, but did not finish synchronizing in time. Check for a large snapshot, a slow disk or a slow network, and raise initLimit if needed.`
+            : "Check whether the quorum port is blocked, or a follower's disk is slow. If the snapshot is large, raise initLimit.",
   },
   "quorum-lost": {
     what: ({ sids, synced }) => {
       const known = syncedText(synced);
       return `Leader S${sids[0]} lost its quorum of followers${known === "" ? "" : `: ${known}`}.`;
     },
-    effect: (finding) => `It stops leading, and nobody is served until a new election has ended${neededText(finding)}.`,
+    effect: (finding) =>
+      `S${finding.sids[0]} steps down, and no client is served until a new leader is elected${neededText(finding)}.`,
     cure: ({ late }) =>
       late
-        ? "They did not acknowledge writes within syncLimit ticks: look for slow disks and a slow network on the followers."
-        : "See in the logs of the followers why they left: stopped, long pauses (GC), network, or syncLimit too short.",
+        ? "The followers did not acknowledge writes within syncLimit ticks. Check their disks and their network."
+        : "Check the followers' logs for the reason: a shutdown, long GC pauses, network problems, or too small a syncLimit.",
   },
 };

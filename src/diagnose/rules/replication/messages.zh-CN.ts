@@ -8,20 +8,20 @@ import { all, leaderName, of, reasonSuffix } from "../../phrases/zh-CN/common.ts
 import { nameServers, oneAtATime, rebuildFrom, restart, resyncFromLeader } from "../../phrases/zh-CN/procedures.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
-  if (address === "") return followFixes[cause];
-  return cause === "unresolved" ? `主机名 ${address} 无法解析` : `连不上它的 quorum 端口 ${address}`;
+  if (address === "") return followProblems[cause];
+  return cause === "unresolved" ? `主机名 ${address} 无法解析` : `连不上 quorum 端口 ${address}`;
 };
 
-const followFixes: Record<FollowCause, string> = {
-  "read-timeout": "直到超时也没有收到它的消息",
-  unreachable: "连不上它的 quorum 端口",
+const followProblems: Record<FollowCause, string> = {
+  "read-timeout": "读取 Leader 的消息时超时",
+  unreachable: "连不上 Leader 的 quorum 端口",
   "leader-older": "该 Leader 的 epoch 低于跟随者自己的",
-  "no-address": "找不到它可以到达的地址（IllegalArgumentException）",
-  unresolved: "它的主机名无法解析",
+  "no-address": "Leader 没有可以到达的地址（IllegalArgumentException）",
+  unresolved: "Leader 的主机名无法解析",
   closed: "还没有同步，连接就断了",
   "too-long": "数据包超过 jute.maxbuffer",
-  tls: "与它的 TLS 连接失败",
-  gap: "它发来的变更中缺了一部分",
+  tls: "TLS 连接失败",
+  gap: "Leader 发来的事务不完整",
   other: "还没有同步就放弃了",
 };
 
@@ -42,7 +42,7 @@ function chooseSide(sids: readonly number[]): string {
   return `暂时不要重启其他服务器：一旦选举，${name.trimStart()}可能当选并覆盖其他服务器的数据。如果其他服务器被误清空或恢复成了旧数据，按方案 A 处理；如果其他服务器的数据是对的，按方案 B。\nA：用${name}的数据重建集群：${rebuild}\nB：${resyncFromLeader(sids)}`;
 }
 
-/** 「 S1、S2 」, 「 S1、10.0.0.4 上的跟随者」, between Chinese words; `none` where nobody is known. */
+/** Names followers by id or address, with the spaces that Chinese text needs around them. Returns `none` if neither is known. */
 function lostFollowers(sids: readonly number[], hosts: readonly string[], none: string): string {
   if (sids.length + hosts.length === 0) return none;
   const at = hosts.length === 0 ? "" : ` ${hosts.join("、")} 上的跟随者`;
@@ -61,9 +61,9 @@ export const messages: Messages<
 > = {
   "cannot-commit": {
     what: ({ sids }) => `${all(sids)}是 Leader，却不能提交任何写入：它认为配置指定的是另一台服务器。`,
-    effect: () => "谁都不能写入，也不能建立会话。",
+    effect: () => "客户端不能写入，也不能建立会话。",
     cure: ({ sids }) =>
-      `等它自己的主机名能解析之后，重新启动 ${servers(sids)}；如果成员从不变化，设置 reconfigEnabled=false。`,
+      `等 ${servers(sids)} 自己的主机名能解析之后，重启 ${servers(sids)}；如果成员从不变化，设置 reconfigEnabled=false。`,
   },
   "cannot-follow": {
     what: ({ sids, leader, cause, reason, address, elsewhere, elected, ports }) =>
@@ -90,13 +90,13 @@ export const messages: Messages<
       if (cause === "unresolved")
         return `在 ${servers(sids)} 上改正 zoo.cfg 中的 server.${leader ?? "N"}，或它在 /etc/hosts 或 DNS 中的记录。`;
       if (cause === "closed")
-        return `查看 ${leaderName(leader)} 在那些时刻的日志；如果没有错误，就是途中的代理或 sidecar 断开了连接：不要让 quorum 端口（默认 2888）经过它。`;
+        return `查看 ${leaderName(leader)} 在那些时刻的日志；如果没有错误，很可能是代理或 sidecar 断开了连接：让 quorum 端口（默认 2888）绕过代理。`;
       if (cause === "too-long") return "在所有服务器上把 jute.maxbuffer 调大，并保持一致。";
       if (cause === "tls") return "所有服务器的 sslQuorum 要一致，并比较它们的证书、主机名和信任库（ssl.quorum.*）。";
       if (cause === "gap")
         return `先确认其余服务器过半在线，再重新启动 ${leaderName(leader)}：它内存中缺少的变更会从磁盘重新读取，或由另一台服务器当选。3.9.3 会留下这样的缺口：把所有服务器升级到 3.9.4 或更新的版本。`;
       if (cause === "other" && reason === "")
-        return `查看 ${servers(sids)} 的日志中该行下方的异常：这里缺少它。请把它和 ${leaderName(leader)} 在同一时刻的日志一起给出。`;
+        return `输入中缺少该行下方的异常。请提供 ${servers(sids)} 的完整日志，以及 ${leaderName(leader)} 在同一时刻的日志。`;
       if (cause === "other") return "解决异常所指的问题；并查看 Leader 在同一时刻的日志。";
       if (cause === "leader-older" && newer)
         return `${nameServers(sids).trimStart()}的数据比 ${leaderName(leader)} 的新。${chooseSide(sids)}`;
@@ -115,7 +115,7 @@ export const messages: Messages<
     effect: ({ follower }) => `每次都要等 S${follower} 重新同步，其间少一台服务器。`,
     cure: ({ sids, follower, reason }) =>
       reason === undefined
-        ? `查看 S${follower} 在那些时刻的日志：它为什么退出或离开。请把这份日志也一起给出。`
+        ? `请同时提供 S${follower} 的日志，其中应当有 S${follower} 退出或断开的原因。`
         : `${reason === "" ? `查看 S${follower} 日志中的异常，以及` : `S${follower} 的日志写着：${reason}。查看`} Leader S${sids[0]} 在同一时刻的日志；如果那里没有错误，检查两者之间的代理或防火墙，并比较它们的版本。`,
   },
   "follower-silent": {
@@ -127,7 +127,7 @@ export const messages: Messages<
         ? `Leader S${sids[0]} 与${whom}的连接断开了。`
         : `Leader S${sids[0]} 在 syncLimit 个 tick 内没有收到${whom}${late ? "对写入的确认" : "的消息"}。`;
     },
-    effect: () => "它断开该跟随者，跟随者要重新同步。",
+    effect: () => "被断开的跟随者必须重新连接并同步。",
     cure: ({ sids, followers, hosts, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts, "该跟随者");
       if (loading)
@@ -142,11 +142,11 @@ export const messages: Messages<
   "leader-lost": {
     what: ({ sids, leader, times, together }) =>
       together
-        ? `${all(sids)}失去 ${leaderName(leader)}，共 ${times} 次，每次都在同一时刻：离开的是它自己。`
+        ? `${all(sids)}失去 ${leaderName(leader)}，共 ${times} 次，每次都在同一时刻，所以很可能是 Leader 本身出了故障。`
         : `${all(sids)}失去 ${leaderName(leader)}，共 ${times} 次。`,
     effect: () => "每次都要等新的选举结束才有服务。日志中只有警告：此后谁是 Leader，这些日志里没有。",
     cure: ({ leader, together }) =>
-      `查明 ${leaderName(leader)} 在那些时刻为什么退出或重新启动；${together ? "请把它的日志也给出，包括上一个进程的（kubectl logs --previous POD，以及 kubectl describe pod）" : "把日志级别设为 INFO，才能看到选举"}。`,
+      `查明 ${leaderName(leader)} 在那些时刻为什么退出或重新启动；${together ? "请同时提供 Leader 的日志，包括上一个进程的（kubectl logs --previous POD，以及 kubectl describe pod）" : "把日志级别设为 INFO，才能看到选举"}。`,
   },
   "leader-silent": {
     what: ({ sids, leader, alone: isAlone }) =>
@@ -154,9 +154,7 @@ export const messages: Messages<
         ? `Leader S${leader} 同时失去了所有跟随者：${servers(sids)} 在 syncLimit 个 tick 内没有收到它的消息。`
         : `${servers(sids)} 在 syncLimit 个 tick 内没有收到 ${leaderName(leader)} 的消息。`,
     effect: ({ observed }) =>
-      observed
-        ? "重新找到它之前，observer 不提供服务；其他服务器不受影响。"
-        : "它们不再跟随该 Leader，重新寻找 Leader。",
+      observed ? "重新连上 Leader 之前，观察者不提供服务；其他服务器不受影响。" : "跟随者断开连接，开始新的选举。",
     cure: ({ leader, ticks }) =>
       `检查 ${leaderName(leader)} 有没有长时间停顿（GC、进程被暂停）、慢磁盘或网络故障；或调大 syncLimit${ticks === undefined ? "" : `：现在是 ${ticks}，通常为 5，相距较远的机房之间还要更大`}。`,
   },
@@ -168,22 +166,22 @@ export const messages: Messages<
     effect: (finding) =>
       finding.deserted
         ? `经过 initLimit 个 tick，S${finding.sids[0]} 才会退位，选举重新开始；在此之前没有服务${neededText(finding)}。`
-        : `它退位，选举重新开始${neededText(finding)}。`,
+        : `S${finding.sids[0]} 退位，选举重新开始${neededText(finding)}。`,
     cure: ({ sids, deaf, late, deserted }) =>
       deserted
         ? "下一次选举后会自行恢复。initLimit 不要超过跟随者同步全部数据所需的时间（通常为 10），或使用 3.6 及以后的版本，并设置系统属性 zookeeper.leader.maxTimeToWaitForEpoch=5000（ms）：这样的 Leader 会更早退位。"
         : deaf.length > 0
           ? `先解决 S${sids[0]} 收不到 ${servers(deaf)} 的消息的问题：否则 S${sids[0]} 太晚才知道自己当选。`
           : late.length > 0
-            ? `${servers(late)} 已经连上，但没有及时完成数据同步：调大 initLimit，并检查是快照太大，还是磁盘或网络太慢。`
+            ? `${servers(late)} 已经连上，但没有及时完成数据同步：检查是否快照太大、磁盘或网络太慢，必要时调大 initLimit。`
             : "查明跟随者为什么没有来：quorum 端口被阻断、磁盘慢；快照很大时，调大 initLimit。",
   },
   "quorum-lost": {
     what: ({ sids, synced }) => `Leader S${sids[0]} 失去了过半的跟随者${reasonSuffix(syncedText(synced))}。`,
-    effect: (finding) => `它不再担任 Leader，在新的选举结束之前没有服务${neededText(finding)}。`,
+    effect: (finding) => `S${finding.sids[0]} 不再担任 Leader，在新的选举结束之前没有服务${neededText(finding)}。`,
     cure: ({ late }) =>
       late
-        ? "它们没有在 syncLimit 个 tick 内确认写入：检查跟随者的磁盘和网络是否太慢。"
+        ? "跟随者没有在 syncLimit 个 tick 内确认写入：检查跟随者的磁盘和网络是否太慢。"
         : "在跟随者的日志中查明它们离开的原因：停机、长时间停顿（GC）、网络，或 syncLimit 太小。",
   },
 };

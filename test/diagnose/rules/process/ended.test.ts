@@ -144,7 +144,7 @@ describe("a process that ends", () => {
       "2026-11-22 10:00:05,100 [myid:2] - ERROR [main:ServiceUtils@42] - Exiting JVM with code 1",
     ];
     const { out } = await run(["diagnose", "zk2.log"], { files: { "zk2.log": `${lines.join("\n")}\n` } });
-    expect(out).toContain("S2 ended with exit code 1: inner.");
+    expect(out).toContain("S2 exited with exit code 1: inner.");
     expect(out).toContain("zk2.log:2  Nobody knows this");
   });
 

@@ -76,7 +76,7 @@ test("the codes of ZooKeeper itself, and the last words of a container", async (
   const { out } = await run(["diagnose", "a.txt"], {
     files: { "a.txt": "zoo1  | no secret is there\nzoo1  | \tat a.B.c(B.java:1)\nzoo1 exited with code 3\n" },
   });
-  expect(out).toContain("exit code 3 is ZooKeeper's for a dataDir");
+  expect(out).toContain("exit code 3 means an unusable dataDir");
   expect(out).toContain("no secret is there");
   expect(out).not.toContain("B.java");
 });
@@ -87,7 +87,7 @@ test("an image for another CPU is what made it crash", async () => {
   expect(await told(`${warning("zoo1 ")}zoo1 exited with code 139\n`)).toEqual(["emulated [1] null :1"]);
   expect(await told(`${warning("kafka ")}zoo1 exited with code 139\n`)).toEqual(["crashed [1] null :2"]);
   const { code, out } = await run(["diagnose", "a.txt"], { files: { "a.txt": warning("WARNING: ") } });
-  expect([code, out.includes("is emulated")]).toEqual([4, true]);
+  expect([code, out.includes("under emulation")]).toEqual([4, true]);
 });
 
 test("an exit long ago is none", async () => {
@@ -248,7 +248,7 @@ test("a list of Deployments that are a server each says what is left of the ense
     "my-zk-3-7d4fd5fb-pv42c  0/1   ImagePullBackOff   0     26h",
   );
   expect(await told(text)).toEqual(["memory [1] 177 :3", "image [3] null :5"]);
-  expect(await listed(text)).toContain("1 of the 3 servers is ready, and 2 are needed: nobody is served.");
+  expect(await listed(text)).toContain("1 of the 3 servers is ready, and 2 are needed. No client is served.");
   // Those that count from 0 are called by their names all the same.
   expect(await listed(text.replace("zk-3", "zk-0"))).toContain("Server my-zk-0 was never started");
 });
