@@ -14,13 +14,13 @@ describe("two leaders", () => {
   const leads = (sid: number, at: number, sids: string, ...more: Said[]) =>
     logOf(sid, [0, "LOOKING"], [at, "LEADING"], quorum(at + 0.3, sids), ...more);
 
-  test("at the same time are told first", async () => {
+  test("at the same time are reported first", async () => {
     const files = { ...five, "zk4.log": leads(4, 1, "1, 2, 4"), "zk5.log": leads(5, 1, "2, 3, 5") };
     const { findings } = await diagnosed(files);
     expect(findings[0]).toMatchObject({ kind: "two-leaders", leaders: [4, 5], both: [2] });
   });
 
-  test("one after another are not two, whether the first was killed or stepped down", async () => {
+  test("one after another are not reported, whether the first was killed or stepped down", async () => {
     const next = leads(5, 30, "2, 3, 5");
     expect(await findingsOf({ ...five, "zk4.log": leads(4, 1, "1, 2, 4"), "zk5.log": next })).toEqual([]);
     const late: Said = [
@@ -50,7 +50,7 @@ test.each([
   expect((await diagnosed({ ...three, "zk3.log": log })).findings).toMatchObject([{ ...expected, sids: [3] }]);
 });
 
-test("a leader that is lost again and again, where only warnings are logged", async () => {
+test("a repeatedly lost leader is reported from logs with only warnings", async () => {
   const lost = (at: number): Said[] => [
     [at, "Connection broken for id 3, my id = 1", "java.io.EOFException"],
     [at + 0.01, "Exception when following the leader", "java.io.EOFException"],
@@ -60,12 +60,12 @@ test("a leader that is lost again and again, where only warnings are logged", as
   expect(await findingsOf({ ...three, "zk1.log": logOf(1, ...lost(0)) })).toEqual([]);
 });
 
-test("a log that begins later did not fail to follow: its leader went silent", async () => {
+test("a log that starts after the election shows a silent leader, not a failure to follow", async () => {
   const log = logOf(1, [0, "Exception when following the leader", "java.net.SocketTimeoutException: Read timed out"]);
   expect(await findingsOf({ ...three, "zk1.log": log })).toEqual(["warning leader-silent [1] zk1.log:1"]);
 });
 
-test("data that a leader had cut off, and that a snapshot keeps", async () => {
+test("truncated transactions that remain in a snapshot are reported", async () => {
   const log = (snapshot: string) =>
     logOf(
       3,
@@ -89,7 +89,7 @@ describe("the verdict", () => {
     );
   const verdictOf = async (files: Record<string, string>) => (await diagnosed({ ...three, ...files })).verdict;
 
-  test("is good where a leader is shown with its quorum, by its own log or by two that follow", async () => {
+  test("is healthy if a leader's log or two followers' logs show a quorum", async () => {
     const leader = logOf(3, [0, "LOOKING"], [1, "LEADING"], quorum(1.2, "1, 3"));
     expect(await verdictOf({ "zk3.log": leader, "zk1.log": follows(1) })).toEqual({ kind: "healthy" });
     expect(await diagnosed({ ...three, "zk3.log": leader })).toMatchObject({
@@ -113,7 +113,7 @@ describe("the verdict", () => {
     });
   });
 
-  test("tells who is elected, as long as nobody else looks for a leader", async () => {
+  test("names the elected server if no other server is LOOKING", async () => {
     const elected = async (...more: Said[]) => {
       const files = {
         "zk3.log": logOf(3, [0, "LOOKING"], [1, "LEADING"]),
@@ -125,7 +125,7 @@ describe("the verdict", () => {
     expect(await elected()).toMatchObject({ leader: null, elected: null });
   });
 
-  test("is left open by one follower, an election, warnings alone", async () => {
+  test("is undecided for one follower's log, an ongoing election, or only warnings", async () => {
     const doubt = async (log: string) => {
       const verdict = await verdictOf({ "zk1.log": log });
       return verdict.kind === "undecided" ? verdict.doubt : verdict;
@@ -135,7 +135,7 @@ describe("the verdict", () => {
     expect(await doubt(logOf(1, [0, "Connection broken for id 3, my id = 1"]))).toEqual({ why: "no-states" });
   });
 
-  test("is good where one follower heard the others have its leader, and clients come to it since", async () => {
+  test("is healthy if a follower saw the others follow its leader, and has served clients since", async () => {
     const joins = logOf(
       1,
       [0, "LOOKING"],
@@ -149,18 +149,18 @@ describe("the verdict", () => {
     expect([await codeOf(joins), await codeOf(joins + session)]).toEqual([4, 0]);
   });
 
-  test("is left open while a server looks for the leader that the others have", async () => {
+  test("is undecided while a server is still looking for the existing leader", async () => {
     const leader = logOf(3, [0, "LOOKING"], [1, "LEADING"], quorum(1.2, "2, 3"));
     const late = logOf(1, [5, "LOOKING"], [5.2, "Notification time out: 400 ms"]);
     const verdict = await verdictOf({ "zk3.log": leader, "zk2.log": follows(2), "zk1.log": late });
     expect(verdict).toEqual({ kind: "undecided", doubt: { why: "joining", sids: [1] } });
   });
 
-  test("of configurations alone is about these", async () => {
+  test("covers only the configurations if there is nothing else", async () => {
     expect(await verdictOf({})).toEqual({ kind: "healthy" });
   });
 
-  test("that there is no leader is said of all servers, not of what one of them sees", async () => {
+  test("says that there is no leader only if the logs of all servers show it", async () => {
     const looks = (sid: number, peers: readonly number[]) =>
       logOf(sid, [0, "LOOKING"], ...peers.map((peer) => refused(1, peer)), [20, "Notification time out: 25600 ms"]);
     const alone = await diagnosed({ ...three, "zk1.log": looks(1, [2, 3]) });
@@ -171,7 +171,7 @@ describe("the verdict", () => {
   });
 });
 
-test("a follower that a whole snapshot takes too long had not followed yet, by a log without phases", async () => {
+test("a timeout during a snapshot is a failure to follow, in a log without phases", async () => {
   const lost: Said = [30, "Exception when following the leader", "java.net.SocketTimeoutException: Read timed out"];
   const log = (...between: Said[]) =>
     logOf(1, [0, "LOOKING"], [1, "FOLLOWING"], [2, "Getting a snapshot from leader"], ...between, lost);
@@ -182,7 +182,7 @@ test("a follower that a whole snapshot takes too long had not followed yet, by a
   ]);
 });
 
-test("who logged last a day before the leader was elected does not follow it", async () => {
+test("a server whose log ends a day before the election is not a follower", async () => {
   const files = (first: number) => ({
     ...three,
     "zk1.log": logOf(1, [first, "LOOKING"], heard(first, 2, "LEADING", 2), [first + 1, "FOLLOWING"]),
@@ -193,7 +193,7 @@ test("who logged last a day before the leader was elected does not follow it", a
   expect((await diagnosed(files(0))).service).toMatchObject({ leader: 2, following: [3], missing: [1] });
 });
 
-describe("a follower that fell silent is named by its leader's log alone", () => {
+describe("the leader's log alone identifies a silent follower", () => {
   const thread = "LearnerHandler-/10.0.0.1:45250";
   const line = (time: string, message: string) =>
     `2026-11-22 10:${time},000 [myid:2] - WARN  [${thread}:LearnerHandler@1] - ${message}\n`;
@@ -216,7 +216,7 @@ describe("a follower that fell silent is named by its leader's log alone", () =>
   });
 });
 
-test("a leader and a follower that hear nothing of each other are one finding, and so is what goes on after that", async () => {
+test("mutual silence between a leader and a follower is one finding", async () => {
   const timedOut = "java.net.SocketTimeoutException: Read timed out";
   const leader = `${logOf(3, [0, "LOOKING"], [1, "LEADING"], quorum(1.3, "1, 2, 3"))}2026-11-22 10:09:00,000 [myid:3] - ERROR [LearnerHandler-/10.0.0.1:45250:LearnerHandler@1] - Unexpected exception in LearnerHandler.
 ${timedOut}
@@ -245,7 +245,7 @@ ${timedOut}
   ]);
 });
 
-test("a leader that a reconfiguration takes from its office is no trouble", async () => {
+test("a leader that steps down for a reconfiguration is not a problem", async () => {
   const before = logOf(
     3,
     [0, "LOOKING"],
@@ -275,7 +275,7 @@ test("a leader that a reconfiguration takes from its office is no trouble", asyn
   expect({ findings, verdict }).toEqual({ findings: [], verdict: { kind: "healthy" } });
 });
 
-test("a leader that lost its office and looks for another is none that leaves others out", async () => {
+test("a former leader that is LOOKING does not make other servers left out", async () => {
   const looks = (sid: number, other: number) =>
     logOf(
       sid,
@@ -289,7 +289,7 @@ test("a leader that lost its office and looks for another is none that leaves ot
   expect(findings.map(({ kind }) => kind)).toEqual(["no-quorum"]);
 });
 
-test("a leader whose host name does not resolve is told so, and not the files that differ in it", async () => {
+test("a leader's unresolved host name is reported instead of the files that differ", async () => {
   const failed = "java.io.IOException: Failed connect to zk9.invalid/<unresolved>:2888";
   const tries = [1, 2, 3].flatMap((at): Said[] => [
     [at, "LOOKING"],
@@ -306,7 +306,7 @@ test("a leader whose host name does not resolve is told so, and not the files th
   expect(findings).toMatchObject([{ kind: "cannot-follow", leader: 3, cause: "unresolved", address: "zk9.invalid" }]);
 });
 
-test("a follower whose log ends before the election is there, where the leader's log says that it came", async () => {
+test("a follower whose log ends before the election counts if the leader logs that it joined", async () => {
   const came = "Follower sid: 2 : info : zk2:2888:3888:participant";
   const leader = (...said: Said[]) =>
     logOf(3, [7200, "LOOKING"], [7201, "LEADING"], [7201.2, came], quorum(7201.3, "1, 3"), ...said);
@@ -321,7 +321,7 @@ test("a follower whose log ends before the election is there, where the leader's
   expect(gone.service).toMatchObject({ following: [1], missing: [2] });
 });
 
-test("an observer is no voter, and its silence no fault, where its own log alone says what it is", async () => {
+test("a server whose own log says that it observes is not a voter, and its silence is not a fault", async () => {
   const waits = (sid: number, ...more: Said[]) =>
     logOf(
       sid,
@@ -345,7 +345,7 @@ test("an observer is no voter, and its silence no fault, where its own log alone
   expect(findings.some((one) => "peers" in one && one.peers.includes(4))).toBe(false);
 });
 
-test("a refused reconfiguration goes before what follows from it", async () => {
+test("a refused reconfiguration is listed before its consequences", async () => {
   const refuses = (why: string) => logOf(3, [0, "LOOKING"], [1, "LEADING"], [20, why]);
   const off = refuses("Reconfig operation requested but reconfig feature is disabled.");
   const joins = logOf(4, [
@@ -365,7 +365,7 @@ test.each([
   expect((await diagnosed({ "zk3.log": logOf(3, [0, "LEADING"], [1, said]) })).findings).toMatchObject([{ why }]);
 });
 
-test("a newcomer that its leader gives up while it takes over the data had too few initLimit ticks", async () => {
+test("a new follower that is dropped while it loads the data needs a larger initLimit", async () => {
   const thread = "[LearnerHandler-/10.0.0.1:45250:LearnerHandler@1]";
   const leader = (
     at: string,
@@ -380,7 +380,7 @@ java.net.SocketTimeoutException: Read timed out
   expect(later.findings[0]).not.toHaveProperty("loading");
 });
 
-test("whoever is elected cannot be followed where the quorum port is shut on all", async () => {
+test("a quorum port that is blocked on all servers is one finding", async () => {
   const follows = (at: number, leader: number): Said[] => [
     [at, "FOLLOWING"],
     [

@@ -24,12 +24,12 @@ function beginning(sid: number, times: number, more: (seconds: number) => Said[]
 const kindsOf = async (files: Record<string, string>) =>
   (await diagnosed(files)).findings.filter(({ severity }) => severity !== "note").map(({ kind }) => kind);
 
-test("a majority that refuses for seconds is what is wrong", async () => {
+test("a majority that refuses connections for some seconds is reported", async () => {
   const lonely = beginning(1, 5, (at) => [refused(at, 2), refused(at, 3)]);
   expect(await kindsOf({ "zk1.log": lonely })).toEqual(["no-quorum"]);
 });
 
-test("a quorum that hears each other for seconds, and elects nobody", async () => {
+test("a quorum that exchanges votes for some seconds without a result is reported", async () => {
   const log = (times: number) => beginning(1, times, (at) => [heard(at, 2), heard(at, 3)]);
   expect(await kindsOf({ "zk1.log": log(5) })).toEqual(["no-quorum"]);
   expect(await kindsOf({ "zk1.log": log(3) })).toEqual([]);

@@ -28,14 +28,14 @@ test.each([
   ["both", { "zk1.log": follower, "zk3.log": leader }],
   ["who follows too early", { "zk1.log": follower }],
   ["who leads nobody", { "zk3.log": leader }],
-])("by the logs of %s", async (_, logs) => {
+])("a peer that stalls the election is found from the logs of %s", async (_, logs) => {
   const { findings } = await diagnosed({ ...three, ...logs });
   expect(findings).toMatchObject([
     { kind: "no-quorum", looking: [1, 3], missing: [{ sid: 2, why: "timeout" }], support: { have: 2, need: 2 } },
   ]);
 });
 
-test("who gives up for want of followers, and begins anew, is held up all the same", async () => {
+test("a leader that steps down for lack of followers still counts as stalled", async () => {
   const again = logOf(
     3,
     [24, "Unexpected exception", "java.lang.InterruptedException: Timeout while waiting for epoch from quorum"],
@@ -47,7 +47,7 @@ test("who gives up for want of followers, and begins anew, is held up all the sa
   expect(findings).toMatchObject([{ kind: "no-quorum", support: { have: 2, need: 2 } }]);
 });
 
-test("later versions do not wait", async () => {
+test("later versions are not stalled by a peer that does not answer", async () => {
   const log = logOf(1, [0, "LOOKING"], heard(0.1, 3), timedOut(5, 2), timedOut(10, 2), heard(12, 3, "LEADING"));
   const { findings } = await diagnosed({ ...three, "zk1.log": log });
   expect(findings.filter(({ kind }) => kind === "no-quorum")).toEqual([]);

@@ -24,7 +24,7 @@ function election(number: number, minutes: number, reason: StateReason, joined =
 
 const diagnose = (...elections: ElectionSummary[]) => new Collector().diagnose(elections);
 
-test("of a year of elections the ten minutes with the most are told", () => {
+test("the ten minutes with the most elections in a year are reported", () => {
   const hourly = Array.from({ length: 9000 }, (_, hour) => election(hour + 1, 60 * hour, "leader-lost"));
   const more = [1, 2, 3, 4].map((minutes) => election(9000 + minutes, 60 * 5000 + minutes, "leader-lost"));
   expect(diagnose(...hourly, ...more).findings).toMatchObject([
@@ -61,13 +61,13 @@ test("starts, restarts and servers that join a leader are not counted", () => {
   expect(diagnose(...joins).findings).toEqual([]);
 });
 
-test("of a change of leader it is told how long service was gone", () => {
+test("a change of leader says how long the outage lasted", () => {
   expect(diagnose(election(1, 0, "start"), election(2, 5, "leader-lost")).changes).toEqual([
     { election: 2, at: "10:00:00,300000", leader: 2, before: 2, recoveryMs: 1000 },
   ]);
 });
 
-test("votes that are lost in one direction: the one that is not heard runs, and is to connect anew", async () => {
+test("votes that are lost in one direction name the running server that must reconnect", async () => {
   const files = {
     "zk1.log": logOf(1, [1, "LOOKING"], heard(2, 3), heard(4, 3), heard(6, 3), heard(9, 3)),
     "zk3.log": logOf(3, [1, "LOOKING"], timedOut(6, 2), timedOut(30, 2), timedOut(60, 2)),
@@ -83,7 +83,7 @@ test("votes that are lost in one direction: the one that is not heard runs, and 
 test.each([
   ["100000000", false],
   ["0", true],
-])("servers that run and are no members are no part of a quorum: %s", async (version, isStatic) => {
+])("running servers that are not members do not count towards a quorum: %s", async (version, isStatic) => {
   const log = (sid: number, ...first: Parameters<typeof logOf>[1][]) =>
     logOf(
       sid,

@@ -17,7 +17,7 @@ test.each([
     "Got user-level KeeperException when processing sessionid:0x1 type:create Error Path:/a Error:KeeperErrorCode = NodeExists for /a",
   ],
   ["expiry", "Expiring session 0x3000a3f5e2b0001, timeout of 40000ms exceeded"],
-])("%s: told where a log has nothing else", async (what, message) => {
+])("%s: is explained if the log has nothing else", async (what, message) => {
   const lines = logOf(1, [0, message], [9, message], [20, message]);
   expect(await told(lines)).toEqual([4, `note harmless ${what}`]);
   expect((await told(lines + logOf(1, refused(30, 2), refused(60, 2), refused(99, 2)))).join()).not.toContain(
@@ -25,14 +25,14 @@ test.each([
   );
 });
 
-test("of warnings alone, calls to servers that start later are no trouble", async () => {
+test("failed connections to servers that start later are harmless in a log with only warnings", async () => {
   const calls = logOf(1, refused(1, 2), refused(1.1, 3));
   expect(await told(calls)).toEqual([1, "warning unreachable"]);
   for (const start of ["ZooKeeper JMX enabled by default", "zookeeper 10:00:00.41 INFO  ==> ** Starting ZooKeeper **"])
     expect(await told(`${start}\n${calls}`)).toEqual([4, "note harmless early"]);
 });
 
-test("a client that got a session says that the server has been started since", async () => {
+test("a client's session shows that the server has started since", async () => {
   const asked = "$ zkServer.sh status\nError contacting service. It is probably not running.\n";
   const started = "$ zkServer.sh start\nZooKeeper JMX enabled by default\nStarting zookeeper ... STARTED\n";
   const session =
@@ -41,7 +41,7 @@ test("a client that got a session says that the server has been started since", 
   expect(await told(asked + started + session)).toEqual([4, "note client-log"]);
 });
 
-test("a server that could not be reached right before it came up is not down", async () => {
+test("a server that was unreachable just before it started is not down", async () => {
   const done = "Peer state changed: following - broadcast";
   const first = logOf(
     1,
@@ -59,7 +59,7 @@ test("a server that could not be reached right before it came up is not down", a
   expect(code).toBe(0);
 });
 
-test("a leader that has only just gone is told, and its refusals are no calls before a start", async () => {
+test("a leader that has just gone is reported, and failed connections to it are not harmless", async () => {
   const last = (sid: number) =>
     logOf(
       sid,

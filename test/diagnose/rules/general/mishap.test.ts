@@ -53,7 +53,7 @@ test.each([
   expect(await kinds(said)).toEqual([`warning ${expected}`]);
 });
 
-test("a damaged file that the server could do without is a note, and one without which it does not start no finding of its own", async () => {
+test("a damaged file is a note if the server starts, and is part of the startup failure otherwise", async () => {
   const partial: Said = [0, "Last transaction was partial."];
   const serves: Said[] = [
     [1, "Starting quorum peer, myid=1"],
@@ -66,7 +66,7 @@ test("a damaged file that the server could do without is a note, and one without
   expect(findings).toMatchObject([{ kind: "database", problem: "cut-short" }]);
 });
 
-test("what happens to everybody now and then is a note until it is often", async () => {
+test("a common error is a note unless it is frequent", async () => {
   const unknown = "No authentication provider for scheme: jwt has ip digest ";
   for (const [text, what] of [
     [unknown, "auth-refused jwt"],
@@ -83,7 +83,7 @@ test("what happens to everybody now and then is a note until it is often", async
   expect(await kinds([0, "Quota exceeded: /a bytes=9 limit=8"])).toEqual(["note quota-exceeded /a"]);
 });
 
-test("the first proposal of a learner, and one that comes again, are no gap", async () => {
+test("a learner's first proposal and a repeated proposal are not a gap", async () => {
   for (const text of [
     "Got zxid 0x30000000b expected 0x1",
     "Got zxid 0x300000001 expected 0x200000009",
@@ -92,7 +92,7 @@ test("the first proposal of a learner, and one that comes again, are no gap", as
     expect(await kinds([0, text])).toEqual([]);
 });
 
-test("clients that misread what 3.9.0 to 3.9.2 answer them", async () => {
+test("clients that misread the responses of 3.9.0 to 3.9.2 are reported", async () => {
   const release = (text: string): Said => [
     0,
     `Server environment:zookeeper.version=${text}-1234567, built on 2023-10-05 10:34 UTC`,
@@ -110,7 +110,7 @@ test("clients that misread what 3.9.0 to 3.9.2 answer them", async () => {
   expect(await kinds(release("3.8.4"), ...often)).toEqual([]);
 });
 
-test("without a key of its own no server speaks TLS", async () => {
+test("a server without its own key cannot use TLS", async () => {
   const missing: Said = [0, "zookeeper.ssl.quorum.keyStore.location not specified"];
   const fails: Said = [
     1,
@@ -127,7 +127,7 @@ test("without a key of its own no server speaks TLS", async () => {
   ).toEqual([]);
 });
 
-test("a server that is too old for the connections of others", async () => {
+test("a server that is too old for its peers' connections is reported", async () => {
   const { findings } = await diagnosed({ "zk1.log": logOf(1, [0, "Invalid server id: -65536"]) });
   expect(findings).toMatchObject([{ kind: "bad-greeting", speaks: "much-newer" }]);
 });
@@ -135,7 +135,7 @@ test("a server that is too old for the connections of others", async () => {
 const windows = (text: string) => text.replace(/\n/g, "\r\n");
 const plain = "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181\n";
 
-test("line ends of Windows in a zoo.cfg, also as cat -A shows them", async () => {
+test("Windows line endings in zoo.cfg are found, also in the output of cat -A", async () => {
   expect(await findingsOf({ "zoo.cfg": windows(plain) })).toEqual(["warning line-ends [] zoo.cfg:1"]);
   expect(await findingsOf({ "zoo.cfg": plain.replace(/\n/g, "^M$\n") })).toEqual(["warning line-ends [] zoo.cfg:1"]);
   expect(await findingsOf({ "zoo.cfg": plain.replace(/\n/g, "$\n") })).toEqual([]);

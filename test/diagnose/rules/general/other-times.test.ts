@@ -28,7 +28,7 @@ async function diagnosis(first: string, second: string) {
   return { code, kinds: findings.map(({ kind }) => kind), verdict, err };
 }
 
-test("say nothing of each other", async () => {
+test("logs with no time in common are not compared", async () => {
   const nextDay = logOf(2, ...election(2, 0))
     .replaceAll("2026-11-22", "2026-11-23")
     .replaceAll("n.round:0x1", "n.round:0x5");
@@ -40,7 +40,7 @@ test("say nothing of each other", async () => {
   });
 });
 
-test("the same votes, hours or years apart, are those of clocks that differ", async () => {
+test("the same votes hours or years apart show that the clocks differ", async () => {
   const one = logOf(1, ...election(1, 0));
   const zone = await diagnosis(one, logOf(2, ...election(2, 8 * hour)));
   expect(zone).toMatchObject({ code: 0, kinds: [] });
@@ -55,7 +55,7 @@ test("the same votes, hours or years apart, are those of clocks that differ", as
   expect(unset).toMatchObject({ code: 0, kinds: [] });
 });
 
-test("a log that goes on in another file has the time of both", async () => {
+test("a log that continues in another file covers the time of both files", async () => {
   const files = {
     "zk1.log.1": logOf(1, ...election(1, 0)),
     "zk1.log": logOf(1, ...election(1, 5 * hour)),

@@ -15,12 +15,12 @@ async function told(...lines: readonly string[]): Promise<[number, string[]]> {
 
 const error = [line(2, "ERROR", "Nobody foresaw this"), "java.lang.IllegalStateException: it broke"];
 
-test("while a server looks for a leader, and where its log has nothing that is known", async () => {
+test("an unknown error is reported for a LOOKING server, and for a log with no known message", async () => {
   expect(await told(line(1, "INFO", "LOOKING"), ...error)).toEqual([1, ["unknown-error it broke :2"]]);
   expect(await told(line(1, "INFO", "Something"), ...error)).toEqual([1, ["unknown-error it broke :2"]]);
 });
 
-test("of several errors that come of each other the first", async () => {
+test("the first of several related errors is reported", async () => {
   const next = line(2, "ERROR", "That came of it");
   expect(await told(line(1, "INFO", "LOOKING"), ...error, next)).toEqual([1, ["unknown-error it broke :2"]]);
   expect(await told(line(1, "INFO", "Something"), ...error, next)).toEqual([1, ["unknown-error it broke :2"]]);
@@ -29,14 +29,14 @@ test("of several errors that come of each other the first", async () => {
   expect((await told(line(1, "INFO", "LOOKING"), ...error, later))[1]).toEqual(["unknown-error null :4"]);
 });
 
-test("but not of single clients, nor before a server came to serve", async () => {
+test("errors about single clients, or from before the server began to serve, are not reported", async () => {
   const ofClient = line(2, "ERROR", "Unsuccessful handshake with session 0x0");
   expect(await told(line(1, "INFO", "LOOKING"), ofClient)).toEqual([4, []]);
   const follows = [line(3, "INFO", "FOLLOWING"), line(4, "INFO", "Getting a diff from the leader 0x100000001")];
   expect((await told(line(1, "INFO", "LOOKING"), ...error, ...follows))[1]).toEqual([]);
 });
 
-describe("of an ensemble that serves", () => {
+describe("in an ensemble that serves", () => {
   const follows = (sid: number, ...more: readonly string[]) =>
     [
       `[myid:${sid}] - INFO  [Q:Some@1] - FOLLOWING`,
@@ -58,14 +58,14 @@ describe("of an ensemble that serves", () => {
   };
   const said = (text: string) => line(9, "ERROR", text);
 
-  test("what lasts until the next start is told also where much was written since", async () => {
+  test("a lasting error is reported even if much was logged after it", async () => {
     const since = Array.from({ length: 600 }, () => line(9, "INFO", "Processing ruok command from /10.0.0.9:50000"));
     const broken = [said("Cannot boot MetricsProvider org.example.Meter"), "java.lang.ClassNotFoundException: Meter"];
     expect(await found(...broken, ...since)).toEqual([1, "warning unknown-error Meter"]);
     expect(await found(...since, ...broken)).toEqual([1, "warning unknown-error Meter"]);
   });
 
-  test("an error is told all the same, with what caused it in the end", async () => {
+  test("an unknown error is reported with its innermost cause", async () => {
     const deep = [
       "java.lang.RuntimeException: outer",
       "Caused by: java.io.IOException: keystore password was incorrect",
@@ -85,7 +85,7 @@ describe("of an ensemble that serves", () => {
     ]);
   });
 
-  test("but for what servers say of connections that end, and of themselves when nothing is wrong", async () => {
+  test("errors about closed connections and other harmless errors are not reported", async () => {
     for (const text of [
       "Unhandled scenario for peer sid: 2 fall back to use snapshot",
       "Failed connect to zk3/10.0.0.3:2888",
@@ -95,7 +95,7 @@ describe("of an ensemble that serves", () => {
       expect(await found(said(text), "java.io.IOException: it broke"), text).toEqual([0]);
   });
 
-  test("what a client asked for is its own trouble, and an AdminServer nobody's", async () => {
+  test("a failed client request and a failed AdminServer are not problems", async () => {
     expect(await found(said("Failed to process sessionid:0x1 type:create"))).toEqual([0, "note unknown-error null"]);
     const admin = [
       line(2, "WARN", "Problem starting AdminServer"),
@@ -105,7 +105,7 @@ describe("of an ensemble that serves", () => {
     expect(await found(...admin)).toEqual([0, "note harmless undefined"]);
   });
 
-  test("digests that differ after a snapshot was read", async () => {
+  test("a digest mismatch after loading a snapshot is reported", async () => {
     expect(await found(line(9, "WARN", "Message:Digests are not matching. Value is Zxid. Value:4294967301"))).toEqual([
       1,
       "error digest undefined",
@@ -113,12 +113,12 @@ describe("of an ensemble that serves", () => {
   });
 });
 
-test("a change of members that is refused", async () => {
+test("a refused reconfiguration is reported", async () => {
   const off = line(2, "ERROR", "Reconfig operation requested but reconfig feature is disabled.");
   expect((await told(line(1, "INFO", "LEADING"), off))[1]).toEqual(["reconfig-refused undefined :2"]);
 });
 
-test("a follower that comes again and again, by the log of its leader alone", async () => {
+test("a follower that keeps rejoining is found from the leader's log alone", async () => {
   const comes = (minute: number) =>
     `2026-11-22 10:${String(minute).padStart(2, "0")}:00,000 [myid:1] - INFO  [LearnerHandler-/10.0.0.2:4100:LearnerHandler@346] - Follower sid: 2 : info : org.apache.zookeeper.server.quorum.QuorumPeer$QuorumServer@4fc3a4a`;
   const lines = [line(0, "INFO", "LEADING"), ...Array.from({ length: 8 }, (_, at) => comes(at))];
@@ -126,20 +126,20 @@ test("a follower that comes again and again, by the log of its leader alone", as
   expect((await told(...lines.slice(0, 4)))[1]).toEqual([]);
 });
 
-test("the same, as zkCli.sh tells it", async () => {
+test("a refused reconfiguration is found in the output of zkCli.sh", async () => {
   const said =
     "No quorum of new config is connected and up-to-date with the leader of last commmitted config - try invoking reconfiguration";
   expect((await told(said))[1]).toEqual(["reconfig-refused undefined :1"]);
 });
 
-test("nor of other programs in the same log, nor of a server that is alone", async () => {
+test("errors of other programs in the same log, or of a standalone server, are not reported", async () => {
   const kafka = "[2026-11-22 10:00:09,410] ERROR Fatal error during KafkaServer startup (kafka.server.KafkaServer)";
   expect((await told(line(1, "INFO", "LOOKING"), kafka))[1]).toEqual([]);
   const alone = line(1, "WARN", "Either no config or no quorum defined in config, running in standalone mode");
   expect((await told(alone, ...error))[1]).toEqual(["stand-alone undefined :1"]);
 });
 
-test("an observer that reaches its leader's quorum port at no try, in a few lines", async () => {
+test("an observer that never reaches its leader's quorum port is found in a few lines", async () => {
   const lines = [
     line(
       1,
@@ -155,7 +155,7 @@ test("an observer that reaches its leader's quorum port at no try, in a few line
   expect(out).toContain("Observers have no vote");
 });
 
-test("a server that writes no log is not taken for one whose log is short", async () => {
+test("a server that writes no log is not mistaken for one with a short log", async () => {
   const text =
     "log4j:WARN No appenders could be found for logger (org.apache.zookeeper.server.quorum.QuorumPeerConfig).\n";
   const { code, out } = await run(["diagnose", "zookeeper.out"], { files: { "zookeeper.out": text } });

@@ -27,14 +27,14 @@ const right = "server.1=zk1:2888:3888";
 test.each([
   ["most have the other", [1, 2, 3]],
   ["nobody calls it back", [1, 2]],
-])("the line of its own configuration is wrong where %s", async (_, sids) => {
+])("a server's own line is the wrong one if %s", async (_, sids) => {
   const { findings } = await diagnosed({ ...configs(...sids), ...logs });
   expect(findings).toMatchObject([
     { kind: "members-differ", files: ["zk1-zoo.cfg"], right, standing: { without: [1], left: [2, 3] } },
   ]);
 });
 
-test("without logs, or where it has another host, nobody knows more than the files", async () => {
+test("no line is called right without logs, or if the host differs", async () => {
   const [two] = (await diagnosed(configs(1, 2))).findings;
   expect(two).toMatchObject({ kind: "members-differ" });
   expect(two).not.toHaveProperty("right");
@@ -43,11 +43,11 @@ test("without logs, or where it has another host, nobody knows more than the fil
   expect(other).not.toHaveProperty("right");
 });
 
-test("logs alone show the two ports", async () => {
+test("the logs alone show a port mismatch", async () => {
   expect((await diagnosed(logs)).findings).toMatchObject([{ kind: "unreachable", sids: [2], peer: 1, port: 3988 }]);
 });
 
-test("a server that does not serve, and whose log says why, is told once", async () => {
+test("a server that does not serve is reported once if its log says why", async () => {
   const log = logOf(1, [
     0,
     "Exception when following the leader",

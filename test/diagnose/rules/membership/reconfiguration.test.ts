@@ -23,7 +23,7 @@ const leads = (at: number, sids: string): Said[] => [
 ];
 const loses = (at: number, sid: number): Said => [at, `Synchronously closing socket to learner ${sid}.`];
 
-test("a server whose list has only members that were removed is told so, and not to start them", async () => {
+test("a server that lists only removed members is told to update its list, not to start them", async () => {
   const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map(
     (wait): Said => [20 + wait, `Notification time out: ${wait * 1000} ms`],
   );
@@ -49,7 +49,7 @@ test("a server whose list has only members that were removed is told so, and not
   expect(service).toMatchObject({ leader: 4, following: [5], missing: [3] });
 });
 
-test("a follower that its leader lost follows no more, though nobody looks for it", async () => {
+test("a follower that its leader lost is missing, although no server tries to reach it", async () => {
   const { service } = await diagnosed({
     "zk1.log": logOf(1, [0, "LEADING"], joins(0.2, 2), joins(0.3, 4), ...leads(0.4, "1, 2"), loses(4, 4), joins(20, 2)),
     "zk2.log": logOf(2, ...follows(0.1)),
@@ -61,7 +61,7 @@ test("a follower that its leader lost follows no more, though nobody looks for i
 test.each([
   ["0", "warning", true],
   ["100000000", "note", false],
-])("a follower that is on no list has no vote: version %s", async (version, severity, isStatic) => {
+])("an unlisted follower has no vote: version %s", async (version, severity, isStatic) => {
   const { findings, service } = await diagnosed({
     "zk1.log": logOf(1, [0, "LEADING"], joins(0.2, 2), joins(0.2, 3), ...leads(0.4, "1, 2"), isUnlisted(9, 4, version)),
     "zk2.log": logOf(2, ...follows(0.1)),
@@ -72,14 +72,14 @@ test.each([
   expect(service).toMatchObject({ isSeen: true, following: [2, 3, 4] });
 });
 
-test("who joins is a stranger until the members change", async () => {
+test("a joining server is unknown until the membership changes", async () => {
   const stranger: Said = [5, "Invalid server id: 4"];
   const log = (...more: Said[]) => ({ "zk1.log": logOf(1, ...follows(0), stranger, ...more) });
   expect((await diagnosed(log())).findings).toMatchObject([{ kind: "members-disagree", stranger: 4 }]);
   expect((await diagnosed(log([9, "Restarting Leader Election"]))).findings).toEqual([]);
 });
 
-test("an observer that its leader takes for a voter", async () => {
+test("an observer that its leader counts as a voter is reported", async () => {
   const { findings } = await diagnosed({
     "zk1.log": logOf(1, [0, "LEADING"], joins(0.2, 2), joins(0.2, 4), ...leads(0.4, "1, 2")),
     "zk2.log": logOf(2, ...follows(0.1)),
@@ -88,7 +88,7 @@ test("an observer that its leader takes for a voter", async () => {
   expect(findings).toMatchObject([{ kind: "observer-counted", sids: [4], leader: 1 }]);
 });
 
-test("observers alone elect nobody", async () => {
+test("observers alone cannot elect a leader", async () => {
   const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map((wait): Said => [wait, `Notification time out: ${wait * 1000} ms`]);
   const calls = [0.1, 13].flatMap((at) => [1, 2, 3].map((sid) => refused(at + sid / 100, sid)));
   const { findings } = await diagnosed({
@@ -98,7 +98,7 @@ test("observers alone elect nobody", async () => {
   expect(findings).toMatchObject([{ kind: "no-quorum", looking: [4], support: { have: 0, need: 2, of: 3 } }]);
 });
 
-test("a list that a later one has replaced does not count, also where that is only named", async () => {
+test("a replaced member list does not count, even if the new one is only named", async () => {
   const old =
     "server.1=zk1:2888:3888:participant\nserver.2=zk2:2888:3888:participant\nserver.3=zk3:2888:3888:participant\n";
   const { service } = await diagnosed({
@@ -117,7 +117,7 @@ test("a list that a later one has replaced does not count, also where that is on
   expect(service).toMatchObject({ leader: 1, following: [2], missing: [], unlogged: [] });
 });
 
-test("whom a server does not call after a change of members was removed", async () => {
+test("a peer that a server does not contact after a reconfiguration was removed", async () => {
   const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map(
     (wait): Said => [30 + wait, `Notification time out: ${wait * 1000} ms`],
   );
@@ -132,7 +132,7 @@ test("whom a server does not call after a change of members was removed", async 
   expect(await supportIn(log())).toMatchObject([{ kind: "no-quorum", support: { have: 1, need: 2, of: 3 } }]);
 });
 
-test("who may have ended unseen since the members changed is not shown to follow", async () => {
+test("a server that may have exited unnoticed since a reconfiguration is not shown as a follower", async () => {
   const follower = (sid: number, ...more: Said[]) =>
     logOf(sid, [0, "LOOKING"], heard(0.1, 3 - sid), heard(0.2, 3, "LEADING"), ...follows(1), ...more);
   const { service } = await diagnosed({ "zk1.log": follower(1), "zk2.log": follower(2) });
@@ -158,14 +158,14 @@ describe("a member that was removed and added again", () => {
   };
   const follower = full(logOf(2, ...follows(0.3), [900, "Something"]));
 
-  test("is no less there when its own log has nothing to say for long", async () => {
+  test("is still present if its own log is silent for a long time", async () => {
     const quiet = full(logOf(3, ...follows(0.3), [61, "Restarting Leader Election"]));
     const logs = { "zk1.log": leader(closes(60, 3)), "zk2.log": follower };
     expect(await told({ ...logs, "zk3.log": quiet })).toEqual([]);
     expect(await told(logs)).toEqual([]);
   });
 
-  test("is down where its leader lost it for good, be there a log of it or not", async () => {
+  test("is down if its leader lost it for good, with or without its own log", async () => {
     const down = [{ kind: "server-down", sids: [3], severity: "warning" }];
     const logs = { "zk1.log": leader(closes(60, 3), loses(80, 3)), "zk2.log": follower };
     expect(await told(logs)).toMatchObject(down);

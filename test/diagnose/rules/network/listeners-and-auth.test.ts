@@ -7,13 +7,13 @@ import { diagnosed } from "../../support/rule-tester.ts";
 const three = { "zoo.cfg": cfg([1, 2, 3]) };
 const waits: Said = [20, "Notification time out: 25600 ms"];
 
-test("who says nothing any more is up for others only where it is known to serve", async () => {
+test("a server that logs nothing more counts as running only if it is known to serve", async () => {
   const looks = logOf(1, [60, "LOOKING"], heard(60, 1), [90, "Notification time out: 25600 ms"]);
   const found = await findingsOf({ ...three, "zk1.log": looks, "zk2.log": logOf(2, [0, "LOOKING"], [1, "FOLLOWING"]) });
   expect(found.join()).not.toContain("one-way");
 });
 
-test("servers that listen on the loopback interface while the others are elsewhere", async () => {
+test("servers that listen on loopback are reported if the others are on other hosts", async () => {
   const log = (sid: number, host: string) =>
     logOf(sid, [0, `My election bind port: ${host}:3888`], [0, "LOOKING"], refused(1, 3), refused(15, 3), waits);
   const { findings } = await diagnosed({
@@ -26,7 +26,7 @@ test("servers that listen on the loopback interface while the others are elsewhe
   expect(found.join()).not.toContain("loopback");
 });
 
-test("one that listens on the loopback interface and hears nobody, where only its own log is there", async () => {
+test("a server that listens on loopback and receives no votes is reported from its own log", async () => {
   const log = (host: string, ...more: Said[]) =>
     logOf(3, [0, `My election bind port: ${host}:3888`], [0, "LOOKING"], ...more, waits);
   expect(await findingsOf({ "zk3.log": log("zk3/127.0.0.1") })).toEqual(["error loopback [3] zk3.log:1"]);
@@ -40,7 +40,7 @@ test("one that listens on the loopback interface and hears nobody, where only it
   expect(found.join()).not.toContain("loopback");
 });
 
-test("servers that are called on the machine of who looks for them", async () => {
+test("peers that a server looks for on its own host are reported as local", async () => {
   const call = (to: number): Said => [
     1,
     `Cannot open channel to ${to} at election address /127.0.0.1:3888${to}`,
@@ -58,7 +58,7 @@ test("servers that are called on the machine of who looks for them", async () =>
   ]);
 });
 
-test("a server that turns away whoever does not authenticate", async () => {
+test("a server that rejects unauthenticated peers is reported", async () => {
   const below = "javax.security.sasl.SaslException: Learner not trying to authenticate and authentication is required";
   const refuses: Said[] = [
     [0, "FOLLOWING"],
@@ -80,7 +80,7 @@ test("a server that turns away whoever does not authenticate", async () => {
   });
 });
 
-test("a server that cannot authenticate, by its own log", async () => {
+test("a server that cannot authenticate is reported from its own log", async () => {
   const fails = (reason: string): Said => [
     1,
     "Exception while connecting, id: 2, addr: zk2/10.0.0.2:3888, closing learner connection",
@@ -94,7 +94,7 @@ test("a server that cannot authenticate, by its own log", async () => {
   expect(other.join()).not.toContain("sasl-failed");
 });
 
-test("of servers that cannot authenticate to each other the odd one", async () => {
+test("if servers cannot authenticate to each other, the one that differs is named", async () => {
   const said = "javax.security.sasl.SaslException: DIGEST-MD5: digest response format violation. Mismatched response.";
   const refuses: Said = [1, "Failed to authenticate using SASL", said];
   const fails = (to: number): Said => [
@@ -112,7 +112,7 @@ test("of servers that cannot authenticate to each other the odd one", async () =
   expect(alone.findings).toMatchObject([{ kind: "sasl-failed", sids: [1], peers: [2, 3] }]);
 });
 
-test("connections that are taken and end at once", async () => {
+test("connections that are accepted and then closed at once are reported", async () => {
   const lost = (at: number): Said => [at, "Connection broken for id 1, my id = 2, error = ", "java.io.EOFException"];
   const log = (count: number) =>
     logOf(2, [0, "LOOKING"], ...Array.from({ length: count }, (_, at) => lost(at + 1)), waits);
@@ -128,7 +128,7 @@ describe("a packet that is too long", () => {
   const log = (length: number) =>
     logOf(1, [0, "Exception when following the leader", `java.io.IOException: Unreasonable length = ${length}`]);
 
-  test("is one, unless its length is text of another protocol", async () => {
+  test("is reported, unless its length is the text of another protocol", async () => {
     const { findings } = await diagnosed({ ...three, "zk1.log": log(5_242_880) });
     expect(findings).toMatchObject([{ kind: "too-long", length: 5_242_880 }]);
     // "GET "
@@ -140,7 +140,7 @@ describe("answers to srvr and mntr", () => {
   const srvr = (mode: string) =>
     `Zookeeper version: 3.8.4, built on 2024-02-12\nZxid: 0x900000009\nMode: ${mode}\nNode count: 5\n`;
 
-  test("say what a server is, and are not enough", async () => {
+  test("show a server's role, but are not enough for a verdict", async () => {
     const { findings, verdict, looked } = await diagnosed({ "srvr-zk2.txt": srvr("follower") });
     const answers = [{ sid: 2, mode: "follower", zxid: "0x900000009", leader: null }];
     expect(findings).toMatchObject([{ kind: "answer", sids: [2], answers }]);
@@ -150,7 +150,7 @@ describe("answers to srvr and mntr", () => {
     });
   });
 
-  test("of two leaders, and of one that does not serve", async () => {
+  test("show two leaders, and a server that does not serve", async () => {
     const asked = (host: string, answer: string) => `$ echo srvr | nc ${host} 2181\n${answer}`;
     const two = asked("zk1", srvr("leader")) + asked("zk2", srvr("leader"));
     expect((await diagnosed({ "all.txt": two })).findings[0]).toMatchObject({ kind: "two-leaders", leaders: [1, 2] });
@@ -158,7 +158,7 @@ describe("answers to srvr and mntr", () => {
     expect((await diagnosed({ "all.txt": silent })).findings[0]).toMatchObject({ kind: "not-serving", sids: [1] });
   });
 
-  test("of all servers show a leader with a quorum", async () => {
+  test("from all servers show a leader with a quorum", async () => {
     const all = ["follower", "follower", "leader"].map(
       (mode, at) => `$ echo srvr | nc zk${at + 1} 2181\n${srvr(mode)}`,
     );
@@ -167,7 +167,7 @@ describe("answers to srvr and mntr", () => {
   });
 });
 
-test("with Kerberos, a server whose host no server line has", async () => {
+test("a Kerberos principal whose host is in no server line is reported", async () => {
   const log = logOf(
     1,
     [0, "SASL authorization completed, zk/b.example@EXAMPLE is not authorized to connect"],
@@ -178,14 +178,14 @@ test("with Kerberos, a server whose host no server line has", async () => {
   ]);
 });
 
-test("TLS that breaks with the first byte, by the log of the one that is called", async () => {
+test("a TLS handshake that fails at the first byte is reported from the receiver's log", async () => {
   const name = "javax.net.ssl.SSLException: CertificateException: Failed to verify both host address and host name";
   const said = (cause: string) => logOf(1, [0, "Exception reading or writing challenge", cause]);
   expect((await diagnosed({ "zk1.log": said(name) })).findings).toMatchObject([{ kind: "tls", problem: "name" }]);
   expect((await diagnosed({ "zk1.log": said("java.io.EOFException") })).findings).toEqual([]);
 });
 
-test("TLS that fails between several servers and the same other one is told once, with who is left", async () => {
+test("TLS failures of several servers with the same peer are reported once, with the remaining quorum", async () => {
   const below = "javax.net.ssl.SSLHandshakeException: Path does not chain with any of the trust anchors";
   const log = (sid: number) =>
     logOf(
@@ -199,7 +199,7 @@ test("TLS that fails between several servers and the same other one is told once
   expect(findings).toMatchObject([{ kind: "tls", sids: [1, 2], peers: [3], problem: "untrusted", standing }]);
 });
 
-test("a key store that cannot be read is told with the reason, which the last exception has, and explains the others", async () => {
+test("an unreadable key store is reported with its innermost exception, and explains the other failures", async () => {
   const opened = "Cannot open secure channel to 1 at election address zk1/10.0.0.1:3888";
   const store = [
     "org.apache.zookeeper.common.X509Exception$SSLContextException: Failed to create KeyManager",
@@ -214,7 +214,7 @@ test("a key store that cannot be read is told with the reason, which the last ex
   expect(findings).toMatchObject([{ kind: "key-store", sids: [2], reason: "keystore password was incorrect" }]);
 });
 
-test("servers that cannot open TLS connections to each other are one finding, and all that is told", async () => {
+test("servers that cannot open TLS connections to each other are the only finding", async () => {
   const below = "javax.net.ssl.SSLHandshakeException: Received fatal alert: internal_error";
   const log = (sid: number) => {
     const calls = [1, 2, 3]
@@ -237,7 +237,7 @@ test("servers that cannot open TLS connections to each other are one finding, an
   expect(findings).toMatchObject([{ kind: "tls", sids: [1, 2, 3], peers: [1, 2, 3] }]);
 });
 
-test("a secure channel to a server that is down is no matter of TLS", async () => {
+test("a failed secure channel to a server that is down is not a TLS problem", async () => {
   const said = (at: number, to: number): Said => [
     at,
     `Cannot open secure channel to ${to} at election address zk${to}/10.0.0.${to}:3888`,
@@ -247,7 +247,7 @@ test("a secure channel to a server that is down is no matter of TLS", async () =
   expect(findings).toMatchObject([{ kind: "unreachable", cause: "refused", peers: [1, 3] }]);
 });
 
-test("a name server that does not answer, unless the names are those of containers", async () => {
+test("a DNS server that does not answer is reported, unless the names are those of containers", async () => {
   const log = (host: string) =>
     logOf(1, [
       0,

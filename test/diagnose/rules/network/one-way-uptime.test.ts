@@ -39,7 +39,7 @@ const other = (until: number, round: number) =>
     [118.4, "LEADING"],
   );
 
-test("a server that was started again was not there before, though no line says that it ended", async () => {
+test("a restarted server counts as down before its start, even without a logged exit", async () => {
   expect(await kindsOf({ "zk1.log": other(50, 1), "zk3.log": looking })).not.toContain("one-way");
   expect(await kindsOf({ "zk1.log": other(50, 5), "zk3.log": looking })).toContain("one-way");
   // So much of it lies within the time for which it was not heard.

@@ -25,7 +25,7 @@ function blocked(sid: number, ...meanwhile: readonly Said[]): string {
   );
 }
 
-test("a port at which nobody answers is told at once where the leader is heard at the other", async () => {
+test("a quorum port that times out is reported at once if the leader's votes arrive", async () => {
   expect(await findingsOf({ "zk1.log": blocked(1, heard(45, 2)) })).toEqual(["error cannot-follow [1] zk1.log:10"]);
   // It may have gone.
   expect(await findingsOf({ "zk1.log": blocked(1) })).toEqual([]);
@@ -41,7 +41,7 @@ function looking(sid: number, sent: readonly number[], other: number, came: read
   return logOf(sid, [0, "LOOKING"], ...[...votes, ...waits].sort(([a], [b]) => a - b));
 }
 
-test("who sends no vote for long, by its own log, is not unheard", async () => {
+test("a peer is not reported as unheard while its own log shows that it sent no vote", async () => {
   const kinds = async (sent: readonly number[]) =>
     (await findingsOf({ "1.log": looking(1, often, 2, seldom), "2.log": looking(2, sent, 1, often) })).filter((one) =>
       one.includes("one-way"),

@@ -19,17 +19,20 @@ async function findings(bound: string) {
   return (await diagnosed({ "zk1.log": logOf(1, ...listens(bound)), ...Object.fromEntries(others) })).findings;
 }
 
-test("is told as such to those that call the old one, and nothing else is wrong", async () => {
+test("a changed address is the only finding if servers still connect to the old one", async () => {
   expect(await findings("zk-0.zk-hs/10.2.1.44")).toMatchObject([
     { kind: "unreachable", sids: [2, 3], peers: [1], movedTo: "zk-0.zk-hs/10.2.1.44:3888" },
   ]);
 });
 
-test.each(["zk-0.zk-hs/10.2.1.8", "0.0.0.0/0.0.0.0"])("but not where it listens at %s", async (bound) => {
+test.each([
+  "zk-0.zk-hs/10.2.1.8",
+  "0.0.0.0/0.0.0.0",
+])("an address does not count as changed if the server listens at %s", async (bound) => {
   expect((await findings(bound))[0]).toMatchObject({ kind: "unreachable", movedTo: null });
 });
 
-test("and is told once with those that do not call it back", async () => {
+test("a changed address is reported together with the servers that do not connect back", async () => {
   const drops = [0.2, 10, 40].map(
     (at): Said => [at, "Have smaller server identifier, so dropping the connection: (myId:1 --> sid:2)"],
   );

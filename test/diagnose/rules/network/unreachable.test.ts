@@ -8,7 +8,7 @@ const at = [0.5, 20, 40, 60, 80, 100];
 test.each([
   ["refused", refused],
   ["timed out", timedOut],
-])("connections to it are %s", async (_, call) => {
+])("connections to a peer are %s", async (_, call) => {
   const waits = [1, 2, 5, 11, 23, 49].map((second): Said => [second, `Notification time out: ${second * 1000}`]);
   const first = logOf(1, [0, "LOOKING"], heard(0.1, 1), ...waits);
   const led: Said[] = [

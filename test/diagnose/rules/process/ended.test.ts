@@ -9,7 +9,7 @@ const three = { "zoo.cfg": cfg([1, 2, 3]) };
 const start = (at: number): Said => [at, "Starting quorum peer, myid=2"];
 const exit = (at: number, code: number): Said => [at, `Exiting JVM with code ${code}`];
 
-describe("a process that ends", () => {
+describe("a process that exits or loses a thread", () => {
   test.each([
     ["java.io.IOException: No space left on device", { kind: "disk-failed", problem: "full", full: true }],
     ["java.io.IOException: Read-only file system", { kind: "disk-failed", problem: "read-only" }],
@@ -27,13 +27,13 @@ describe("a process that ends", () => {
     ["java.lang.OutOfMemoryError: Java heap space", { kind: "out-of-memory", reason: "Java heap space" }],
     ["java.io.IOException: it broke", { kind: "ended", code: 1, reason: "it broke", flaw: null }],
     ["java.nio.BufferUnderflowException", { kind: "ended", flaw: "bug" }],
-  ])("for %s", async (cause, expected) => {
+  ])("is reported for %s", async (cause, expected) => {
     const log = logOf(2, start(0), [5, "Severe unrecoverable error, from thread : SyncThread:2", cause], exit(5.1, 1));
     const { findings } = await diagnosed({ ...three, "zk2.log": log });
     expect(findings).toMatchObject([{ ...expected, sids: [2], evidence: [{ file: "zk2.log", line: 2 }] }]);
   });
 
-  test("whose thread for requests ended, while it leads on", async () => {
+  test("is reported if its request thread ends while it keeps leading", async () => {
     const leads: Said[] = [
       [0, "LEADING"],
       [1, "Have quorum of supporters, sids: [ 2,3 ]; starting up and setting last processed zxid: 0x900000000"],
@@ -55,7 +55,7 @@ describe("a process that ends", () => {
     );
   });
 
-  test("of which a thread died, since its Java is older than the program", async () => {
+  test("is reported if a thread dies because Java is too old", async () => {
     const cause = "java.lang.NoSuchMethodError: java.nio.ByteBuffer.clear()Ljava/nio/ByteBuffer;";
     const log = logOf(1, [0, "LOOKING"], [1, "Thread Thread[WorkerSender[myid=1],5,main] died", cause]);
     expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([
@@ -66,13 +66,13 @@ describe("a process that ends", () => {
   test.each([
     "Thread[main,5,main]",
     "Thread[#1,main,5,main]",
-  ])("of which the thread died that starts it: %s", async (thread) => {
+  ])("is reported if its main thread dies: %s", async (thread) => {
     const cause = "java.lang.NoClassDefFoundError: org/apache/commons/lang/StringUtils";
     const log = logOf(1, [0, "Starting quorum peer, myid=1"], [1, `Thread ${thread} died`, cause]);
     expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "aborted", problem: "jars" }]);
   });
 
-  test("of which the JVM says itself that a thread died, so that it hears nobody", async () => {
+  test("is reported if the JVM logs the death of a thread that receives votes", async () => {
     const died = 'Exception in thread "WorkerReceiver[myid=2]" java.nio.BufferUnderflowException\n';
     const waits = [200, 400, 800, 1600, 3200, 6400, 12_800, 25_600].map(
       (ms): Said => [1 + ms / 500, `Notification time out: ${ms * 2}`],
@@ -85,7 +85,7 @@ describe("a process that ends", () => {
     expect((await diagnosed({ ...three, "zk2.log": other })).findings).toMatchObject([{ kind: "no-quorum" }]);
   });
 
-  test("again and again, since it has another transaction next than the leader commits, is told once", async () => {
+  test("is reported once if its next transaction repeatedly differs from the leader's commit", async () => {
     const ends = [10, 60, 110, 160].flatMap((at): Said[] => [
       start(at),
       [at + 9, `Committing zxid 0x1b0000${at} but next pending txn 0x1b0001${at}`],
@@ -95,12 +95,12 @@ describe("a process that ends", () => {
     ]);
   });
 
-  test("since a script wants to write what a container has in its image", async () => {
+  test("is reported if a script cannot write to the container's image", async () => {
     const log = "chown: changing ownership of '/conf/logback.xml': Read-only file system\n";
     expect((await diagnosed({ "zk1.log": log })).findings).toMatchObject([{ kind: "disk-failed", problem: "sealed" }]);
   });
 
-  test("is told with the innermost of several exceptions", async () => {
+  test("is reported with the innermost of several exceptions", async () => {
     const below = [
       "org.apache.zookeeper.server.admin.AdminServer$AdminServerException: Problem starting AdminServer on address 0.0.0.0, port 8080 and command URL /commands",
       "\tat org.apache.zookeeper.server.admin.JettyAdminServer.start(JettyAdminServer.java:188)",
@@ -124,7 +124,7 @@ describe("a process that ends", () => {
     ]);
   });
 
-  test("again and again is one finding, with how often", async () => {
+  test("is one finding with a count if it exits repeatedly", async () => {
     const life = (at: number): Said[] => [
       start(at),
       [at + 1, "Severe unrecoverable error, exiting", "java.io.IOException: No space left on device"],
@@ -134,7 +134,7 @@ describe("a process that ends", () => {
     expect((await diagnosed({ ...three, "zk2.log": log })).findings).toMatchObject([{ kind: "disk-failed", count: 3 }]);
   });
 
-  test("for a reason that no list has is told with the last error of its log", async () => {
+  test("is reported with the last error in its log if the reason is unknown", async () => {
     const lines = [
       "2026-11-22 10:00:00,000 [myid:2] - INFO  [main:QuorumPeerMain@152] - Starting quorum peer, myid=2",
       "2026-11-22 10:00:05,000 [myid:2] - ERROR [Some:Thing@7] - Nobody knows this",
@@ -148,7 +148,7 @@ describe("a process that ends", () => {
     expect(out).toContain("zk2.log:2  Nobody knows this");
   });
 
-  test("before it has a log", async () => {
+  test("is reported if it exits before logging starts", async () => {
     const text = "Error: Could not find or load main class org.apache.zookeeper.server.quorum.QuorumPeerMain\n";
     const { code, out } = await run(["diagnose", "zookeeper.out"], { files: { "zookeeper.out": text } });
     expect(code).toBe(1);
@@ -163,25 +163,25 @@ describe("a process that ends", () => {
       "start: UnsupportedClassVersionError: a/B has been compiled",
     ],
     ["Error: Exception thrown by the agent: java.rmi.server.ExportException: Port already in use: 9999", "9999"],
-  ])("in the script that starts it: %s", async (text, told) => {
+  ])("is reported if its start script fails: %s", async (text, told) => {
     const { code, out } = await run(["diagnose", "pod.log"], { files: { "pod.log": `${text}\n` } });
     expect(code).toBe(1);
     expect(out.split("\n  ")[0]).toContain(told);
   });
 
-  test("whose port for metrics is taken", async () => {
+  test("is reported if its metrics port is in use", async () => {
     const said = "Unable to start MetricsProvider, exiting abnormally";
     const log = logOf(2, [1, said, "java.io.IOException: Failed to bind to 0.0.0.0/0.0.0.0:7000"], exit(2, 4));
     expect((await diagnosed({ "zk2.log": log })).findings).toMatchObject([{ kind: "cannot-bind", port: "metrics" }]);
   });
 
-  test("with code 0, or because a person stops it, is no problem", async () => {
+  test("is not a problem if the exit code is 0, or a user stops it", async () => {
     const log = logOf(2, start(0), [9, "Exiting normally"], exit(9, 0), start(100), [101, "LOOKING"]);
     expect(await findingsOf({ ...three, "zk2.log": log })).toEqual([]);
   });
 });
 
-describe("code 0 says nothing where the server has failed before", () => {
+describe("exit code 0 does not hide an earlier failure", () => {
   const heap = "java.lang.OutOfMemoryError: Java heap space";
 
   test.each<[string, Said[]]>([
@@ -201,27 +201,27 @@ describe("code 0 says nothing where the server has failed before", () => {
   });
 });
 
-describe("a process that is started again and again without an error", () => {
+describe("a process that restarts repeatedly without an error", () => {
   const lives = (gap: number, count: number) =>
     logOf(2, ...Array.from({ length: count }, (_, at): Said[] => [start(at * gap), [at * gap + 1, "LEADING"]]).flat());
 
-  test("is stopped from outside", async () => {
+  test("is reported as stopped from outside", async () => {
     const mute = { "zoo.cfg": cfg([1, 2, 3], "leaderServes=no") };
     const { findings } = await diagnosed({ ...mute, "zk2.log": lives(65, 4) });
     expect(findings).toMatchObject([{ kind: "stopped-outside", severity: "error", starts: 4, led: true, mute: true }]);
     expect((await diagnosed({ ...three, "zk2.log": lives(65, 4) })).findings).toMatchObject([{ mute: false }]);
   });
 
-  test("but a few restarts are none, and neither are those of somebody who tries things", async () => {
+  test("is not reported for a few restarts, or for quick manual ones", async () => {
     expect(await findingsOf({ ...three, "zk2.log": lives(65, 3) })).toEqual([]);
     expect(await findingsOf({ ...three, "zk2.log": lives(5, 5) })).toEqual([]);
   });
 });
 
-describe("servers that run, and cannot be what they are meant to be", () => {
+describe("running servers are reported", () => {
   const alone: Said = [0, "Either no config or no quorum defined in config, running in standalone mode"];
 
-  test("each alone", async () => {
+  test("if each runs standalone", async () => {
     const { findings, verdict } = await diagnosed({ "zk1.log": logOf(1, alone), "zk2.log": logOf(2, alone) });
     expect(findings).toMatchObject([{ kind: "stand-alone", severity: "error", meant: true, sids: [1, 2] }]);
     expect(verdict.kind).toBe("problems");
@@ -229,7 +229,7 @@ describe("servers that run, and cannot be what they are meant to be", () => {
     expect(one).toMatchObject({ verdict: { kind: "healthy" }, findings: [{ kind: "stand-alone", severity: "note" }] });
   });
 
-  test("without a port for clients, by the name of the thread or the configurations", async () => {
+  test("if a thread name or the configurations show no client port", async () => {
     const log = logOf(1, [0, "LOOKING"]).replace("[main:", "[QuorumPeer[myid=1](plain=disabled)(secure=disabled):");
     expect(await findingsOf({ "zk1.log": log })).toContain("error no-client-port [1] zk1.log:1");
     const bare = cfg([1, 2, 3]).replace("clientPort=2181\n", "");
@@ -237,7 +237,7 @@ describe("servers that run, and cannot be what they are meant to be", () => {
     expect(await findingsOf({ "zoo.cfg": bare.replaceAll(":3888", ":3888;2181") })).toEqual([]);
   });
 
-  test("with an empty dynamic file", async () => {
+  test("if the dynamic file is empty", async () => {
     const files = {
       "etc/zoo.cfg": "dataDir=/data\ndynamicConfigFile=/data/zoo.cfg.dynamic\ninitLimit=5\nsyncLimit=2\n",
     };
@@ -246,7 +246,7 @@ describe("servers that run, and cannot be what they are meant to be", () => {
   });
 });
 
-test("what a server recovered from is no reason for what goes on", async () => {
+test("an error from which a server recovered does not explain a later problem", async () => {
   const full = "java.io.IOException: No space left on device";
   const serves: Said = [101, "Getting a diff from the leader 0x100000001"];
   const before = [start(0), [9, "Severe unrecoverable error, exiting", full] as Said, exit(9, 10), start(100), serves];
@@ -258,7 +258,7 @@ test("what a server recovered from is no reason for what goes on", async () => {
   ]);
 });
 
-test("the end of a process counts though its line has no end, as in what was copied", async () => {
+test("an exit counts even if its line has no line break, as in copied text", async () => {
   const text = logOf(
     3,
     [0, "Unexpected exception, exiting abnormally", "java.io.IOException: x"],
@@ -268,7 +268,7 @@ test("the end of a process counts though its line has no end, as in what was cop
   expect(copied.findings).toEqual(whole.findings);
 });
 
-test("a server that is started again and again shows it where warnings alone are logged", async () => {
+test("repeated restarts are found in a log with only warnings", async () => {
   const starts = [0, 30, 60, 90].map((at): Said => [at, "maxCnxns is not configured, using default value 0."]);
   const { findings } = await diagnosed({ "zk2.log": logOf(2, ...starts) });
   expect(findings).toMatchObject([{ kind: "stopped-outside", starts: 4 }]);
@@ -306,7 +306,7 @@ test.each<[string, Said[], object]>([
     { port: "quorum" },
   ],
   ["election port", [[1, electing, "java.net.SocketException: Permission denied"]], { port: "election" }],
-])("who may not have its %s is no folder short of rights", async (_, said, detail) => {
+])("a server that is denied its %s is not reported for folder permissions", async (_, said, detail) => {
   const { findings } = await diagnosed({ "zk1.log": logOf(1, ...said) });
   expect(findings).toMatchObject([{ kind: "cannot-bind", why: "denied", ...detail }]);
 });

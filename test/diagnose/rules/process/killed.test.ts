@@ -68,11 +68,11 @@ test.each([
   ["1a4d  zookeeper:3.8  2 minutes ago  Restarting (126) 9 seconds ago   zoo2", "uncalled [2] null :1"],
   ["zoo1 exited with code 143", "stopped [1] null :1"],
   ["zoo1 exited with code 1", "itself [1] null :1"],
-])("the code with which a container ends tells why: %s", async (text, expected) => {
+])("a container's exit code gives the reason: %s", async (text, expected) => {
   expect(await told(`${text}\n`)).toEqual([expected]);
 });
 
-test("the codes of ZooKeeper itself, and the last words of a container", async () => {
+test("ZooKeeper's own exit codes and a container's last message are reported", async () => {
   const { out } = await run(["diagnose", "a.txt"], {
     files: { "a.txt": "zoo1  | no secret is there\nzoo1  | \tat a.B.c(B.java:1)\nzoo1 exited with code 3\n" },
   });
@@ -81,7 +81,7 @@ test("the codes of ZooKeeper itself, and the last words of a container", async (
   expect(out).not.toContain("B.java");
 });
 
-test("an image for another CPU is what made it crash", async () => {
+test("an image for another CPU explains a crash", async () => {
   const warning = (name: string) =>
     `${name}The requested image's platform (linux/amd64) does not match the detected host platform (linux/arm64/v8)\n`;
   expect(await told(`${warning("zoo1 ")}zoo1 exited with code 139\n`)).toEqual(["emulated [1] null :1"]);
@@ -90,12 +90,12 @@ test("an image for another CPU is what made it crash", async () => {
   expect([code, out.includes("under emulation")]).toEqual([4, true]);
 });
 
-test("an exit long ago is none", async () => {
+test("an exit long ago is not reported", async () => {
   const log = logOf(2, [0, "LOOKING"]);
   expect(await told(`${described("Error", "").replace("12", "1")}\n${log}`)).toEqual([]);
 });
 
-test("who ends a pod says more than that it does not stay up", async () => {
+test("what killed a pod explains why it keeps restarting", async () => {
   const pods = "zk-0   1/1     Running   0   96m\nzk-1   0/1   CrashLoopBackOff   15   96m\n";
   const event = "Events:\n  Warning  Unhealthy  5m10s (x40 over 96m)  kubelet  Liveness probe failed:\n";
   expect(await told(pods)).toEqual(["itself [2] 15 :2"]);
@@ -107,14 +107,14 @@ test("who ends a pod says more than that it does not stay up", async () => {
   ]);
 });
 
-test("what names nobody is of the server whose log stands beside it", async () => {
+test("a kill that names no server belongs to the server whose log is in the same file", async () => {
   const log = logOf(2, [0, "Starting quorum peer, myid=2"], [1, "LOOKING"]);
   expect(await told(`${log}Memory cgroup out of memory: Killed process 9 (java) total-vm:9kB\n`)).toEqual([
     "memory [2] null :3",
   ]);
 });
 
-test("what ends by itself is told by its own log, where there is one", async () => {
+test("a server's own log explains its exit if the log is given", async () => {
   const log = logOf(2, [
     0,
     "Invalid config, exiting abnormally",
@@ -123,7 +123,7 @@ test("what ends by itself is told by its own log, where there is one", async () 
   expect(await told(`${log}zoo2 exited with code 2\n`)).toEqual(["myid-missing"]);
 });
 
-test("others that cannot reach it are told with that", async () => {
+test("a killed server explains why others cannot reach it", async () => {
   const log = logOf(1, refused(0, 2), refused(30, 2));
   expect(await told(`${described("OOMKilled", "")}\n${log}`)).toEqual(["memory [2] 12 :4"]);
 });
@@ -137,7 +137,7 @@ test.each([
     "Apr 02 09:13:01 zk2 systemd[1]: zookeeper.service: Main process exited, code=exited, status=1/FAILURE",
     "itself [] null :1",
   ],
-])("what never ran, or does not stay up: %s", async (text, expected) => {
+])("a server that never ran or keeps exiting is reported: %s", async (text, expected) => {
   expect(await told(`${text}\n`)).toEqual([expected]);
 });
 
@@ -147,7 +147,7 @@ test.each([
   ["  Process: 1822 ExecStart=/opt/zk/bin/zkServer.sh start (code=exited, status=203/EXEC)", "unit [] null :1"],
   ["gave up: zookeeper entered FATAL state, too many start retries too quickly", "itself [] null :1"],
   ["   Active: failed (Result: exit-code) since Tue 2026-11-24 10:00:00 UTC", "itself [] null :1"],
-])("what a cluster or a supervisor says: %s", async (text, expected) => {
+])("a message from a cluster or a supervisor is reported: %s", async (text, expected) => {
   expect(await told(`${text}\n`)).toEqual([expected]);
 });
 
@@ -163,7 +163,7 @@ test.each([
     ["stopped [2] null :3"],
   ],
   ["docker ps -a", "1a2b  zookeeper:3.8  2 days ago  Exited (143) 5 hours ago  zoo2\n", ["stopped [2] null :1"]],
-])("whoever was stopped in order does not run until somebody starts it: %s", async (_, text, expected) => {
+])("a server that was stopped normally is down until it is started: %s", async (_, text, expected) => {
   expect(await told(text + logOf(2, [0, "LOOKING"]))).toEqual(expected);
 });
 
@@ -178,7 +178,7 @@ test.each<[string, (text: string) => string | Uint8Array]>([
   ["indented", (text) => text.replace(/^(?=.)/gm, "    ")],
   ["behind numbers", numbered],
   ["as Windows saves it", (text) => Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le")],
-])("the same in a text that was copied: %s", async (_, copied) => {
+])("a kill is found in copied text: %s", async (_, copied) => {
   const text = "zoo1  | 2026-11-22 10:00:00,000 [myid:1] - INFO  [main:Some@1] - LOOKING\nzoo3 exited with code 137\n";
   const { out } = await run(["diagnose", "all.txt", "--json"], { files: { "all.txt": copied(text) } });
   expect(JSON.parse(out).findings).toContainEqual(expect.objectContaining({ kind: "killed", sids: [3] }));
@@ -204,16 +204,16 @@ test.each([
   ["a pasted text", described("OOMKilled", "").replace(/^/gm, "    "), "memory [2] 12 :4"],
   ["words before the number of a pod", described("OOMKilled", "").replace("zk-1", "zk-prod-1"), "memory [2] 12 :4"],
   ["a pod without a number", described("OOMKilled", "").replace("zk-1", "zk-7d9f8b6c5-x2k9z"), "memory [] 12 :4"],
-])("whose container it is: %s", async (_, text, expected) => {
+])("a container is matched to its server: %s", async (_, text, expected) => {
   expect(await told(text)).toEqual([expected]);
 });
 
-test("other containers are no servers", async () => {
+test("other containers are not servers", async () => {
   const kafka = "1a2b  confluentinc/cp-kafka  2 hours ago  Exited (137) 5 minutes ago  kafka\n";
   expect(await told(kafka + logOf(2, [0, "LOOKING"]))).toEqual([]);
 });
 
-test("a container that was killed weeks ago is no news", async () => {
+test("a container that was killed weeks ago is not reported", async () => {
   const row = (ago: string) =>
     `5f1d7a2ec001   zookeeper:3.8   "/docker-entrypoint.…"   8 months ago   Exited (137) ${ago} ago   zk1\n`;
   expect(await told(row("3 days"))).toEqual(["signal [1] null :1"]);
@@ -240,7 +240,7 @@ async function listed(text: string): Promise<string> {
   return out.replace(/\s+/g, " ");
 }
 
-test("a list of Deployments that are a server each says what is left of the ensemble", async () => {
+test("a list with one Deployment per server shows what is left of the ensemble", async () => {
   const text = pods(
     "web-6d5f7c8b9d-x7k2p    1/1   Running            200   26h",
     "my-zk-1-8964b55b4-kf6hg 0/1   OOMKilled          177   26h",
@@ -253,25 +253,25 @@ test("a list of Deployments that are a server each says what is left of the ense
   expect(await listed(text.replace("zk-3", "zk-0"))).toContain("Server my-zk-0 was never started");
 });
 
-test("ensembles of two namespaces are told apart, and the commands name the pod", async () => {
+test("ensembles in two namespaces are separated, and the commands name the pod", async () => {
   const rows = ["dev  zk-0  1/1  Running  0  9h", "dev  zk-1  1/1  Running  7  9h", "prod  zk-0  1/1  Running  0  9h"];
   const text = pods(...rows, "prod  zk-1  0/1  CrashLoopBackOff  97 (2m ago)  9h");
   expect(await listed(text)).toMatch(/97 times.* 1 of the 2 servers in prod is ready, and both are needed/);
   expect(await listed(text)).toContain("kubectl logs --previous zk-1 -n prod");
 });
 
-test("who lists only what fails does not say how many there are", async () => {
+test("a list of only the failing pods does not give the size of the ensemble", async () => {
   const text = pods("zk-1  0/1  Error  9  9h", "zk-2  0/1  Error  9  9h");
   expect(await listed(`$ kubectl get pods -n data\n${text}`)).toContain("of the 2 servers in data");
   expect(await listed(`$ kubectl get pods -n data | grep -v Running\n${text}`)).not.toContain("of the 2 servers");
 });
 
-test("a container that is being created for hours lacks something", async () => {
+test("a container that has been in creation for hours is reported", async () => {
   expect(await told(pods("zk-1  0/1  ContainerCreating  0  3h"))).toEqual(["setup [2] null :2"]);
   expect(await told(pods("zk-0  1/1  Running  0  3h", "zk-1  0/1  ContainerCreating  0  40s"))).toEqual([]);
 });
 
-test("of a quorum those that only configurations name are a part", async () => {
+test("servers that only the configurations name count towards the quorum", async () => {
   const files = {
     "pods.txt": pods("pzoo-0 1/1 Running 0 63d", "pzoo-1 0/1 Pending 0 22m", "pzoo-2 1/1 Running 0 63d"),
     "zoo.cfg": cfg([1, 2, 3, 4, 5]),

@@ -18,12 +18,12 @@ const restart = (stop: string, serves: string) =>
   `${line(serves, "State: serving")}${line(stop, "Attempting to stop instance")}${line(stop, "State: not serving")}`;
 const fenced = (...logs: string[]) => logs.map((log) => `\`\`\`\n${log}\`\`\`\n`).join("\n");
 
-test("one that serves: the server's own log is wanted", async () => {
+test("a supervisor's log of a serving server asks for the server's own log", async () => {
   expect(await told(restart("07:00:00", "07:00:30"))).toEqual([4, ["supervisor"]]);
   expect(await told("2024-05-06 07:08:10,126 INFO spawned: 'zookeeper' with pid 12\n")).toEqual([4, ["supervisor"]]);
 });
 
-test("one that does not", async () => {
+test("a supervisor's log of a server that does not serve is reported", async () => {
   expect(await told(line("07:00:09", "State: down") + line("07:00:00", "State: serving"))).toEqual([
     1,
     ["supervised down"],
@@ -34,7 +34,7 @@ test("one that does not", async () => {
   ]);
 });
 
-test("servers that are stopped at once, or one after another", async () => {
+test("servers that are stopped together are reported, but not those stopped in turn", async () => {
   const atOnce = fenced(
     restart("07:00:00", "07:00:30"),
     restart("07:00:10", "07:00:32"),
@@ -49,7 +49,7 @@ test("servers that are stopped at once, or one after another", async () => {
   expect(await told(inTurn)).toEqual([4, ["supervisor"]]);
 });
 
-test("a host without its name", async () => {
+test("a supervisor that does not know its host name is reported", async () => {
   const list = "Automatic Instance Management will change the server list:  ==> 1:unavailable";
   expect(await told(line("07:00:09", "State: serving") + line("07:00:00", list))).toEqual([1, ["supervised nameless"]]);
 });

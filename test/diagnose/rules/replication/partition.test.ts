@@ -21,7 +21,7 @@ async function told(files: Readonly<Record<string, string>>) {
   return { code, findings: findings.filter(({ explained }) => !explained) };
 }
 
-test("a leader that lost all at once is told with those that heard nothing from it", async () => {
+test("a leader that lost all followers at once is reported together with their timeouts", async () => {
   const reason = "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]";
   const files = {
     "zoo.cfg": cfg([1, 2, 3]).replace("syncLimit=5", "syncLimit=2"),
@@ -35,7 +35,7 @@ test("a leader that lost all at once is told with those that heard nothing from 
 test.each([
   ["a line says that they were synchronised", 100, [[11, "Learner received UPTODATE message"]]],
   ["they had followed for long", 1000, []],
-] as const)("a leader that was lost again is one finding, with how often, where %s", async (_, again, more) => {
+] as const)("a repeatedly lost leader is one finding with a count if %s", async (_, again, more) => {
   const out = "java.net.SocketTimeoutException: Read timed out";
   const reason = "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]";
   const follower = (sid: number) =>
@@ -51,8 +51,8 @@ test.each([
   expect(others).toEqual([]);
 });
 
-describe("a leader that went away itself", () => {
-  test("is lost by all at the same moment, which counts the second time in lines that somebody chose", async () => {
+describe("a leader that failed", () => {
+  test("is reported in an excerpt if all followers lose it twice at the same moment", async () => {
     const files = { "zk1.log": logOf(1, lost(0), lost(420)), "zk2.log": logOf(2, lost(0.01), lost(420.3)) };
     expect(await told(files)).toMatchObject({
       code: 1,
@@ -60,13 +60,13 @@ describe("a leader that went away itself", () => {
     });
   });
 
-  test("is another one each time where servers are restarted one by one", async () => {
+  test("is not reported if a rolling restart loses a different leader each time", async () => {
     const files = { "zk1.log": logOf(1, lost(0), lost(40)), "zk2.log": logOf(2, lost(0.01)) };
     expect(await told(files)).toEqual({ code: 4, findings: [] });
   });
 });
 
-describe("a follower that leaves a leader which stays", () => {
+describe("a follower that leaves a stable leader", () => {
   const visit = (at: number): Said[] => [
     [at, "LOOKING"],
     votes(at + 0.1, 3, 3, 7, "LOOKING", "LEADING"),
@@ -75,12 +75,12 @@ describe("a follower that leaves a leader which stays", () => {
     lost(at + 1),
   ];
 
-  test("again and again", async () => {
+  test("is reported if that happens repeatedly", async () => {
     const { findings } = await diagnosed({ "zk1.log": logOf(1, ...[0, 20, 40].flatMap(visit)) });
     expect(findings).toMatchObject([{ kind: "follower-returns", sids: [3], follower: 1, count: 3 }]);
   });
 
-  test("not where that one ended each time, and it led itself, or hours are between", async () => {
+  test("is not reported if the leader exited each time, the follower led in between, or hours passed", async () => {
     const leads = (at: number): Said[] => [
       [at + 2, "LOOKING"],
       [at + 3, "LEADING"],
@@ -91,13 +91,13 @@ describe("a follower that leaves a leader which stays", () => {
     expect(findings.map(({ kind }) => kind)).not.toContain("follower-returns");
   });
 
-  test("not where it stays in the end", async () => {
+  test("is not reported if it stays in the end", async () => {
     const stays: Said[] = [...visit(60).slice(0, -1), [400, "Snapshotting: 0x200000009 to /data/version-2/snapshot.2"]];
     const { findings } = await diagnosed({ "zk1.log": logOf(1, ...[0, 20, 40].flatMap(visit), ...stays) });
     expect(findings).toEqual([]);
   });
 
-  test("as it takes a snapshot", async () => {
+  test("is reported if it leaves while it receives a snapshot", async () => {
     const loads = (at: number): Said[] =>
       visit(at).map((said) => (said[1].startsWith("Getting") ? [said[0], "Getting a snapshot from leader"] : said));
     const { findings } = await diagnosed({ "zk1.log": logOf(1, ...[0, 20].flatMap(loads)) });
@@ -105,7 +105,7 @@ describe("a follower that leaves a leader which stays", () => {
   });
 });
 
-test("voters that go over to another as a leader is elected", async () => {
+test("voters that switch to another candidate as a leader is elected are reported", async () => {
   const leader: Said[] = [
     [0, "LOOKING"],
     votes(0.1, 1, 3, 5),
@@ -122,7 +122,7 @@ test("voters that go over to another as a leader is elected", async () => {
   expect(other.findings[0]).not.toHaveProperty("deserted");
 });
 
-describe("who hears a leader and cannot join it", () => {
+describe("a server that hears a leader but cannot join is reported", () => {
   const out = async (round: number, ids: readonly number[], more: (at: number) => Said[] = () => []) => {
     const answers = (at: number) => [
       votes(at, 3, 3, 7, "LOOKING", "LEADING"),
@@ -133,7 +133,7 @@ describe("who hears a leader and cannot join it", () => {
     return (await diagnosed({ "zoo.cfg": cfg(ids), "zk1.log": log })).findings;
   };
 
-  test("since those that have it say different rounds", async () => {
+  test("if the followers report different rounds", async () => {
     const rounds = [2, 3].map((sid) => ({ sid, round: sid === 2 ? 8 : 7 }));
     expect(await out(8, [1, 2, 3])).toMatchObject([
       { kind: "left-out", sids: [1], leader: 3, why: { is: "rounds", rounds } },
@@ -141,13 +141,13 @@ describe("who hears a leader and cannot join it", () => {
     expect((await out(7, [1, 2, 3]))[0]).not.toMatchObject({ why: { is: "rounds" } });
   });
 
-  test("since it has no quorum either", async () => {
+  test("if the leader has no quorum either", async () => {
     const why = { is: "few", followers: [2], unheard: [5] };
     expect(await out(7, [1, 2, 3, 4, 5], (at) => [votes(at, 4, 4, 7)])).toMatchObject([{ kind: "left-out", why }]);
   });
 });
 
-describe("who leads without a quorum while another has one", () => {
+describe("a server that leads without a quorum while another has one", () => {
   const leader: Said[] = [
     [0, "LEADING"],
     [0.2, "Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x200000000"],
@@ -155,19 +155,19 @@ describe("who leads without a quorum while another has one", () => {
   const later: Said = [30, "Snapshotting: 0x200000009 to /data/version-2/snapshot.2"];
   const follower = logOf(1, [0, "FOLLOWING"], [0.1, "Getting a diff from the leader 0x1"], later);
 
-  test("serves nobody, and is no second ensemble", async () => {
+  test("serves no clients, and is not a second ensemble", async () => {
     const log = `${logOf(3, [0, "LEADING"])}${logOf(2, ...leader)}${follower}`;
     const { findings } = await diagnosed({ "zoo.cfg": cfg([1, 2, 3]), "all.log": log });
     expect(findings).toMatchObject([{ kind: "left-out", sids: [3], leader: 2, why: { is: "leads" } }]);
   });
 
-  test("may have given up since, where its log ends sooner", async () => {
+  test("may have stepped down since, if its log ends earlier", async () => {
     const logs = { "zk1.log": follower, "zk2.log": logOf(2, ...leader, later), "zk3.log": logOf(3, [0, "LEADING"]) };
     expect((await diagnosed({ "zoo.cfg": cfg([1, 2, 3]), ...logs })).findings).toEqual([]);
   });
 });
 
-test("a clock that is put back while a server looks for a leader does not hide what keeps it", async () => {
+test("a clock that is set back during an election does not hide the cause", async () => {
   const unknown = (at: number): Said[] =>
     [2, 3].map((to) => [
       at,
@@ -179,7 +179,7 @@ test("a clock that is put back while a server looks for a leader does not hide w
   expect(findings).toMatchObject([{ kind: "unresolved", sids: [1], peers: [2, 3] }]);
 });
 
-test("a pod that is not ready is told by what its log says, however short that is", async () => {
+test("a pod that is not ready is explained by its log, however short", async () => {
   const unknown: Said = [
     0.2,
     "Cannot open channel to 2 at election address zk-1.zk:3888",
