@@ -219,11 +219,14 @@ function isLocal(sid: number, looking: readonly ServerLog[]): boolean {
 function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): MissingCause {
   if (logs.some((log) => log.sid === sid && log.exit)) return "exited";
   const isMute = looking.some(({ looking: own }) => own?.dropped.has(sid));
-  return findUnreachableCause(sid, looking) ?? (isMute ? "mute" : hearsThem(sid, looking, logs) ? "unheard" : "silent");
+  return (
+    findUnreachableCause(sid, looking) ??
+    (isMute ? "mute" : hearsLookingServers(sid, looking, logs) ? "unheard" : "silent")
+  );
 }
 
 /** Returns whether the server heard a looking one, which then waited without getting a reply. */
-function hearsThem(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
+function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);
   return looking.some((log) => {
     const { first = Number.POSITIVE_INFINITY, last = 0 } = own?.heard.get(log.sid) ?? {};

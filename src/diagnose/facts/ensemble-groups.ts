@@ -8,7 +8,7 @@ import { findDuplicateLogs, findDuplicateServerLogs } from "./duplicate-logs.ts"
 import { rolledLogStem } from "./rolled-logs.ts";
 
 /** Returns a key that is equal for the logs of one ensemble. */
-type Way = (file: string) => string;
+type GroupKey = (file: string) => string;
 
 /**
  * Returns the files of each ensemble, if there are several. Signs are sids that occur twice under different names, at
@@ -16,9 +16,9 @@ type Way = (file: string) => string;
  * addresses is a wrong myid instead.
  */
 export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | undefined {
-  if (new Set(logs.map(({ sid }) => sid)).size === logs.length) return strangersIn(logs);
+  if (new Set(logs.map(({ sid }) => sid)).size === logs.length) return findUnconnectedGroups(logs);
   const pairs = findDuplicateServerLogs(logs);
-  const parted = waysToPart(logs.map(({ first }) => first.file)).flatMap((way) => {
+  const splits = candidateGroupKeys(logs.map(({ first }) => first.file)).flatMap((way) => {
     const nameOf = ({ first }: ServerLog) => way(first.file);
     // Keep the pairs within a set, or between two sets, that involve more than one sid.
     const clashes = groupBy(pairs, (pair) => JSON.stringify(pair.map(nameOf).sort())).filter(
@@ -29,7 +29,7 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
     return clashes.length > 0 || haveOtherMembers(sets) ? [sets] : [];
   });
   // A name such as prod1 also separates servers, so prefer the split with the fewest sets.
-  const [fewest] = parted.sort((a, b) => a.length - b.length);
+  const [fewest] = splits.sort((a, b) => a.length - b.length);
   return fewest?.map((set) => [...new Set(set.map(({ first }) => first.file))]);
 }
 
@@ -37,7 +37,7 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
  * Finds groups of servers that never name each other, although each has contacted all its peers. Each group needs a
  * leader, because at most one side of a partition has one.
  */
-function strangersIn(logs: readonly ServerLog[]): string[][] | undefined {
+function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefined {
   if (!logs.every(({ callsAll }) => callsAll)) return undefined;
   const sets: ServerLog[][] = [];
   for (const log of logs) {
@@ -79,11 +79,11 @@ export function ensembleKeyOf(file: string): string {
 }
 
 /** Returns the ways to split files: by each path segment that differs, and by the name without its numbers. */
-function waysToPart(files: readonly string[]): Way[] {
+function candidateGroupKeys(files: readonly string[]): GroupKey[] {
   const most = Math.max(...files.map((file) => splitFileName(file).length));
   const byPart = Array.from(
     { length: most },
-    (_, at): Way =>
+    (_, at): GroupKey =>
       (file) =>
         splitFileName(file)[at] ?? "",
   );
@@ -123,12 +123,12 @@ function haveOtherMembers(sets: readonly (readonly ServerLog[])[]): boolean {
     beginMs: Math.max(...group.map(({ beginMs }) => beginMs)),
     endMs: Math.min(...group.map(({ endMs }) => endMs)),
   }));
-  return kinds.some((one, at) => kinds.slice(at + 1).some((other) => areTwo(one, other)));
+  return kinds.some((one, at) => kinds.slice(at + 1).some((other) => areDifferentEnsembles(one, other)));
 }
 
-function areTwo(one: Summary, other: Summary): boolean {
+function areDifferentEnsembles(one: Summary, other: Summary): boolean {
   if (!one.sids.some((sid) => other.sids.includes(sid))) return false;
-  if (areApart(one, other)) return true;
+  if (areFromSeparatePeriods(one, other)) return true;
   const known = [...one.hosts].filter(([sid]) => other.hosts.has(sid));
   return known.length > 1 && known.every(([sid, host]) => other.hosts.get(sid) !== host);
 }
@@ -137,7 +137,7 @@ function areTwo(one: Summary, other: Summary): boolean {
 const quietMs = 600_000;
 
 /** Returns whether two sets of logs have no time in common and different members. Each is, or was, an ensemble then. */
-function areApart(one: Summary, other: Summary): boolean {
+function areFromSeparatePeriods(one: Summary, other: Summary): boolean {
   if (one.members === undefined || other.members === undefined || one.members === other.members) return false;
   return one.endMs + quietMs < other.beginMs || other.endMs + quietMs < one.beginMs;
 }

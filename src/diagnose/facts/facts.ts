@@ -102,7 +102,7 @@ export const partitionWindowMs = 60_000;
 export const graceMs = 10_000;
 
 /** Maximum number of lines that a finding quotes. */
-const mostLines = 4;
+const maxEvidenceLines = 4;
 
 /** Builds a finding from log messages, with when and how often they occurred. */
 export function findingFromLogs<D extends Detail>(
@@ -121,7 +121,7 @@ export function findingFromLogs<D extends Detail>(
       .at(-1) ?? null;
   const count = seen.reduce((sum, one) => sum + one.count, 0);
   const known = sids.filter(isKnownSid);
-  const evidence = distinct(lines).slice(0, mostLines);
+  const evidence = distinct(lines).slice(0, maxEvidenceLines);
   return { severity, sids: [...new Set(known)], evidence, first, last, count, ...detail };
 }
 
@@ -140,7 +140,7 @@ export function findingFromFiles<D extends Detail>(
   return {
     severity,
     sids,
-    evidence: distinct(evidence).slice(0, mostLines),
+    evidence: distinct(evidence).slice(0, maxEvidenceLines),
     first: null,
     last: null,
     count: evidence.length,

@@ -9,7 +9,7 @@ import type { Facts } from "./facts.ts";
 import { determineLeadership } from "./leadership.ts";
 
 /** A larger number in a host name is usually not a server id. */
-const most = 9;
+const maxSidInName = 9;
 
 /** Returns the servers on a host, from configurations or logs, or else from the host's name. */
 export function serversOnHost(host: string, facts: Facts): number[] {
@@ -18,7 +18,7 @@ export function serversOnHost(host: string, facts: Facts): number[] {
   if (listed.length > 0 || host === "") return listed;
   const named = sidFromName(host, false);
   // The logs may not name all members, but node102 is not server 102.
-  const isLikely = named !== undefined && named <= most && configs.every(({ servers }) => servers.size === 0);
+  const isLikely = named !== undefined && named <= maxSidInName && configs.every(({ servers }) => servers.size === 0);
   return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
 }
 

@@ -22,14 +22,14 @@ const manyFailures = 2;
 /** Returns each server's last log. If a second process found its port in use, the first one counts. */
 export function lastLogs(logs: readonly ServerLog[]): ServerLog[] {
   return groupBy(logs, ({ sid }) => String(sid)).map((group) => {
-    const own = group.filter((log) => !isSecond(log));
+    const own = group.filter((log) => !isSecondProcess(log));
     return (own.length > 0 ? own : group).reduce((last, log) => (log.until >= last.until ? log : last));
   });
 }
 
 const inUse = /Address already in use/;
 
-function isSecond({ exit, lastErrors }: ServerLog): boolean {
+function isSecondProcess({ exit, lastErrors }: ServerLog): boolean {
   return exit !== undefined && lastErrors.some(({ said, reason }) => inUse.test(`${said.text} ${reason}`));
 }
 
@@ -44,7 +44,7 @@ export function isServerGone(sid: number, facts: Facts): boolean {
       state === "LEADING" && service.isDone && service.present.has(sid) && !broken.has(sid),
   );
   return logs.some((log) => {
-    if (log.sid === sid) return log.exit !== undefined && !isSecond(log);
+    if (log.sid === sid) return log.exit !== undefined && !isSecondProcess(log);
     const refused = log.unreachable.get(sid);
     // If it were gone, its leader would have lost it too.
     if (keeps.some(({ until }) => until >= (refused?.seen.last.ms ?? 0))) return false;
@@ -54,14 +54,15 @@ export function isServerGone(sid: number, facts: Facts): boolean {
     return (
       refused !== undefined &&
       !logs.some(
-        (own) => own.sid === sid && (isBehind(own, refused.seen.last) || wasLookingWhileUnreachable(own, refused.seen)),
+        (own) =>
+          own.sid === sid && (continuesAfter(own, refused.seen.last) || wasLookingWhileUnreachable(own, refused.seen)),
       )
     );
   });
 }
 
 /** Returns whether a log continues after a line. Without timestamps, compares line numbers in the same file. */
-function isBehind({ until, last }: ServerLog, { ms, file, line }: Evidence): boolean {
+function continuesAfter({ until, last }: ServerLog, { ms, file, line }: Evidence): boolean {
   return until > (ms ?? 0) || (until === ms && last.file === file && last.line > line);
 }
 
@@ -79,7 +80,7 @@ function hasLeft(sid: number, { logs }: Facts): boolean {
 /** Returns whether the link between two running servers is broken. */
 function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boolean {
   if (log.unreachable.get(peer)?.cause !== "timeout") return false;
-  return logs.some((own) => own.sid === peer && (isMutual(log, own) || isParted(log, own, logs)));
+  return logs.some((own) => own.sid === peer && (isMutual(log, own) || wasPartitionedFrom(log, own, logs)));
 }
 
 /** Returns whether the peer, while running, could not reach this server either. */
@@ -90,7 +91,7 @@ function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
 }
 
 /** Returns whether the peer lost a leader that this server kept, which means that the network separated them. */
-function isParted({ sid, looking }: ServerLog, { service }: ServerLog, logs: readonly ServerLog[]): boolean {
+function wasPartitionedFrom({ sid, looking }: ServerLog, { service }: ServerLog, logs: readonly ServerLog[]): boolean {
   const { leaderSilent: silent } = service;
   const before = logs.find((log) => log.sid === silent?.leader)?.service.quorumLost;
   if (!silent || !before || !looking) return false;
@@ -109,11 +110,11 @@ export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answer
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
   // A leader's response alone only speaks for that server.
   const isOwn = logs.every((log) => below.some(({ since }) => since !== undefined && log.first.line >= since));
-  return areLed(below) && (isOwn || below.some(({ mode }) => mode === "follower")) ? below : [];
+  return showOneLeader(below) && (isOwn || below.some(({ mode }) => mode === "follower")) ? below : [];
 }
 
 /** Returns whether one server leads, which takes a quorum, and all others that report a role follow. */
-function areLed(answers: readonly StatusResponse[]): boolean {
+function showOneLeader(answers: readonly StatusResponse[]): boolean {
   const leading = answers.filter(({ mode }) => mode === "leader");
   return leading.length === 1 && answers.every(({ mode }) => /^(?:leader|follower|observer|alive|running)$/.test(mode));
 }
@@ -125,8 +126,8 @@ function areLed(answers: readonly StatusResponse[]): boolean {
 export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers } = facts;
   if (logs.length === 0) return answers;
-  const isCalm = logs.every((log) => !log.exit && !isSearching(log, answers) && !hasLost(log, answers));
-  if (isCalm && areLed(answers)) return answers;
+  const isCalm = logs.every((log) => !log.exit && !isSearching(log, answers) && !hasLostPeers(log, answers));
+  if (isCalm && showOneLeader(answers)) return answers;
   const closing = closingResponses(facts);
   return closing.length > 0 ? closing : responsesOfServingPeers(facts);
 }
@@ -164,7 +165,7 @@ function isSearching({ sid, looking }: ServerLog, answers: readonly StatusRespon
  * Returns whether peers were present and are gone, or do not answer. The first server to start always fails to reach
  * the others.
  */
-function hasLost({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
+function hasLostPeers({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
   const gone = [...unreachable.keys()];
   return gone.some((peer) => heard.has(peer)) || !areAnswering(gone, answers);
 }
@@ -183,7 +184,7 @@ function hasFollowers({ sid, service }: ServerLog, facts: Facts): boolean {
  * Returns the servers that supported the same leader when this one joined. Returns none unless the leader has written
  * since, which takes a quorum.
  */
-function foundBy({ sid, service, together, foundMs, servedMs }: ServerLog): number[] {
+function findFellowFollowers({ sid, service, together, foundMs, servedMs }: ServerLog): number[] {
   if (servedMs <= foundMs || !service.isDone) return [];
   return [...together].flatMap(([peer, { leader }]) => (leader === service.leader && peer !== sid ? [peer] : []));
 }
@@ -222,7 +223,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
       (service.isDone || (leading !== undefined && service.failures < manyFailures)) &&
       until >= sinceMs &&
       !isServerGone(sid, facts) &&
-      (leading !== undefined || isMissed(sid, current)),
+      (leading !== undefined || wouldExitBeNoticed(sid, current)),
   );
   const byLeader = groupBy(
     followers.filter((one) => one.service.leader !== null && !current.some((log) => contradictsFollower(log, one))),
@@ -231,17 +232,19 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const largest = [...byLeader].sort((a, b) => b.length - a.length)[0] ?? [];
   const led = leading?.sid ?? largest[0]?.service.leader ?? null;
   const own = followers.filter(
-    (log) => log.sid !== led && (leading ? !isOfBefore(log, leading) : log.service.leader === led),
+    (log) => log.sid !== led && (leading ? !endsUnderEarlierLeader(log, leading) : log.service.leader === led),
   );
   // If a follower's log ends earlier, the leader's log shows whether it joined.
   const beginsMs = leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
   const come = current.filter(
     ({ sid, until, exit }) => sid !== led && !exit && until < beginsMs && leading?.service.present.has(sid),
   );
-  const found = leading ? [] : own.flatMap(foundBy).filter((sid) => sid !== led && !isServerGone(sid, facts));
+  const found = leading
+    ? []
+    : own.flatMap(findFellowFollowers).filter((sid) => sid !== led && !isServerGone(sid, facts));
   const logged = new Set(current.map(({ sid }) => sid));
   const shown = sortUnique(new Set([...sidsOf([...own, ...come]), ...found.filter((sid) => !logged.has(sid))]));
-  const named = leading ? keptBy(leading) : [];
+  const named = leading ? connectedFollowersOf(leading) : [];
   const kept = named.filter((sid) => !logged.has(sid) && !isServerGone(sid, facts));
   const following = sortUnique(new Set([...shown, ...kept]));
   // A server without a vote may follow a leader that has lost its quorum.
@@ -250,21 +253,22 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const known = new Set([...current.map(({ sid }) => sid), ...answers.flatMap(({ sid }) => sid ?? []), ...quiet]);
   // A server only answers that it leads once it has a quorum.
   const given = current.length === 0 ? answers : currentResponses(facts);
-  const told = given.find(({ mode }) => mode === "leader")?.sid ?? given.find((one) => one.leader)?.leader ?? null;
+  const reportedLeader =
+    given.find(({ mode }) => mode === "leader")?.sid ?? given.find((one) => one.leader)?.leader ?? null;
   // Status responses count as newer than a leader's log on its own.
-  const isAlone = isShown && shown.length === 0 && given.length > 0 && !isLosing(leading, facts);
+  const isAlone = isShown && shown.length === 0 && given.length > 0 && !isLosingQuorum(leading, facts);
   // The host name may not identify the leader.
-  if ((!isShown || isAlone) && (told !== null || (current.length > 0 && given.length > 0))) {
+  if ((!isShown || isAlone) && (reportedLeader !== null || (current.length > 0 && given.length > 0))) {
     const others = given.flatMap(({ sid, mode }) => (mode === "follower" || mode === "observer" ? (sid ?? []) : []));
-    const away = members.sids.filter((sid) => sid !== told && !others.includes(sid));
+    const away = members.sids.filter((sid) => sid !== reportedLeader && !others.includes(sid));
     const missing = away.filter((sid) => current.some((log) => log.sid === sid));
     return {
-      leader: told,
+      leader: reportedLeader,
       elected: null,
       isSeen: true,
       following: sortUnique(others),
-      missing: told === null ? [] : missing,
-      missingSince: sinceOf(missing, facts),
+      missing: reportedLeader === null ? [] : missing,
+      missingSince: findMissingSince(missing, facts),
       unlogged: away.filter((sid) => !missing.includes(sid)),
     };
   }
@@ -273,25 +277,25 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   );
   return {
     leader: isShown ? led : null,
-    elected: isShown ? null : electedOf(current, facts),
+    elected: isShown ? null : findElectedServer(current, facts),
     // Some logs report a quorum without naming its members.
-    isSeen: isShown && (following.length > 0 || named.length === 0) && !isLosing(leading, facts),
+    isSeen: isShown && (following.length > 0 || named.length === 0) && !isLosingQuorum(leading, facts),
     following,
     missing: isShown ? missing : [],
-    missingSince: isShown ? sinceOf(missing, facts) : null,
+    missingSince: isShown ? findMissingSince(missing, facts) : null,
     unlogged: sortUnique(new Set([...members.sids, ...kept].filter((sid) => !known.has(sid)))),
   };
 }
 
 /** Returns the followers that joined a leader and have not left, according to its log. */
-function keptBy({ sid, service }: ServerLog): number[] {
+function connectedFollowersOf({ sid, service }: ServerLog): number[] {
   const { present, synchronised, departed, terms } = service;
   const all = new Set([...present, ...synchronised, ...(terms.at(-1)?.sids ?? [])]);
   return [...all].filter((one) => one !== sid && !departed.has(one));
 }
 
 /** Returns whether the leader has lost so many followers by the end of its log that it must step down. */
-function isLosing(leading: ServerLog | undefined, facts: Facts): boolean {
+function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
   const { present, departed } = leading?.service ?? {};
   if (!leading || !present || !departed || departed.size === 0) return false;
   return !hasQuorum(facts, [leading.sid, ...present]);
@@ -301,7 +305,7 @@ function isLosing(leading: ServerLog | undefined, facts: Facts): boolean {
  * Returns whether another log would show it if the server had ended. The log that ends last shows that its server did
  * not.
  */
-function isMissed(sid: number, current: readonly ServerLog[]): boolean {
+function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean {
   const others = current.filter((log) => log.sid !== sid);
   const untilMs = Math.max(...current.map(({ until }) => until));
   return (
@@ -340,21 +344,21 @@ function hasUnknownState(
 }
 
 /** Returns whether the log ends under an earlier leader: the server never joined this one, or this one lost it then. */
-function isOfBefore({ sid, service, until }: ServerLog, leading: ServerLog): boolean {
+function endsUnderEarlierLeader({ sid, service, until }: ServerLog, leading: ServerLog): boolean {
   const { present, terms, departed } = leading.service;
   if (until <= (departed.get(sid)?.last.ms ?? Number.NEGATIVE_INFINITY)) return true;
   const isOther = service.leader !== null && service.leader !== leading.sid;
   return isOther && present.size > 0 && !present.has(sid) && until < (terms.at(-1)?.from.ms ?? 0);
 }
 
-function sinceOf(missing: readonly number[], facts: Facts): string | null {
+function findMissingSince(missing: readonly number[], facts: Facts): string | null {
   const wasThere = (sid: number) => facts.logs.some((log) => log.sid === sid && log.state !== undefined);
   const since = missing.map((sid) => (wasThere(sid) ? findServerAbsence(sid, facts)?.since : undefined));
   const [first] = since.toSorted((a, b) => (a?.ms ?? 0) - (b?.ms ?? 0));
   return since.includes(undefined) ? null : (first?.at ?? null);
 }
 
-function electedOf(current: readonly ServerLog[], facts: Facts): number | null {
+function findElectedServer(current: readonly ServerLog[], facts: Facts): number | null {
   const up = current.filter(({ sid }) => !isServerGone(sid, facts));
   const leaders = up.filter(({ state }) => state === "LEADING").sort((a, b) => b.foundMs - a.foundMs);
   // A leader whose log had ended by then is the one that the others lost.

@@ -12,7 +12,7 @@ export function collectServerNames(facts: Facts): ServerName[] {
   const isAssumed = (file: string, sid: number) => assumed.some((one) => one.file === file && one.sid === sid);
   const sure = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
   // If the log zk-1 is from S1, then zk-2 is from S2.
-  const counts = new Set(sure.map(({ first, sid }) => countOf(first.file, sid)));
+  const counts = new Set(sure.map(({ first, sid }) => numberingOf(first.file, sid)));
   const shown = new Set([...sure.map(({ sid }) => sid), ...[...quiet, ...myids.flatMap(({ id }) => id ?? [])]]);
   const hosts = answers.flatMap(({ host, sid }) =>
     sid === undefined ? [] : [{ sid, name: stripDeploymentSuffix(host) }],
@@ -22,14 +22,14 @@ export function collectServerNames(facts: Facts): ServerName[] {
   );
   const all = [...assumed, ...killed, ...hosts].flatMap(({ sid, name }): ServerName[] => {
     const called = serverLabelFromName(name);
-    const isKnown = shown.has(sid) || counts.has(countOf(name, sid)) || isListed(called ?? "", sid, facts);
+    const isKnown = shown.has(sid) || counts.has(numberingOf(name, sid)) || isListed(called ?? "", sid, facts);
     return called === undefined || isKnown ? [] : [{ sid, name: called }];
   });
-  return groupBy(all, ({ sid }) => String(sid)).map((group) => ({ sid: group[0].sid, name: together(group) }));
+  return groupBy(all, ({ sid }) => String(sid)).map((group) => ({ sid: group[0].sid, name: joinNames(group) }));
 }
 
 /** Returns the offset between the number in a name and the id. A name without a number matches no other. */
-function countOf(name: string, sid: number): string {
+function numberingOf(name: string, sid: number): string {
   const number = sidFromName(name, false);
   return `${number === undefined ? name : (serverLabelFromName(name) ?? name).replace(String(number), "#")} ${sid - (number ?? 0)}`;
 }
@@ -42,7 +42,7 @@ function isListed(name: string, id: number, { configs }: Facts): boolean {
 }
 
 /** A name that is part of a longer one is the same server. Other names may be different servers, so all are kept. */
-function together(all: readonly ServerName[]): string {
+function joinNames(all: readonly ServerName[]): string {
   const names = [...new Set(all.map(({ name }) => name))];
   return names.filter((name) => !names.some((other) => other !== name && other.includes(name))).join("/");
 }

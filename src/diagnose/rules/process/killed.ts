@@ -87,8 +87,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
     const by = causeOf(group[0]);
     const restarts = Math.max(...group.map((kill) => kill.restarts ?? 0));
     const sids = sortUnique(new Set(group.flatMap(({ sid }) => sid ?? [])));
-    const isSaid = by === "itself" || by === "uncalled";
-    const evidence = group.flatMap((kill) => [...(isSaid && kill.said ? [kill.said] : []), kill.evidence]);
+    const hasLastMessage = by === "itself" || by === "uncalled";
+    const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
     const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
     const [code = null] = codes.size === 1 ? codes : [];
     // Most programs do run under emulation, only slowly.
