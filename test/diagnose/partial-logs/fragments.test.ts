@@ -47,7 +47,7 @@ test("notification timeouts show that a server is LOOKING, even if the log start
   expect({ code, kinds }).toEqual({ code: 1, kinds: ["no-quorum"] });
   const { out } = await run(["diagnose", "zk.log"], { files: { "zk.log": logOf(1, ...waits) } });
   expect(out).toContain("S1 has been looking for a leader for 46 s");
-  expect(out.replace(/\s+/g, " ")).toContain("whether others have a leader only their logs tell");
+  expect(out.replace(/\s+/g, " ")).toContain("Only the logs of the other servers can show whether there is a leader");
 });
 
 test("no quorum size is stated if an excerpt may not name all members", async () => {

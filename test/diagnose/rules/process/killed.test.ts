@@ -76,7 +76,7 @@ test("ZooKeeper's own exit codes and a container's last message are reported", a
   const { out } = await run(["diagnose", "a.txt"], {
     files: { "a.txt": "zoo1  | no secret is there\nzoo1  | \tat a.B.c(B.java:1)\nzoo1 exited with code 3\n" },
   });
-  expect(out).toContain("exit code 3 means an unusable dataDir");
+  expect(out.replace(/\s+/g, " ")).toContain("exit code 3 means an unusable dataDir");
   expect(out).toContain("no secret is there");
   expect(out).not.toContain("B.java");
 });
