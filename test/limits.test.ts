@@ -7,7 +7,7 @@ import { maxPathDepth as maxPathParts } from "../src/archives/archive.ts";
 import { maxMegabytes } from "../src/archives/memory-budget.ts";
 import { alwaysAllowedBytes, maxRatio } from "../src/archives/unpack-limit.ts";
 import { maxQuestions } from "../src/cli/commands/quiz.ts";
-import { maxTasks } from "../src/deployment/compose.ts";
+import { maxTasks } from "../src/deployment/compose-project.ts";
 import { maxConfig, maxHeadLines } from "../src/diagnose/input/file-head.ts";
 import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";
 import { maxWriters } from "../src/logs/identity/writers.ts";

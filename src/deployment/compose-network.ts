@@ -1,37 +1,44 @@
-/** What the services of a docker-compose file say of the ZooKeeper servers in it: who belongs together, and at which port they are called. */
-import type { Variable } from "./image-entrypoints.ts";
+/** Works out how the containers of a Compose project reach each other. */
 
-/** A call of a client at a port that only the host knows. */
+import { fieldsOf } from "../parsers/plain-data.ts";
+import type { ComposeProject, ComposeService } from "./compose-project.ts";
+import type { Variable } from "./variables.ts";
+
+/** A client setting that uses the host's port for a container, instead of the container's own port. */
 export interface HostPortConnection {
-  /** "zoo2:2182" */
+  /** For example "zoo2:2182". */
   readonly address: string;
-  /** At which the container listens. */
+  /** The port on which the container listens. */
   readonly port: number;
   readonly line: number;
 }
 
-/** So many that are numbered are no accident; two may be of two systems. */
-const fewest = 3;
+/** Three numbered containers suggest an ensemble. Two may belong to separate systems. */
+const minNumbered = 3;
 
-/** Whether one of these is meant to be an ensemble with others: a client has a list of them, or they are numbered. */
-export function looksLikeEnsemble(names: readonly string[], told: readonly Variable[]): boolean {
-  const isList = ({ value }: Variable) => names.filter((name) => callsOf(value, name).length > 0).length > 1;
+/** Returns whether containers are meant as one ensemble: a client lists several of them, or their names are numbered. */
+export function looksLikeEnsemble(names: readonly string[], settings: readonly Variable[]): boolean {
+  const isList = ({ value }: Variable) => names.filter((name) => findPortsOfHost(value, name).length > 0).length > 1;
   const stems = new Set(names.map((name) => name.replace(/\d+$/, "")));
-  return told.some(isList) || (names.length >= fewest && stems.size === 1 && !stems.has(names[0] ?? ""));
+  return settings.some(isList) || (names.length >= minNumbered && stems.size === 1 && !stems.has(names[0] ?? ""));
 }
 
 /**
- * Calls at the port that the host has for a container, and not the container itself.
+ * Finds settings that connect to a service by its name, but at a port that exists only on the host.
  *
- * @param ports the pairs that it publishes, as the file has them
+ * @param ports the `ports` field of the service
  */
-export function findHostPortConnections(name: string, ports: unknown, told: readonly Variable[]): HostPortConnection[] {
+export function findHostPortConnections(
+  name: string,
+  ports: unknown,
+  settings: readonly Variable[],
+): HostPortConnection[] {
   const pairs = (Array.isArray(ports) ? ports : []).flatMap((pair) => {
     const [, outer, inner] = /^(?:[\d.]+:)?(\d+):(\d+)(?:\/tcp)?$/.exec(String(pair)) ?? [];
     return outer === undefined ? [] : [[Number(outer), Number(inner)] as const];
   });
-  return told.flatMap(({ value, line }) =>
-    callsOf(value, name).flatMap((called): HostPortConnection[] => {
+  return settings.flatMap(({ value, line }) =>
+    findPortsOfHost(value, name).flatMap((called): HostPortConnection[] => {
       const port = pairs.find(([outer]) => outer === called)?.[1];
       const isInner = pairs.some(([, inner]) => inner === called);
       return port === undefined || isInner ? [] : [{ address: `${name}:${called}`, port, line }];
@@ -39,9 +46,53 @@ export function findHostPortConnections(name: string, ports: unknown, told: read
   );
 }
 
-/** The ports at which a text calls a host. */
-function callsOf(text: string, name: string): number[] {
+/** Returns the port of each `host:port` in a text that has this host. */
+function findPortsOfHost(text: string, name: string): number[] {
   return Array.from(text.matchAll(/(?<![\w.-])([\w.-]+):(\d{2,5})(?![\w.:])/g))
     .filter(([, host]) => host === name)
     .map(([, , port]) => Number(port));
+}
+
+/** Returns the items of a list, or the keys of a map. */
+function namesIn(value: unknown): string[] {
+  return (Array.isArray(value) ? value : Object.keys(fieldsOf(value))).map(String);
+}
+
+/** Returns the names under which Docker's DNS knows a service. */
+function hostNamesOf({ name, fields: { container_name, hostname, networks } }: ComposeService): string[] {
+  const aliases = Object.values(fieldsOf(networks)).flatMap((network) => namesIn(fieldsOf(network)["aliases"]));
+  return [name, container_name, hostname, ...aliases].flatMap((one) => (one === undefined ? [] : [String(one)]));
+}
+
+/** Returns the names that `extra_hosts` and links add for one service. */
+function addedHostNamesOf({ fields: { extra_hosts, links, external_links } }: ComposeService): string[] {
+  const linked = [...namesIn(links), ...namesIn(external_links)].map((link) => link.replace(/^.*:/, ""));
+  return [...namesIn(extra_hosts).map((host) => host.replace(/[:=].*$/, "")), ...linked];
+}
+
+/** Returns the names of all containers of a project, and the names that one service adds for itself. */
+export function findHostNames({ services }: ComposeProject, own: ComposeService): string[] {
+  return [...new Set([...services.flatMap(hostNamesOf), ...addedHostNamesOf(own)])];
+}
+
+/** Returns the names of the containers that share no network with a service (Compose Specification, "Networks"). */
+export function findHostsOnOtherNetworks(project: ComposeProject, own: ComposeService): string[] {
+  const networks = networksOf(own, project);
+  if (!networks) return [];
+  const isApart = (other: ComposeService) => networksOf(other, project)?.every((name) => !networks.includes(name));
+  const near = project.services.filter((other) => !isApart(other));
+  const reachable = new Set([...near.flatMap(hostNamesOf), ...addedHostNamesOf(own)]);
+  return project.services.flatMap(hostNamesOf).filter((name) => !reachable.has(name));
+}
+
+/** Returns the networks of a service, or undefined if they are not known. */
+function networksOf({ fields }: ComposeService, project: ComposeProject): string[] | undefined {
+  if ("network_mode" in fields || "extends" in fields) return undefined;
+  const keys = namesIn(fields["networks"]);
+  const names = (keys.length > 0 ? keys : ["default"]).map((key) => {
+    const { name, external } = fieldsOf(project.networks[key]);
+    return String(name ?? fieldsOf(external)["name"] ?? key);
+  });
+  // An external network whose name ends like this may be the default network of this very project.
+  return names.some((name) => name.includes("$") || name.endsWith("_default")) ? undefined : names;
 }

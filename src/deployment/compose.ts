@@ -1,210 +1,169 @@
-/** The ZooKeeper servers of a docker-compose file. */
+/** Finds the ZooKeeper servers in a Compose file. */
 
-import { fieldsOf } from "../parsers/plain-data.ts";
-import { expandDefaults } from "../parsers/shell.ts";
-import { type ParsedYaml, readYaml } from "../parsers/yaml.ts";
-import { positionAt } from "../text/lines.ts";
-import { findHostPortConnections, type HostPortConnection, looksLikeEnsemble } from "./compose-network.ts";
-import { type EnvFiles, mergeEnvFiles, substituteEnvVariables } from "./env-files.ts";
+import {
+  findHostNames,
+  findHostPortConnections,
+  findHostsOnOtherNetworks,
+  type HostPortConnection,
+  looksLikeEnsemble,
+} from "./compose-network.ts";
+import {
+  type ComposeProject,
+  type ComposeService,
+  countReplicas,
+  loadComposeProject,
+  profilesOf,
+} from "./compose-project.ts";
+import type { EnvFiles } from "./env-files.ts";
 import {
   buildContainerServer,
   type ContainerServer,
-  hasPlaceholder,
   serverIdVariables,
   serverListVariables,
-  type Variable,
-  Variables,
+  type Unevaluated,
 } from "./image-entrypoints.ts";
-import { variablesOfImage } from "./images.ts";
+import { type ImageVersion, parseImageVersion, variablesOfImage } from "./images.ts";
+import { mayHoldConfig, suppliesConfig } from "./mounts.ts";
+import { parsePortMappings, parsePublishedPorts } from "./ports.ts";
+import { hasPlaceholder } from "./variables.ts";
 
+/** The names that resolve in a container, or "untold" if its network has members that are not known. */
 export type Neighbours = readonly string[] | "untold";
 
 export interface ComposeServer extends ContainerServer {
-  /**
-   * Names that resolve within it to containers of the file; `untold` where it has a network of its own, and nothing says who
-   * is in it; undefined where it has that of its host.
-   */
+  /** Undefined if the container may use the network of its host. */
   readonly neighbours: Neighbours | undefined;
-  /** Its ports that other hosts can reach; undefined where that is not known, or it has an address of its own. */
+  /** The names of containers in the same file that share no network with this one. */
+  readonly onOtherNetworks?: readonly string[];
+  /** The ports that other hosts can reach. Undefined if they are not known, or the container has its own address. */
   readonly published: readonly number[] | undefined;
-  /** Of its ports each that the host has under a number: that, and its own. */
+  /** The container port for each host port. */
   readonly forwarded?: ReadonlyMap<number, number>;
-  /** Present where a file or a command that is not here may set more than its variables do. */
+  /** Present if a file or a command that was not given may add settings. */
   readonly isOpen?: true;
-  /** How many containers of it there are, all with the same variables; 2 stands for one on each machine. */
+  /** The number of containers with these variables. A global service counts as 2. */
   readonly copies: number;
-  /** Of ZooKeeper, where the tag of the image is one, and the line that has it. */
+  /** The ZooKeeper version in the tag of the image. */
   readonly version: ImageVersion | undefined;
-  /** Present where it is to be of an ensemble with others of the file, and nothing in it says so: the line of its name. */
+  /** The line that defines the container, if it is meant for an ensemble but has no server list. */
   readonly unlisted?: number;
-  /** Present where several are made of one description, which cannot give each an id of its own. */
+  /** Present if one definition starts several containers, which then have the same id. */
   readonly scaled?: Scaled;
-  /** Who calls it at a port that only the host knows. */
+  /** Client settings that use a port of the host for this container. */
   readonly miscalled?: readonly HostPortConnection[];
+  /** The Compose profiles that start the container. It always starts if there are none. */
+  readonly profiles?: readonly string[];
 }
 
-/** Containers of one service, or pods of a Deployment or StatefulSet, and how that is called. */
+/** A Compose service, Deployment or StatefulSet with several replicas. */
 export interface Scaled {
   readonly as: "service" | "Deployment" | "StatefulSet";
   readonly name: string;
 }
 
-export interface ImageVersion {
-  /** "3.5.6"; "3.5" where the tag says no more. */
-  readonly text: string;
-  readonly line: number;
-}
-
-/** Whether a text is such a file, and has ZooKeeper in it. */
+/** Returns whether a text is a Compose file that mentions ZooKeeper. */
 export function looksLikeCompose(text: string): boolean {
   return /^services\s*:/m.test(text) && /zookeeper|ZOO_MY_ID|ZOO_SERVERS/i.test(text);
 }
 
 /**
- * @param files with variables, that stand beside it
- * @returns none where it is not YAML, or has no ZooKeeper
+ * Returns no servers if the text is not valid YAML or does not start ZooKeeper.
+ *
+ * @param override the text of the override file; its lines are numbered as if it followed `text`
  */
-export async function readCompose(written: string, files: EnvFiles = new Map()): Promise<ComposeServer[]> {
-  const text = substituteEnvVariables(written, files);
-  const yaml = await readYaml(text);
-  const all = Object.entries(fieldsOf(fieldsOf(yaml.data)["services"]));
-  const services = withTasks(Object.fromEntries(all.map(([name, one]) => [name, mergeEnvFiles(fieldsOf(one), files)])));
-  const told = services.flatMap(({ name, fields }) => variablesOf(fields["environment"], name, yaml, text).all);
-  const bare = services.filter(isBare).map(({ name }) => name);
-  const isEnsemble = bare.length > 1 && looksLikeEnsemble(bare, told);
-  return services.flatMap(({ name, task, fields }) => {
-    const { image = "", environment } = fields;
-    const variables = variablesOf(environment, name, yaml, text);
-    const isOurs = /zookeeper/i.test(String(image)) || variables.has("ZOO_SERVERS") || variables.has("ZOO_MY_ID");
-    const neighbours = fields["network_mode"] === undefined ? namesIn(services, fields) : undefined;
-    // Of a server whose list is not known here nothing can be said.
-    const isUnknown = hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
-    const version = parseImageVersion(String(image), () => lineAt(text, yaml.offset(["services", name], "image")));
-    const copies = task === undefined ? copiesOf(fields) : 1;
-    const label = task === undefined ? name : `${name}.${task}`;
-    const published = neighbours && !/ipv4_address/.test(text) ? parsePublishedPorts(fields["ports"]) : undefined;
-    const known = buildContainerServer(label, String(image), variables);
-    const isSetMore = isSetElsewhere(fields);
-    const server = variables.get(...serverIdVariables) || !isSetMore ? known : { ...known, myid: undefined };
-    const isScaled = copiesOf(fields) > 1;
-    const isUnlisted = (isEnsemble || isScaled) && bare.includes(name) && !server.ignored.some((one) => one.server);
-    const more = {
-      ...{ neighbours, published, copies, version },
-      ...(published && { forwarded: parsePortMappings(fields["ports"]) }),
-      ...((isSetMore || hasOwnConfig(fields["volumes"])) && { isOpen: true as const }),
+export async function readCompose(
+  text: string,
+  files: EnvFiles = new Map(),
+  override?: string,
+): Promise<ComposeServer[]> {
+  const project = await loadComposeProject(text, files, override);
+  const { services } = project;
+  const settings = services.flatMap(({ variables }) => variables.all);
+  const withoutList = services.filter(cannotGetServerList).map(({ name }) => name);
+  const isEnsemble = withoutList.length > 1 && looksLikeEnsemble(withoutList, settings);
+  const hasFixedAddresses = /ipv4_address/.test(`${text}${override ?? ""}`);
+  return services.filter(runsZooKeeper).map((service) => {
+    const { name, task, fields, variables, imageLine } = service;
+    const server = buildServer(service);
+    const neighbours = findNeighbours(project, service);
+    const hasKnownPorts = neighbours && !hasFixedAddresses && !hasPlaceholder(listContainerPorts(fields["ports"]));
+    const isScaled = countReplicas(fields) > 1;
+    const isUnlisted =
+      (isEnsemble || isScaled) && withoutList.includes(name) && !server.ignored.some((one) => one.server);
+    return {
+      ...server,
+      neighbours,
+      onOtherNetworks: findHostsOnOtherNetworks(project, service),
+      published: hasKnownPorts ? parsePublishedPorts(fields["ports"]) : undefined,
+      copies: task === undefined ? countReplicas(fields) : 1,
+      version: parseImageVersion(imageOf(service), () => imageLine),
+      profiles: profilesOf(fields),
+      ...(hasKnownPorts && { forwarded: parsePortMappings(fields["ports"]) }),
+      ...(isOpen(service) && { isOpen: true }),
       ...(isUnlisted && { unlisted: variables.top }),
-      ...(isScaled && { scaled: { as: "service", name } as const }),
-      ...(neighbours && { miscalled: findHostPortConnections(name, fields["ports"], told) }),
+      ...(isScaled && { scaled: { as: "service", name } }),
+      ...(neighbours && { miscalled: findHostPortConnections(name, fields["ports"], settings) }),
     };
-    if (!isOurs) return [];
-    return isUnknown ? [{ ...server, ...more, settings: [], myid: undefined, ignored: [] }] : [{ ...server, ...more }];
   });
 }
 
-/** Whether a service runs ZooKeeper, and neither a variable nor a file or a command that is not here can give it a list of servers. */
-function isBare({ fields }: Service): boolean {
-  const { image, environment } = fields;
-  const variables = variablesOfImage(String(image));
-  if (isSetElsewhere(fields) || !variables || hasOwnConfig(fields["volumes"])) return false;
-  return variables.list === "" || !serverListVariables.some((name) => JSON.stringify(environment ?? "").includes(name));
+function imageOf({ fields }: ComposeService): string {
+  return String(fields["image"] ?? "");
 }
 
-/** Whether a configuration is mounted, in place of what the image writes. */
-export function hasOwnConfig(volumes: unknown): boolean {
-  return /zoo\.cfg|\/conf\b|\.properties/.test(JSON.stringify(volumes ?? ""));
+function runsZooKeeper(service: ComposeService): boolean {
+  return /zookeeper/i.test(imageOf(service)) || service.variables.get("ZOO_SERVERS", "ZOO_MY_ID") !== undefined;
 }
 
-/** Whether a file or a command that is not here may set more for a service than its variables do. */
-function isSetElsewhere(fields: Record<string, unknown>): boolean {
-  const isGiven = ["build", "env_file", "command", "entrypoint", "configs", "extends"].some((key) => key in fields);
-  return isGiven || /\bmyid\b/.test(JSON.stringify(fields["volumes"] ?? ""));
+/** Returns the container's side of each entry in `ports`. */
+function listContainerPorts(ports: unknown): string {
+  return [ports ?? []]
+    .flat()
+    .map((port) => (typeof port === "string" ? port.replace(/^.*:/, "") : JSON.stringify(port)))
+    .join();
 }
 
-interface Service {
-  readonly name: string;
-  /** Its number among those of the service, where the swarm gives each its own variables. */
-  readonly task: number | undefined;
-  readonly fields: Record<string, unknown>;
+function buildServer(service: ComposeService): ContainerServer {
+  const { name, task, variables } = service;
+  const label = task === undefined ? name : `${name}.${task}`;
+  const server = buildContainerServer(label, imageOf(service), variables, findOutsideSources(service));
+  const hasList = server.settings.some(({ key }) => key.startsWith("server."));
+  // Nothing can be said about a server whose list comes from the shell.
+  const isHidden = !hasList && hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
+  if (isHidden) return { ...server, settings: [], myid: undefined, ignored: [] };
+  return mountsMyid(service) ? { ...server, myid: undefined } : server;
 }
 
-const slot = /\{\{ *\.Task\.Slot *\}\}/g;
-
-/** More tasks than anybody runs are not looked at. */
-export const maxTasks = 100;
-
-/** Each service; of those that number their tasks (`{{.Task.Slot}}`) each task. */
-function withTasks(services: Record<string, unknown>): Service[] {
-  return Object.entries(services).flatMap(([name, service]): Service[] => {
-    const fields = fieldsOf(service);
-    const written = JSON.stringify(fields);
-    const { mode } = fieldsOf(fields["deploy"]);
-    if (written.search(slot) < 0 || mode === "global") return [{ name, task: undefined, fields }];
-    return Array.from({ length: Math.min(copiesOf(fields), maxTasks) }, (_, at) => {
-      const own = JSON.parse(written.replace(slot, String(at + 1))) as Record<string, unknown>;
-      return { name, task: at + 1, fields: own };
-    });
-  });
+function findNeighbours(project: ComposeProject, service: ComposeService): Neighbours | undefined {
+  if ("network_mode" in service.fields) return undefined;
+  const names = findHostNames(project, service);
+  return project.hasIncludes || names.some(hasPlaceholder) ? "untold" : names;
 }
 
-function copiesOf({ deploy, scale }: Record<string, unknown>): number {
-  const { mode, replicas = scale } = fieldsOf(deploy);
-  return mode === "global" ? 2 : typeof replicas === "number" ? replicas : 1;
+function mountsMyid({ fields }: ComposeService): boolean {
+  return /\bmyid\b/.test(JSON.stringify(fields["volumes"] ?? ""));
 }
 
-/** `zookeeper:3.5.6`, `zookeeper:3.8`, `bitnami/zookeeper:3.8.0-debian-10`; Confluent's have tags of another product. */
-export function parseImageVersion(image: string, line: () => number): ImageVersion | undefined {
-  const [, text] = /(?:^|\/)zookeeper:(\d+\.\d+(?:\.\d+)?)(?![\d.])/.exec(image) ?? [];
-  return text === undefined ? undefined : { text, line: line() };
+/** Returns what may configure a service besides its variables. */
+function findOutsideSources(service: ComposeService): Unevaluated[] {
+  const { name, fields, unreadEnvFiles } = service;
+  const sources: Unevaluated[] = unreadEnvFiles.map((file) => ({ kind: "file", name: file }));
+  if (mountsMyid(service)) sources.push({ kind: "file", name: "myid" });
+  if (suppliesConfig(fields["volumes"]) || suppliesConfig(fields["configs"])) sources.push({ kind: "config", name });
+  if (["build", "command", "entrypoint", "extends"].some((key) => key in fields))
+    sources.push({ kind: "script", name });
+  return sources;
 }
 
-function lineAt(text: string, at: number): number {
-  return positionAt(text, at).line;
+function isOpen(service: ComposeService): boolean {
+  const { fields } = service;
+  return findOutsideSources(service).length > 0 || "configs" in fields || mayHoldConfig(fields["volumes"]);
 }
 
-/** By which Docker finds the containers of a file: services, names, aliases; and what one service adds for itself. */
-function namesIn(services: readonly Service[], own: Record<string, unknown>): string[] {
-  const texts = (value: unknown) => (Array.isArray(value) ? value : Object.keys(fieldsOf(value))).map(String);
-  const all = services.flatMap(({ name, fields }) => {
-    const { container_name: container, hostname, networks } = fields;
-    const aliases = Object.values(fieldsOf(networks)).flatMap((network) => texts(fieldsOf(network)["aliases"]));
-    return [name, container, hostname, ...aliases].flatMap((one) => (one === undefined ? [] : [String(one)]));
-  });
-  const { extra_hosts: hosts, links, external_links: others } = own;
-  const linked = [...texts(links), ...texts(others)].map((link) => link.replace(/^.*:/, ""));
-  return [...new Set([...all, ...texts(hosts).map((host) => host.replace(/[:=].*$/, "")), ...linked])];
-}
-
-/** The ports of a container in `2181:2181`, `127.0.0.1:2181:2181`, `2888-2890:2888-2890/tcp`, or `{ target: 2181 }`. */
-export function parsePublishedPorts(ports: unknown): number[] {
-  return (Array.isArray(ports) ? ports : []).flatMap((port) => {
-    const target = String(fieldsOf(port)["target"] ?? port).replace(/^.*:|\/\w+$/g, "");
-    const [from = Number.NaN, to = from] = target.split("-").map(Number);
-    return Array.from({ length: Math.min(Math.max(to - from + 1, 0), mostPorts) || 0 }, (_, at) => from + at);
-  });
-}
-
-const mostPorts = 10_000;
-
-/** Of `20001:2888` or `{ published: 20001, target: 2888 }` both, by the port of the host. */
-export function parsePortMappings(ports: unknown): Map<number, number> {
-  const pairs = (Array.isArray(ports) ? ports : []).flatMap((port): [number, number][] => {
-    const { published, target } = fieldsOf(port);
-    const [, host = published, own = target] = /(?:^|:)(\d+):(\d+)(?:\/tcp)?$/.exec(String(port)) ?? [];
-    return host === undefined || own === undefined ? [] : [[Number(host), Number(own)]];
-  });
-  return new Map(pairs);
-}
-
-/** The environment of a service, a map or a list, with the line of each variable. */
-function variablesOf(environment: unknown, service: string, { offset }: ParsedYaml, text: string): Variables {
-  const path = ["services", service];
-  const isList = Array.isArray(environment);
-  const all = Object.entries(isList ? environment : fieldsOf(environment)).map(([key, value]): [string, Variable] => {
-    const line = isList
-      ? lineAt(text, offset([...path, "environment", Number(key)]))
-      : lineAt(text, offset([...path, "environment"], key));
-    const [, name = key, content = ""] = isList ? (/^([^=]*)=?(.*)$/s.exec(String(value)) ?? []) : [];
-    return [name, { value: expandDefaults(isList ? content : String(value)), line }];
-  });
-  return new Variables(new Map(all), lineAt(text, offset(path.slice(0, 1), service)));
+/** Returns whether a service runs a known image, and neither a variable nor anything else can give it a server list. */
+function cannotGetServerList(service: ComposeService): boolean {
+  const { list } = variablesOfImage(imageOf(service)) ?? {};
+  if (list === undefined || isOpen(service)) return false;
+  const isList = (name: string) => serverListVariables.some((variable) => name.includes(variable));
+  return list === "" || !service.variables.all.some(({ name }) => isList(name));
 }

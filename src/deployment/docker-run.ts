@@ -1,27 +1,24 @@
-/** ZooKeeper servers that are started by `docker run`, as people paste the commands. */
+/** Finds the ZooKeeper servers that pasted `docker run` commands start. */
 
 import { splitShellWords, unrollLoop } from "../parsers/shell.ts";
 import { splitLines } from "../text/lines.ts";
-import { type ComposeServer, parseImageVersion, parsePortMappings, parsePublishedPorts } from "./compose.ts";
+import type { ComposeServer } from "./compose.ts";
 import { looksLikeEnsemble } from "./compose-network.ts";
-import {
-  buildContainerServer,
-  serverIdVariables,
-  serverListVariables,
-  type Variable,
-  Variables,
-} from "./image-entrypoints.ts";
-import { variablesOfImage } from "./images.ts";
+import { buildContainerServer, serverIdVariables, serverListVariables, type Unevaluated } from "./image-entrypoints.ts";
+import { parseImageVersion, variablesOfImage } from "./images.ts";
+import { suppliesConfig } from "./mounts.ts";
+import { parsePortMappings, parsePublishedPorts } from "./ports.ts";
+import { type Variable, Variables } from "./variables.ts";
 
-/** The options of `docker run` that take no value; of the others the next word is the value. */
+/** Matches the options of `docker run` that are not followed by a separate value. */
 const flags = /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publish-all|read-only)|--[\w-]+=.*)$/;
 
-/** What is run in a container in place of the server. */
-const looking = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
+/** Matches commands that inspect a container instead of starting the server. */
+const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
 
 /**
- * @returns those of which the command gives the id, or the list of servers; also those that have neither, without settings, where
- * they are to be an ensemble
+ * Returns the servers whose commands set an id or a server list. Servers with neither are returned, without settings, if
+ * they are meant as an ensemble.
  */
 export function parseDockerRunCommands(text: string): ComposeServer[] {
   const lines = splitLines(text);
@@ -31,16 +28,16 @@ export function parseDockerRunCommands(text: string): ComposeServer[] {
     if (!/\b(?:docker|podman) (?:container )?run\b/.test(line)) return [];
     let to = at;
     while (/\\\s*$/.test(lines[to] ?? "") && to + 1 < lines.length) to++;
-    return unrollLoop(lines, at, to).flatMap((own) => serverIn(own, at + 1, isJoined) ?? []);
+    return unrollLoop(lines, at, to).flatMap((own) => parseCommand(own, at + 1, isJoined) ?? []);
   });
-  const found = isEnsemble ? servers : withUnlisted(servers);
+  const found = isEnsemble ? servers : markUnlisted(servers);
   return found.flatMap(({ isMounted, isSet, top, ...server }) =>
     isSet || isEnsemble || server.unlisted !== undefined ? [server] : [],
   );
 }
 
-/** Marks those that are numbered, by their ids or names, and that nothing tells of each other. */
-function withUnlisted(servers: readonly Started[]): Started[] {
+/** Marks servers that have no server list although their ids or names are numbered. */
+function markUnlisted(servers: readonly Started[]): Started[] {
   const bare = servers.filter(
     ({ setup, ignored, isMounted }) => setup && !setup.isListSet && !isMounted && !ignored[0],
   );
@@ -53,9 +50,9 @@ function withUnlisted(servers: readonly Started[]): Started[] {
 }
 
 interface Started extends ComposeServer {
-  /** Whether it has a configuration that is not here. */
+  /** Whether a volume or env file may configure the server. */
   readonly isMounted: boolean;
-  /** Whether its id or a list of servers is. */
+  /** Whether an id or a server list is set. */
   readonly isSet: boolean;
   readonly top: number;
 }
@@ -67,18 +64,21 @@ interface Word {
 
 /**
  * @param first the number of the first line
- * @param isJoined whether containers get into a network later
+ * @param isJoined whether `docker network connect` adds containers to a network later
  */
-function serverIn(lines: readonly string[], first: number, isJoined: boolean): Started | undefined {
+function parseCommand(lines: readonly string[], first: number, isJoined: boolean): Started | undefined {
   const words = lines.flatMap((line, at) => splitShellWords(line).map((text): Word => ({ text, line: first + at })));
   const begin = words.findIndex(({ text }) => text === "run") + 1;
   const variables = new Map<string, Variable>();
   let name = "";
   let network = "";
   const ports: string[] = [];
-  // All, or an address of its own that others may reach.
+  const volumes: string[] = [];
+  const outside: Unevaluated[] = [];
+  // Whether all ports are published, or the container has its own address.
   let isOpen = false;
   let isMounted = false;
+  let isScripted = false;
   let isLinked = isJoined;
   let at = begin;
   for (; at < words.length && words[at]?.text.startsWith("-"); at++) {
@@ -89,24 +89,30 @@ function serverIn(lines: readonly string[], first: number, isJoined: boolean): S
     if (/^--net(?:work)?$/.test(option)) network = value;
     isLinked ||= /^--(?:link|add-host|dns|pod)$/.test(option);
     isMounted ||= /^(?:-v|--volume|--mount|--env-file)$/.test(option) && /conf|\.cfg|\.properties|\.env/.test(value);
+    if (option === "-v" || option === "--volume") volumes.push(value);
+    if (option === "--env-file") outside.push({ kind: "file", name: value });
+    isScripted ||= option === "--entrypoint";
     if (option === "-p" || option === "--publish") ports.push(value);
     isOpen ||= /^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/.test(option);
-    const [, key, content] = /^(\w+)=(.*)$/s.exec(value) ?? [];
+    const [, key, content] = /^(\w+)(?:=(.*))?$/s.exec(value) ?? [];
+    // A variable without a value is passed on from the shell.
     if ((option === "-e" || option === "--env") && key !== undefined)
-      variables.set(key, { value: content ?? "", line });
+      variables.set(key, { value: content ?? `\${${key}}`, line });
   }
   const image = words[at];
-  // Somebody only looks into it.
-  if (looking.test(words[at + 1]?.text ?? "")) return undefined;
+  if (inspectionCommand.test(words[at + 1]?.text ?? "")) return undefined;
   const isSet = [...serverIdVariables, ...serverListVariables].some((one) => variables.has(one));
   const isOurs = isSet || variablesOfImage(image?.text ?? "") !== undefined;
-  if (!image || !isOurs || [...variables.values()].some(({ value }) => value.startsWith("$"))) return undefined;
+  if (!image || !isOurs || [...variables].some(([key, { value }]) => key.startsWith("ZOO") && value.startsWith("$")))
+    return undefined;
   const version = parseImageVersion(image.text, () => image.line);
-  // In the network that Docker has for all who name none, nobody is found by name.
+  // Docker's default network does not resolve container names.
   const isNameless = (network === "" || network === "bridge") && !isLinked;
   const neighbours = network === "host" ? undefined : isNameless ? [] : "untold";
   const published = neighbours && !isOpen ? parsePublishedPorts(ports) : undefined;
-  const server = buildContainerServer(name, image.text, new Variables(variables, first));
+  if (isScripted) outside.push({ kind: "script", name: name || image.text });
+  if (suppliesConfig(volumes)) outside.push({ kind: "config", name: name || image.text });
+  const server = buildContainerServer(name, image.text, new Variables(variables, first), outside);
   const own = { ...server, ...(!isSet && { settings: [] }) };
   const more = {
     ...(published && { forwarded: parsePortMappings(ports) }),

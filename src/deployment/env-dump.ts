@@ -1,36 +1,29 @@
-/** ZooKeeper servers of which only the environment is there: the output of `env` or `docker inspect`, an .env file, a line of a chat. */
+/** Reads servers from their variables only: the output of `env` or `docker inspect`, an env file, or a pasted line. */
 
 import { splitLines } from "../text/lines.ts";
 import type { ComposeServer } from "./compose.ts";
-import { buildContainerServer, serverIdVariables, Variables } from "./image-entrypoints.ts";
+import { buildContainerServer } from "./image-entrypoints.ts";
+import { Variables } from "./variables.ts";
 
-/** `ZOO_MY_ID=1`, with what a shell, a list, a Dockerfile or JSON has around it. */
+/** Matches `ZOO_MY_ID=1` in a shell script, a list, a Dockerfile or JSON. */
 const variable = /^[\s>]*(?:[-*] +|export +|ENV +|declare -x +)?["']?((?:ZOO|ZOOKEEPER)_\w+)["']?(?: *[=:] *| +)(.*)$/;
 
-/** @returns those of which a list of servers is given */
+/** Returns the servers that have a server list. */
 export function parseEnvDumps(text: string): ComposeServer[] {
   const servers: ComposeServer[] = [];
   let own = new Map<string, { value: string; line: number }>();
   const end = () => {
     const [first] = own.values();
-    const isNamed = serverIdVariables.some((name) => own.has(name));
-    // Names of variables tell the images apart.
-    const isConfluents = [...own.keys()].some((name) => name.startsWith("ZOOKEEPER_"));
-    const image = own.has("ZOO_SERVER_ID") ? "bitnami" : isConfluents ? "confluent" : "";
-    const server = first && buildContainerServer(`line ${first.line}`, image, new Variables(own, first.line));
+    const server = first && buildContainerServer(`line ${first.line}`, undefined, new Variables(own, first.line));
     if (server?.settings.some(({ key }) => key.startsWith("server.")))
-      servers.push({
-        ...{ ...server, neighbours: undefined, published: undefined, copies: 1, version: undefined },
-        // The rest of its environment may not have been copied.
-        myid: isNamed ? server.myid : undefined,
-      });
+      servers.push({ ...server, neighbours: undefined, published: undefined, copies: 1, version: undefined });
     own = new Map();
   };
   for (const [at, line] of splitLines(text).entries()) {
     const [, name, rest = ""] = variable.exec(line) ?? [];
-    // What a command prints is not known here.
+    // The output of a command is not known.
     if (name === undefined || /^["']?(?:\$\(|`)/.test(rest)) continue;
-    // The environment of another server begins.
+    // A repeated variable starts the environment of the next server.
     if (own.has(name)) end();
     own.set(name, { value: rest.replace(/^["']|["'],?\s*$|,\s*$|(?<!\s)\s+$/g, ""), line: at + 1 });
   }

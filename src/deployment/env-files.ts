@@ -1,7 +1,6 @@
-/** Files with variables beside a docker-compose file: `.env`, which fills it in, and what `env_file` names. */
-import { fieldsOf } from "../parsers/plain-data.ts";
-import { expandVariables } from "../parsers/shell.ts";
-import { splitLines } from "../text/lines.ts";
+/** Reads the environment files of a Compose project: `.env`, and the files that `env_file` names. */
+
+import { interpolate } from "./interpolation.ts";
 
 /** File contents, by the name that the Compose file uses. */
 export type EnvFiles = ReadonlyMap<string, string>;
@@ -12,35 +11,32 @@ export function findEnvFileNames(text: string): string[] {
   return [...new Set([".env", ...named.map(stripDotSlash)])];
 }
 
-function stripDotSlash(name: string): string {
+export function stripDotSlash(name: string): string {
   return name.replace(/^\.\//, "");
 }
 
-function parseEnvFile(text = ""): Map<string, string> {
-  const pairs = splitLines(text).flatMap((line): [string, string][] => {
-    const [, name, value = ""] = /^\s*(?:export +)?(\w+)=(.*?)\s*$/.exec(line) ?? [];
-    return name === undefined ? [] : [[name, value.replace(/^(["'])(.*)\1$/, "$2")]];
-  });
-  return new Map(pairs);
-}
+/** Matches `NAME=value`, `NAME: value` or only `NAME`. A quoted value may span several lines. */
+const entry =
+  /^[ \t]*(?:export +)?([\w.-]+)[ \t]*(?:[=:][ \t]*(?:"((?:[^"\\]|\\[\s\S])*)"|'((?:[^'\\]|\\[\s\S])*)'|(.*))|$)/gm;
 
-/** Replaces `${NAME}` and `$NAME` with the values in `.env`. Line numbers do not change. */
-export function substituteEnvVariables(text: string, files: EnvFiles): string {
-  const known = parseEnvFile(files.get(".env"));
-  return known.size === 0 ? text : expandVariables(text, known, "compose");
-}
+const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$" };
 
-/** Adds the variables of `env_file` to a service; its own take precedence. Changes nothing if one of the files is missing. */
-export function mergeEnvFiles(service: Record<string, unknown>, files: EnvFiles): Record<string, unknown> {
-  const { env_file: named, environment, ...others } = service;
-  if (named === undefined) return service;
-  const names = (Array.isArray(named) ? named : [named]).map((one) =>
-    stripDotSlash(String(fieldsOf(one)["path"] ?? one)),
-  );
-  if (!names.every((name) => files.has(name))) return service;
-  const set = Object.fromEntries(names.flatMap((name) => [...parseEnvFile(files.get(name))]));
-  if (!Array.isArray(environment)) return { ...others, environment: { ...set, ...fieldsOf(environment) } };
-  const own = new Set(environment.map((one) => String(one).replace(/=.*$/s, "")));
-  const more = Object.entries(set).flatMap(([name, value]) => (own.has(name) ? [] : [`${name}=${value}`]));
-  return { ...others, environment: [...environment, ...more] };
+/**
+ * Parses an env file (Compose Specification, "Env_file format").
+ *
+ * @param outer the variables that values may refer to, besides those further up in the file
+ */
+export function parseEnvFile(text: string, outer: ReadonlyMap<string, string> = new Map()): Map<string, string> {
+  const own = new Map<string, string>();
+  const known = new Map(outer);
+  for (const [, name = "", doubleQuoted, singleQuoted, unquoted] of text.replace(/^\ufeff/, "").matchAll(entry)) {
+    const template =
+      doubleQuoted?.replace(/\\([nrt"\\$])/g, (_, char: string) => escapes[char] ?? char) ??
+      unquoted?.replace(/\s#.*/, "").trim() ??
+      `\${${name}}`;
+    const value = singleQuoted?.replaceAll("\\'", "'") ?? interpolate(template, known);
+    own.set(name, value);
+    known.set(name, value);
+  }
+  return own;
 }

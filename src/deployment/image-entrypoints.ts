@@ -1,186 +1,224 @@
-/** How the entry points of the usual images set up a server by variables: the official one, Bitnami's and Confluent's. */
+/** Works out the zoo.cfg and myid that the entry point of an image writes from a container's variables. */
 
 import type { Property } from "../parsers/properties.ts";
-import { detectContainerSetup, type Setup } from "./images.ts";
+import { bitnamiImage, confluentImage, type ImageProfile, officialImage } from "./image-profiles.ts";
+import { describeSetup, findImageProfile, type Setup } from "./images.ts";
+import { parseServerAddress } from "./server-address.ts";
+import { type ListProblem, parseServerList } from "./server-lists.ts";
+import { findPlaceholders, hasPlaceholder, type Variable, Variables } from "./variables.ts";
 
-/** Variables with the id of a server, and with the list of all, by image. */
-export const serverIdVariables: readonly string[] = ["ZOO_MY_ID", "ZOO_SERVER_ID", "ZOOKEEPER_SERVER_ID"];
-export const serverListVariables: readonly string[] = ["ZOO_SERVERS", "ZOOKEEPER_SERVERS"];
+const configurableImages = [officialImage, bitnamiImage, confluentImage];
 
-/** What else the variables of an image say, by the setting of zoo.cfg that it becomes. */
-const settingVariables: Readonly<Record<string, readonly string[]>> = {
-  tickTime: ["ZOO_TICK_TIME", "ZOOKEEPER_TICK_TIME"],
-  initLimit: ["ZOO_INIT_LIMIT", "ZOOKEEPER_INIT_LIMIT"],
-  syncLimit: ["ZOO_SYNC_LIMIT", "ZOOKEEPER_SYNC_LIMIT"],
-  clientPort: ["ZOO_PORT_NUMBER", "ZOO_PORT", "ZOOKEEPER_CLIENT_PORT"],
-  maxClientCnxns: ["ZOO_MAX_CLIENT_CNXNS", "ZOOKEEPER_MAX_CLIENT_CNXNS"],
-  minSessionTimeout: ["ZOO_MIN_SESSION_TIMEOUT", "ZOOKEEPER_MIN_SESSION_TIMEOUT"],
-  maxSessionTimeout: ["ZOO_MAX_SESSION_TIMEOUT", "ZOOKEEPER_MAX_SESSION_TIMEOUT"],
-  "autopurge.purgeInterval": [
-    ...["ZOO_AUTOPURGE_PURGEINTERVAL", "ZOO_AUTOPURGE_INTERVAL", "ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL"],
-  ],
-  "autopurge.snapRetainCount": [
-    ...["ZOO_AUTOPURGE_SNAPRETAINCOUNT", "ZOO_AUTOPURGE_RETAIN_COUNT", "ZOOKEEPER_AUTOPURGE_SNAP_RETAIN_COUNT"],
-  ],
-};
+export const serverIdVariables: readonly string[] = configurableImages.map(({ variables }) => variables.id);
+export const serverListVariables: readonly string[] = [
+  ...new Set(configurableImages.map(({ variables }) => variables.list)),
+];
 
-export interface Variable {
-  readonly value: string;
-  readonly line: number;
+/** Something that a deployment depends on, and that was not evaluated. */
+export interface Unevaluated {
+  /**
+   * "variable": its value comes from outside the file. "file": a file with variables or an id. "config": a mounted
+   * configuration. "image": an image whose entry point is not known. "script": a start command of a container.
+   */
+  readonly kind: "variable" | "file" | "config" | "image" | "script";
+  /** The name of the variable, file or image. For "config" and "script", the name of the container. */
+  readonly name: string;
 }
 
-/** A variable that is set, and that its image does not read: it wants another. */
+/** A variable that is set, but that the image does not read. The image reads `wanted` instead. */
 export interface IgnoredVariable {
   readonly name: string;
   readonly wanted: string;
   readonly line: number;
-  /** Where it has one of the servers that belong into a list: `zk1:2888:3888`, and the variable for ids, which tells how to write that. */
+  /** Present if the variable holds one entry of the list: its address, and the image's id variable. */
   readonly server?: { readonly place: string; readonly id: string };
 }
 
-/** A server as its container sets it up. */
-export interface ContainerServer {
-  /** Of the service, or whatever else starts the container. */
+export type VariableProblem = ListProblem | "no-client-port" | "no-id";
+
+/** A variable that the image requires and that is missing, or whose value the image cannot use. */
+export interface BadVariable {
   readonly name: string;
-  /** What the entry point writes into zoo.cfg, each with the line that it comes from. */
-  readonly settings: readonly Property[];
-  /** And into myid, which is 1 where nothing says otherwise; undefined where a variable says it that is not known here. */
+  readonly problem: VariableProblem;
+  readonly line: number;
+}
+
+interface ContainerSetting extends Property {
+  /** Whether something unevaluated may give the setting another value. */
+  readonly isAssumed?: boolean;
+}
+
+/** A server as its container configures it. */
+export interface ContainerServer {
+  /** The name of the service, container or Kubernetes object. */
+  readonly name: string;
+  /** The lines of zoo.cfg, each with the line of the variable that it comes from. */
+  readonly settings: readonly ContainerSetting[];
+  /** The content of myid. Undefined if it is not known, or if a standalone server has no id. */
   readonly myid: { readonly text: string; readonly line: number } | undefined;
-  /** Variables that are for another image. */
   readonly ignored: readonly IgnoredVariable[];
-  /** Undefined where the image is not known. */
+  readonly badVariables: readonly BadVariable[];
+  /** Undefined if the image is not known. */
   readonly setup: Setup | undefined;
-}
-
-/** The environment of a container. */
-export class Variables {
-  /** Where what nothing sets is said to stand. */
-  readonly top: number;
-  readonly #all: ReadonlyMap<string, Variable>;
-
-  constructor(all: ReadonlyMap<string, Variable>, top: number) {
-    this.#all = all;
-    this.top = top;
-  }
-
-  get all(): (Variable & { readonly name: string })[] {
-    return Array.from(this.#all, ([name, variable]) => ({ name, ...variable }));
-  }
-
-  has(name: string): boolean {
-    return this.#all.has(name);
-  }
-
-  get(...names: readonly string[]): Variable | undefined {
-    return names.flatMap((name) => this.#all.get(name) ?? [])[0];
-  }
-}
-
-/** Whether the shell, the swarm or a chart has to fill in a value. */
-export function hasPlaceholder(value: string): boolean {
-  return /^\$|\{\{/.test(value);
+  readonly unevaluated: readonly Unevaluated[];
 }
 
 /**
- * The settings that variables give, whatever the image.
- *
- * @param usual what the image writes where none is set; one that is still to be filled in counts as this, too
+ * @param image undefined if only the variables were given; their names then identify the image
+ * @param outside what may add to the variables or replace the configuration
  */
-export function settingsFromVariables(variables: Variables, usual: Readonly<Record<string, string | undefined>> = {}) {
-  return Object.entries(settingVariables).flatMap(([key, names]): Property[] => {
-    const set = variables.get(...names);
-    const value = set && !hasPlaceholder(set.value) ? set.value : usual[key];
-    return value === undefined || value === "" ? [] : [{ key, value, line: set?.line ?? variables.top, column: 1 }];
+export function buildContainerServer(
+  name: string,
+  image: string | undefined,
+  given: Variables,
+  outside: readonly Unevaluated[] = [],
+): ContainerServer {
+  const known = findImageProfile(image ?? "");
+  const profile = known ?? guessProfile(given);
+  const isForeign = image !== undefined && !known;
+  const { variables, files } = resolveValueFiles(given, profile);
+  const { id: idVariable, list: listVariable } = profile.variables;
+  const list = variables.get(...(known ? [listVariable] : serverListVariables));
+  const format = isForeign && profile !== confluentImage ? undefined : profile.listFormat;
+  const { entries, problem } = parseServerList(list?.value ?? "", format);
+  // If an unknown image cannot use the list in the usual way, it may have a format of its own.
+  const isReadable = !isForeign || !entries.some(isMalformed);
+  const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
+
+  // Only a known image without outside influence proves that a variable is missing or has no effect.
+  const isClosed = known !== undefined && outside.length === 0;
+  const isAsWritten = known !== undefined && outside.every(({ kind }) => kind === "file");
+  const ignored = isClosed && idVariable ? findIgnoredVariables(profile, variables) : [];
+  const id = variables.get(...(known ? [idVariable] : serverIdVariables));
+  const hasDefaultId = isClosed && lines.length > 0 && !profile.requiresIdAndPort;
+  const myid = id?.value ? id : hasDefaultId ? { value: "1", line: ignored[0]?.line ?? variables.top } : undefined;
+  return {
+    name,
+    settings: [
+      { key: "dataDir", value: profile.dataDir, line: variables.top, column: 1 },
+      ...readSettings(profile, variables, outside.length === 0).map((one) =>
+        isForeign ? { ...one, isAssumed: true } : one,
+      ),
+      ...lines,
+    ],
+    myid: myid && !hasPlaceholder(myid.value) ? { text: myid.value, line: myid.line } : undefined,
+    ignored,
+    badVariables: [
+      ...(isAsWritten && list && problem ? [{ name: listVariable, problem, line: list.line }] : []),
+      ...(isClosed ? findMissingVariables(profile, variables, ignored) : []),
+    ],
+    setup: known && describeSetup(known, (variable) => variables.get(variable)?.value),
+    unevaluated: [
+      ...(isForeign ? [{ kind: "image", name: image || name } as const] : []),
+      ...outside,
+      ...files,
+      ...findUnknownValues(profile, given),
+    ],
+  };
+}
+
+/** Returns the profile that the variable names suggest. */
+function guessProfile(variables: Variables): ImageProfile {
+  if (variables.has(bitnamiImage.variables.id)) return bitnamiImage;
+  const isZoo = variables.get(officialImage.variables.id, officialImage.variables.list) !== undefined;
+  return !isZoo && variables.all.some(({ name }) => name.startsWith("ZOOKEEPER_")) ? confluentImage : officialImage;
+}
+
+function isMalformed({ key, value }: Pick<Property, "key" | "value">): boolean {
+  return key.startsWith("server.") && !parseServerAddress(value);
+}
+
+/** Returns the names of the variables from which an image writes zoo.cfg and myid. */
+function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }: ImageProfile): string[] {
+  const more = [...Object.values(settings), ...Object.values(numberedSettings)];
+  return [variables.id, variables.list, ...more, ...(extraLines ? [extraLines] : [])];
+}
+
+/** Replaces each variable that is overridden by `NAME_FILE` with a placeholder, and returns those files. */
+function resolveValueFiles(variables: Variables, profile: ImageProfile) {
+  const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));
+  const files: Unevaluated[] = [];
+  for (const name of profile.readsValuesFromFiles ? namesReadBy(profile) : []) {
+    const file = variables.get(`${name}_FILE`);
+    if (!file) continue;
+    all.set(name, { value: `$${name}`, line: file.line });
+    files.push({ kind: "file", name: file.value });
+  }
+  return { variables: new Variables(all, variables.top), files };
+}
+
+function findUnknownValues(profile: ImageProfile, variables: Variables): Unevaluated[] {
+  const names = namesReadBy(profile).flatMap((name) => findPlaceholders(variables.get(name)?.value ?? ""));
+  return names.map((name) => ({ kind: "variable", name }));
+}
+
+/** Returns the settings other than the server list. A value with a placeholder is assumed to be the default. */
+function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: boolean): ContainerSetting[] {
+  const { settings, defaults, yesNoSettings = [] } = profile;
+  const extra = readExtraSettings(profile, variables);
+  const keys = new Set([...Object.keys(settings), ...Object.keys(defaults)]);
+  for (const { key } of extra) keys.delete(key);
+  const mapped = [...keys].flatMap((key): ContainerSetting[] => {
+    const set = variables.get(settings[key] ?? "");
+    const place = { key, line: set?.line ?? variables.top, column: 1 };
+    if (set?.value && !hasPlaceholder(set.value))
+      return [
+        { ...place, value: yesNoSettings.includes(key) ? String(/^(?:yes|true|1)$/i.test(set.value)) : set.value },
+      ];
+    const value = defaults[key];
+    return value === undefined ? [] : [{ ...place, value, isAssumed: !areAllKnown || Boolean(set?.value) }];
+  });
+  return [...mapped, ...extra.filter(({ key, value }) => !hasPlaceholder(key + value))];
+}
+
+/** Returns the settings that have no variable of their own. They take precedence over the others. */
+function readExtraSettings({ extraLines, extraPrefix, numberedSettings = {} }: ImageProfile, variables: Variables) {
+  return variables.all.flatMap(({ name, value, line }): Property[] => {
+    const setting = (key: string, text: string) => ({ key, value: text, line, column: 1 });
+    if (name === extraLines)
+      return Array.from(value.matchAll(/(?<!\S)([^\s=]+)=(\S*)/g), ([, key = "", text = ""]) => setting(key, text));
+    if (extraPrefix && name.startsWith(extraPrefix))
+      return [setting(name.slice(extraPrefix.length).replaceAll("_", "."), value)];
+    const prefix = Object.keys(numberedSettings).find((key) => numberedSettings[key] === name);
+    return prefix && value ? value.split(";").map((text, index) => setting(`${prefix}.${index + 1}`, text)) : [];
   });
 }
 
-export function buildContainerServer(name: string, image: string, variables: Variables): ContainerServer {
-  const isConfluent = /confluent|cp-zookeeper/i.test(image);
-  const isOfficial = !isConfluent && !/bitnami/i.test(image);
-  const setup = detectContainerSetup(image, (variable) => variables.get(variable)?.value);
-  const isAlone = setup?.list === "";
-  // Confluent's writes only what is set, and both limits for an ensemble.
-  const byDefault = (own: string, usual: string) => (isConfluent && !variables.has(own) ? undefined : usual);
-  const limits = isConfluent || /bitnami/i.test(image) ? ["10", "5"] : ["5", "2"];
-  // From 3.5 the official image has the port of clients in the server lines alone.
-  const hasPort = isAlone || !isOfficial || /:3\.4/.test(image);
-  const settings = [
-    { key: "dataDir", value: "/data", line: variables.top, column: 1 },
-    ...settingsFromVariables(variables, {
-      tickTime: byDefault("ZOOKEEPER_TICK_TIME", "2000"),
-      initLimit: limits[0],
-      syncLimit: limits[1],
-      clientPort: hasPort ? byDefault("ZOOKEEPER_CLIENT_PORT", "2181") : undefined,
-    }),
-    ...listensOnAll(variables),
-    ...(isAlone || hasPlaceholder(variables.get(...serverListVariables)?.value ?? "")
-      ? []
-      : isConfluent
-        ? confluentLines(variables)
-        : serverLines(variables, isOfficial)),
-  ];
-  const own = setup?.id ? setup : undefined;
-  const ignored = own
-    ? [
-        ...ignoredOf(serverIdVariables, own.id, variables),
-        ...ignoredOf(serverListVariables, own.list, variables),
-        ...singleServers(own, variables),
-      ]
-    : [];
-  const myid = variables.get(...(own ? [own.id] : serverIdVariables));
-  const line = myid?.line ?? ignored[0]?.line ?? variables.top;
-  const id = myid?.value ?? "1";
-  // Without the others it does not matter.
-  const isUnsaid = hasPlaceholder(id) || (!myid && !settings.some(({ key }) => key.startsWith("server.")));
-  return { name, settings, myid: isUnsaid ? undefined : { text: id, line }, ignored, setup };
-}
-
-/** `ZOO_LISTEN_ALLIPS_ENABLED: yes`, `ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS: true`, `ZOO_CFG_EXTRA: quorumListenOnAllIPs=true` */
-function listensOnAll(variables: Variables): Property[] {
-  const set = variables.all.find(({ name, value }) =>
-    /LISTEN_(?:ON_)?ALL_?IPS/.test(name) ? /^(?:yes|true|1)$/i.test(value) : /quorumListenOnAllIPs=true/i.test(value),
-  );
-  return set ? [{ key: "quorumListenOnAllIPs", value: "true", line: set.line, column: 1 }] : [];
-}
-
-/** What is set of these in place of the one that is read. */
-function ignoredOf(names: readonly string[], wanted: string, variables: Variables): IgnoredVariable[] {
-  if (variables.has(wanted)) return [];
-  return names.flatMap((name) => {
-    const set = variables.get(name);
-    return set ? [{ name, wanted, line: set.line }] : [];
-  });
-}
-
-/** `ZOOKEEPER_SERVER_1=zk1:2888:3888`: each server in a variable of its own, as no image has it. */
-function singleServers({ id, list: wanted }: Setup, variables: Variables): IgnoredVariable[] {
-  if (variables.has(wanted)) return [];
-  return variables.all.flatMap(({ name, value, line }): IgnoredVariable[] => {
+function findIgnoredVariables({ variables: { id, list } }: ImageProfile, variables: Variables): IgnoredVariable[] {
+  const insteadOf = (wanted: string, names: readonly string[]) =>
+    variables.all.flatMap(({ name, line }) =>
+      names.includes(name) && !variables.has(wanted) ? [{ name, wanted, line }] : [],
+    );
+  // No image reads one variable per server, such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`.
+  const perServer = (variables.has(list) ? [] : variables.all).flatMap(({ name, value, line }) => {
     const [, place] = /^(?:server\.\d+=)?([^\s=:;,|]+:\d+:\d+)/.exec(value) ?? [];
-    return place !== undefined && /SERVER_?\d+$/i.test(name) ? [{ name, wanted, line, server: { place, id } }] : [];
+    return place !== undefined && /SERVER_?\d+$/i.test(name)
+      ? [{ name, wanted: list, line, server: { place, id } }]
+      : [];
   });
+  const lists = [...insteadOf(list, serverListVariables), ...perServer];
+  const isStandalone = lists.length === 0 && !variables.has(list);
+  return [...(isStandalone ? [] : insteadOf(id, serverIdVariables)), ...lists];
 }
 
-/** `server.1=a:2888:3888;2181 …`, or addresses alone, which count from 1 where they do not end in `::id`. */
-function serverLines(variables: Variables, isOfficial: boolean): Property[] {
-  const given = variables.get(...serverListVariables);
-  if (!given) return [];
-  const isNamed = /\bserver\.\d+=/.test(given.value);
-  // The entry point of the official image takes blanks alone: with commas all is one line.
-  const parts = given.value.split(isNamed ? (isOfficial ? /\s+/ : /[\s,]+/) : /[\s,;]+/).filter(Boolean);
-  return parts.map((part, at) => {
-    const [, key, value] = /^(server\.[^=]+)=(.*)$/.exec(part) ?? [];
-    const [, address = part, id = String(at + 1)] = /^(.*?)(?:::(\d+))?$/.exec(part) ?? [];
-    return { key: key ?? `server.${id}`, value: value ?? address, line: given.line, column: 1 };
-  });
+function findMissingVariables(
+  { requiresIdAndPort, variables: { id, list }, settings }: ImageProfile,
+  variables: Variables,
+  ignored: readonly IgnoredVariable[],
+): BadVariable[] {
+  if (!requiresIdAndPort) return [];
+  const isSet = (name = "") => Boolean(variables.get(name)?.value);
+  const { clientPort = "", secureClientPort } = settings;
+  const missing: BadVariable[] = [];
+  if (!isSet(clientPort) && !isSet(secureClientPort))
+    missing.push({ name: clientPort, problem: "no-client-port", line: variables.top });
+  if (isSet(list) && !isSet(id) && !ignored.some(({ wanted }) => wanted === id))
+    missing.push({ name: id, problem: "no-id", line: variables.top });
+  return missing;
 }
 
-/** Addresses between semicolons, in older images with their ids: `1|zk1:2888:3888;2|zk2:2888:3888`. */
-function confluentLines(variables: Variables): Property[] {
-  const given = variables.get(...serverListVariables);
-  const parts = given?.value.split(";").filter((part) => part.trim() !== "") ?? [];
-  return parts.map((part, at) => {
-    const [, id = String(at + 1), value = part] = /^\s*(\d+)\|(.*)$/.exec(part) ?? [];
-    return { key: `server.${id}`, value: value.trim(), line: given?.line ?? variables.top, column: 1 };
-  });
+/** Returns the settings that are known to be in effect. An image writes none if a configuration is mounted. */
+export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
+  const isMounted = unevaluated.some(({ kind }) => kind === "config");
+  return settings.filter(({ key, isAssumed }) => (isMounted ? key === "dataDir" : !isAssumed));
 }

@@ -1,68 +1,55 @@
-/** How the usual images are told the id of their server, and who the others are. */
+/** Looks up what is known about a container image. */
 
-/** The variables that an image reads; "" where it can only run a server alone. */
-export interface ImageVariables {
-  readonly id: string;
-  readonly list: string;
-  /** For the four-letter commands that it allows; that of the JVM's options where there is none. */
-  readonly commands: string;
+import { type ImageProfile, type ImageVariables, imageProfiles } from "./image-profiles.ts";
+
+export type { ImageVariables };
+
+export function findImageProfile(image: string): ImageProfile | undefined {
+  return imageProfiles.find((profile) => profile.image.test(image));
 }
-
-const whitelist = "ZOO_4LW_COMMANDS_WHITELIST";
-
-/** Those whose names leave no doubt: others may read any. */
-const images: readonly (readonly [RegExp, ImageVariables])[] = [
-  [/(?:^|\/)bitnami(?:legacy)?\/zookeeper\b/, { id: "ZOO_SERVER_ID", list: "ZOO_SERVERS", commands: whitelist }],
-  [/(?:^|\/)cp-zookeeper\b/, { id: "ZOOKEEPER_SERVER_ID", list: "ZOOKEEPER_SERVERS", commands: "KAFKA_OPTS" }],
-  [
-    /^(?:docker\.io\/)?(?:library\/)?zookeeper(?:[:@]|$)/,
-    { id: "ZOO_MY_ID", list: "ZOO_SERVERS", commands: whitelist },
-  ],
-  [/(?:^|\/)(?:wurstmeister|jplock)\/zookeeper\b/, { id: "", list: "", commands: "" }],
-];
 
 export function variablesOfImage(image: string): ImageVariables | undefined {
-  return images.find(([pattern]) => pattern.test(image))?.[1];
+  return findImageProfile(image)?.variables;
 }
 
-/** Settings of zoo.cfg, and the variables that these images make them from; the official one takes any other in one more. */
-const officials = {
-  tickTime: "ZOO_TICK_TIME",
-  initLimit: "ZOO_INIT_LIMIT",
-  syncLimit: "ZOO_SYNC_LIMIT",
-  maxClientCnxns: "ZOO_MAX_CLIENT_CNXNS",
-  quorumListenOnAllIPs: "ZOO_CFG_EXTRA=quorumListenOnAllIPs",
-};
-const settings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  ZOO_MY_ID: officials,
-  ZOO_SERVER_ID: { ...officials, quorumListenOnAllIPs: "ZOO_LISTEN_ALLIPS_ENABLED" },
-  ZOOKEEPER_SERVER_ID: {
-    tickTime: "ZOOKEEPER_TICK_TIME",
-    initLimit: "ZOOKEEPER_INIT_LIMIT",
-    syncLimit: "ZOOKEEPER_SYNC_LIMIT",
-    maxClientCnxns: "ZOOKEEPER_MAX_CLIENT_CNXNS",
-    quorumListenOnAllIPs: "ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS",
-  },
-};
+/** Returns the profile of the image that reads the server id from this variable. Findings identify an image that way. */
+export function findProfileByIdVariable(id: string | undefined): ImageProfile | undefined {
+  return id ? imageProfiles.find(({ variables }) => variables.id === id) : undefined;
+}
 
-/** @param id the variable that an image has for ids, which tells it */
+const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];
+
+/** Returns the variable to use for each setting that a fix may name, in the image with this id variable. */
 export function imageSettingsFor(id: string): Readonly<Record<string, string>> | undefined {
-  return settings[id];
+  const profile = findProfileByIdVariable(id);
+  return (
+    profile &&
+    Object.fromEntries(settingsInFixes.map((key) => [key, profile.settings[key] ?? `${profile.extraLines}=${key}`]))
+  );
 }
 
-/** How a container is set up, as far as its image is known. */
+/** The main variables of a container's image, and which of them are set. */
 export interface Setup extends ImageVariables {
   readonly isIdSet: boolean;
   readonly isListSet: boolean;
-  /** Whether the ids of the others are their places in the list. */
+  /** Whether the server list has no ids, so that each server's id is its position in the list. */
   readonly isNumbered: boolean;
 }
 
-/** @param setTo what a variable is set to */
-export function detectContainerSetup(image: string, setTo: (name: string) => string | undefined): Setup | undefined {
-  const own = variablesOfImage(image);
-  if (!own) return undefined;
-  const list = setTo(own.list);
+export function describeSetup({ variables }: ImageProfile, read: (name: string) => string | undefined): Setup {
+  const list = read(variables.list);
   const isNumbered = list !== undefined && !/\bserver\.\d+=|::\d|\d\|/.test(list);
-  return { ...own, isIdSet: setTo(own.id) !== undefined, isListSet: list !== undefined, isNumbered };
+  return { ...variables, isIdSet: read(variables.id) !== undefined, isListSet: list !== undefined, isNumbered };
+}
+
+export interface ImageVersion {
+  /** For example "3.5.6", or "3.5" if the tag has no patch number. */
+  readonly text: string;
+  readonly line: number;
+}
+
+/** Reads the ZooKeeper version from a tag such as `zookeeper:3.8.0-debian-10`. Confluent's tags are not ZooKeeper versions. */
+export function parseImageVersion(image: string, line: () => number): ImageVersion | undefined {
+  const [, text] = /(?:^|\/)zookeeper:(\d+\.\d+(?:\.\d+)?)(?![\d.])/.exec(image) ?? [];
+  return text === undefined ? undefined : { text, line: line() };
 }

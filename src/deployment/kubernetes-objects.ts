@@ -1,24 +1,25 @@
-/** The objects of Kubernetes manifests, and the containers that they start. */
+/** Parses Kubernetes manifests into objects, and finds the containers that they start. */
 
 import { fieldsOf } from "../parsers/plain-data.ts";
 import { readYaml } from "../parsers/yaml.ts";
 import { splitLines } from "../text/lines.ts";
-import { hasOwnConfig } from "./compose.ts";
-import { Variables } from "./image-entrypoints.ts";
+import type { Unevaluated } from "./image-entrypoints.ts";
+import { mayHoldConfig } from "./mounts.ts";
+import { Variables } from "./variables.ts";
 
 type Fields = Record<string, unknown>;
 type Path = readonly (string | number)[];
 
 export interface KubernetesObject {
   readonly fields: Fields;
-  /** The line of what stands at `path`, or of a key in it. */
+  /** Returns the line of the value at `path`, or of one of its keys. */
   lineOf(path: Path, key?: string): number;
 }
 
-/** Those of each document of a text; a document may be a list of them. */
+/** Returns the objects in all YAML documents of a text, including the items of a List. */
 export async function parseKubernetesObjects(text: string): Promise<KubernetesObject[]> {
   const found = await Promise.all(
-    documentsIn(text).map(async (document) => {
+    splitDocuments(text).map(async (document) => {
       const { data, offset } = await readYaml(document);
       const { items } = fieldsOf(data);
       const objects = Array.isArray(items) ? items.map(fieldsOf) : [fieldsOf(data)];
@@ -34,8 +35,8 @@ export async function parseKubernetesObjects(text: string): Promise<KubernetesOb
   return found.flat();
 }
 
-/** Each with empty lines for those before it, so that its own keep their numbers. */
-function documentsIn(text: string): string[] {
+/** Splits a text into YAML documents. Each is padded with empty lines, so that its lines keep their numbers. */
+function splitDocuments(text: string): string[] {
   const lines = splitLines(text);
   const ends = lines.flatMap((line, at) => (/^---/.test(line) ? [at] : []));
   return [-1, ...ends].map((from, at) => "\n".repeat(from + 1) + lines.slice(from + 1, ends[at]).join("\n"));
@@ -44,16 +45,16 @@ function documentsIn(text: string): string[] {
 export interface Container {
   readonly image: string;
   readonly variables: Variables;
-  /** Whether something else than the image says what it runs, and may set more. */
+  /** Whether `command` or `args` changes how the image starts. */
   readonly isScripted: boolean;
-  /** Whether variables, or a myid file, may come from what is not here. */
+  /** Whether variables, a configuration or a myid file may come from elsewhere. */
   readonly isOpen: boolean;
 }
 
 /**
- * The containers of an object, with what is set for them; a map of settings is for some of those that refer to it.
+ * Returns the containers of an object with their variables. A ConfigMap counts as one container with an unknown image.
  *
- * @param part which of a variable's lines is told
+ * @param part the key of a variable whose line is recorded
  */
 export function extractContainers(
   { fields: { kind, data, spec }, lineOf }: KubernetesObject,
@@ -73,7 +74,7 @@ export function extractContainers(
     const own = [...path, "containers", index];
     const list = (Array.isArray(env) ? env : []).map(fieldsOf);
     const all = list.map(
-      // What comes from elsewhere the cluster has to fill in.
+      // A value from `valueFrom` becomes a placeholder.
       ({ name, valueFrom, value = valueFrom === undefined ? "" : `$(${name})` }, at) =>
         [String(name), { value: String(value), line: lineOf([...own, "env", at], part) }] as const,
     );
@@ -81,7 +82,12 @@ export function extractContainers(
       image: String(image),
       variables: new Variables(new Map(all), lineOf([...path, "containers", index])),
       isScripted: command !== undefined || args !== undefined,
-      isOpen: [envFrom, initContainers, lifecycle].some((one) => one !== undefined) || hasOwnConfig(volumeMounts),
+      isOpen: [envFrom, initContainers, lifecycle].some((one) => one !== undefined) || mayHoldConfig(volumeMounts),
     };
   });
+}
+
+/** Returns what may configure a container besides its variables. */
+export function findOutsideSources(name: string, { isScripted, isOpen }: Container): Unevaluated[] {
+  return isScripted || isOpen ? [{ kind: "script", name }] : [];
 }

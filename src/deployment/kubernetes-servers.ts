@@ -1,23 +1,24 @@
-/** The ZooKeeper servers that a Kubernetes manifest starts with an id in their environment. */
+/** Finds the ZooKeeper servers in Kubernetes manifests whose ids come from their variables. */
 
 import { fieldsOf } from "../parsers/plain-data.ts";
-import { type ComposeServer, parseImageVersion } from "./compose.ts";
+import type { ComposeServer } from "./compose.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables } from "./image-entrypoints.ts";
-import { variablesOfImage } from "./images.ts";
+import { parseImageVersion, variablesOfImage } from "./images.ts";
 import {
   type Container,
   extractContainers,
+  findOutsideSources,
   type KubernetesObject,
   parseKubernetesObjects,
 } from "./kubernetes-objects.ts";
 
-/** Those, and pods that know nothing of each other. */
+/** Returns the servers with a known id, and those that cannot get a server list. */
 export async function readManifest(text: string): Promise<ComposeServer[]> {
   const objects = await parseKubernetesObjects(text);
-  return objects.flatMap((object) => serversOf(object, (one) => hasKnownId(one) || isBare(one)));
+  return objects.flatMap((object) => serversOf(object, (one) => hasKnownId(one) || cannotGetServerList(one)));
 }
 
-/** @returns none where a script of the manifest sets the id, as most do */
+/** Returns the servers with a known id. Most manifests have none, because a script sets the id. */
 export function findKubernetesServers(objects: readonly KubernetesObject[]): ComposeServer[] {
   return objects.flatMap((object) => serversOf(object, hasKnownId));
 }
@@ -34,16 +35,16 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
       const { image, variables } = one;
       const version = parseImageVersion(image, () => variables.top);
       return {
-        ...buildContainerServer(name, image, variables),
+        ...buildContainerServer(name, image, variables, findOutsideSources(name, one)),
         ...{ neighbours: undefined, published: undefined, copies, version },
         ...(as && copies > 1 && { scaled: { as, name } }),
-        ...(as && copies > 1 && isBare(one) && { unlisted: object.lineOf(["spec"], "replicas") }),
+        ...(as && copies > 1 && cannotGetServerList(one) && { unlisted: object.lineOf(["spec"], "replicas") }),
       };
     });
 }
 
-/** Whether it runs ZooKeeper, and nothing can give it a list of servers. */
-function isBare({ image, variables, isScripted, isOpen }: Container): boolean {
+/** Returns whether a container runs a known image, and neither a variable nor anything else can give it a server list. */
+function cannotGetServerList({ image, variables, isScripted, isOpen }: Container): boolean {
   return (
     !isScripted &&
     !isOpen &&
@@ -52,7 +53,7 @@ function isBare({ image, variables, isScripted, isOpen }: Container): boolean {
   );
 }
 
-/** Whether it is given, or nothing can give one beside the image. */
+/** Returns whether a container's id is a number in a variable, or can only be the default of its image. */
 export function hasKnownId({ image, variables, isScripted, isOpen }: Container): boolean {
   const id = variables.get(...serverIdVariables);
   const isUsual = /zookeeper/i.test(image) && variables.get(...serverListVariables) !== undefined;

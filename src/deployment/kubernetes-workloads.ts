@@ -1,18 +1,20 @@
-/** Kubernetes objects that give ZooKeeper servers their names and settings: sets of pods, and Services. */
+/** Reads the StatefulSets and Services that give ZooKeeper servers their names and settings. */
 
 import { fieldsOf } from "../parsers/plain-data.ts";
 import type { Property } from "../parsers/properties.ts";
 import { splitLines } from "../text/lines.ts";
-import { buildContainerServer, serverIdVariables, settingsFromVariables } from "./image-entrypoints.ts";
-import { variablesOfImage } from "./images.ts";
 import {
-  type Container,
-  extractContainers,
-  type KubernetesObject,
-  parseKubernetesObjects,
-} from "./kubernetes-objects.ts";
+  buildContainerServer,
+  type ContainerServer,
+  selectCertainSettings,
+  serverIdVariables,
+  type Unevaluated,
+} from "./image-entrypoints.ts";
+import { variablesOfImage } from "./images.ts";
+import { extractContainers, type KubernetesObject, parseKubernetesObjects } from "./kubernetes-objects.ts";
+import { hasPlaceholder } from "./variables.ts";
 
-/** What stands somewhere as `key: value`, and the line of the first. */
+/** Labels or a selector, with the line of the first entry. */
 interface Labels {
   readonly all: Readonly<Record<string, string>>;
   readonly line: number;
@@ -22,19 +24,20 @@ interface Labels {
 export interface StatefulSet {
   readonly name: string;
   readonly namespace: string | undefined;
-  /** Of the Service that gives its pods their names. */
+  /** The name of the Service that gives the pods their DNS names. */
   readonly service: string;
   readonly labels: Labels;
-  /** What variables of its containers say that goes into zoo.cfg. */
+  /** The zoo.cfg settings that come from the containers' variables. */
   readonly settings: readonly Property[];
-  /** By which it gets its id; undefined where that comes in another way. */
+  readonly unevaluated: readonly Unevaluated[];
+  /** The variable with the server id, if one is set. */
   readonly idVariable: string | undefined;
-  /** Where that is set to what is no number, such as the name of the pod: that, and the line. */
+  /** Present if the id variable refers to a field that is not a number, such as the pod name. */
   readonly wrongId: { readonly field: string; readonly text: string; readonly line: number } | undefined;
   readonly line: number;
-  /** How many pods it has, and the line that says it. */
-  readonly pods: { readonly count: number; readonly line: number };
-  /** The id that a script writes into myid of the first pod, which the others count on from; undefined where none is known. */
+  /** The number of pods, the ordinal of the first one, and the line of `replicas`. */
+  readonly pods: { readonly count: number; readonly start: number; readonly line: number };
+  /** The number that a script adds to a pod's ordinal to get its id. Undefined if no such script is recognized. */
   readonly numbered: { readonly from: number; readonly line: number } | undefined;
 }
 
@@ -42,7 +45,7 @@ export interface Service {
   readonly name: string;
   readonly namespace: string | undefined;
   readonly isHeadless: boolean;
-  /** Undefined where the Service finds its pods in another way. */
+  /** Undefined if the Service has no selector. */
   readonly selector: Labels | undefined;
   readonly line: number;
 }
@@ -53,21 +56,21 @@ export interface KubernetesWorkloads {
 }
 
 const kinds = /^[ \t{"-]*kind"?\s*:\s*"?(?:StatefulSet|Service|List)\b/m;
-/** What was typed to show them. */
-const typed = /^(?:[$#%>] ?(?:kubectl|helm|oc|cat)\b|\[?[\w.-]+@[\w.-]+).*$/gm;
+/** Matches the command that printed the objects. */
+const commandLine = /^(?:[$#%>] ?(?:kubectl|helm|oc|cat)\b|\[?[\w.-]+@[\w.-]+).*$/gm;
 
-/** @returns none where a text has no such objects, or is no YAML */
+/** Returns empty lists if the text has no such objects or is not YAML. */
 export async function readWorkloads(text: string): Promise<KubernetesWorkloads> {
   if (!kinds.test(text)) return { sets: [], services: [] };
-  const found = (await parseKubernetesObjects(text.replace(typed, ""))).map(partsOf);
+  const found = (await parseKubernetesObjects(text.replace(commandLine, ""))).map(readWorkload);
   const sets = found.flatMap((one) => one.sets);
-  // Which of several a script is for it does not say.
-  const numbered = sets.length === 1 ? numberingIn(text) : undefined;
+  // With several StatefulSets, it is not clear which one a script belongs to.
+  const numbered = sets.length === 1 ? findIdOffset(text) : undefined;
   return { sets: sets.map((set) => ({ ...set, numbered })), services: found.flatMap(({ services }) => services) };
 }
 
-/** `echo $((ORD+1)) > /data/myid`, or a variable that was set so, where the number of the pod is taken from its name. */
-function numberingIn(text: string): StatefulSet["numbered"] {
+/** Recognizes a script that derives the id from the pod's name, such as `echo $((ORD+1)) > /data/myid`. */
+function findIdOffset(text: string): StatefulSet["numbered"] {
   const lines = splitLines(text);
   const own = lines.findIndex((line) => /\bstart-zookeeper\b/.test(line));
   if (own >= 0) return { from: 1, line: own + 1 };
@@ -79,17 +82,17 @@ function numberingIn(text: string): StatefulSet["numbered"] {
   return others.length > 0 || Number.isNaN(from) ? undefined : { from, line: at + 1 };
 }
 
-/** What the script of Kubernetes' own tutorial writes into zoo.cfg, which is told the number of servers alone. */
-function startedSettings(template: unknown, { name }: { readonly name: string }, service: string, line: number) {
+/** Returns the server lines that `start-zookeeper --servers=N`, the script of the Kubernetes tutorial, writes. */
+function tutorialServerLines(template: unknown, { name }: { readonly name: string }, service: string, line: number) {
   const [, count = "0"] = /start-zookeeper\b.*?--servers[= ](\d{1,3})\b/.exec(JSON.stringify(template ?? "")) ?? [];
   return Array.from({ length: Number(count) }, (_, at): Property => {
     return { key: `server.${at + 1}`, value: `${name}-${at}.${service}:2888:3888`, line, column: 1 };
   });
 }
 
-function partsOf(object: KubernetesObject): KubernetesWorkloads {
+function readWorkload(object: KubernetesObject): KubernetesWorkloads {
   const { kind, metadata, spec } = object.fields;
-  const { serviceName, template, selector, clusterIP, replicas } = fieldsOf(spec);
+  const { serviceName, template, selector, clusterIP, replicas, ordinals } = fieldsOf(spec);
   const labelsAt = (labels: unknown, path: readonly (string | number)[]): Labels => ({
     all: Object.fromEntries(Object.entries(fieldsOf(labels)).map(([key, value]) => [key, String(value)])),
     line: object.lineOf(path, Object.keys(fieldsOf(labels))[0] ?? ""),
@@ -103,33 +106,48 @@ function partsOf(object: KubernetesObject): KubernetesWorkloads {
   if (kind !== "StatefulSet" || !/zookeeper|ZOO_/i.test(JSON.stringify(object.fields)))
     return { sets: [], services: [] };
   const { labels } = fieldsOf(fieldsOf(template)["metadata"]);
+  const { name } = nameOf(metadata);
+  const { start } = fieldsOf(ordinals);
+  const containers = extractContainers(object, "value");
+  // Sidecars often mention ZooKeeper too, but set none of its variables.
+  const servers = containers
+    .filter(({ variables }) => containers.length === 1 || variables.all.some((one) => one.name.startsWith("ZOO")))
+    .map(({ image, variables }) => buildContainerServer(name, image, variables, [{ kind: "script", name }]));
+  const isScripted = containers.some((one) => one.isScripted || one.isOpen);
   const set: StatefulSet = {
     ...nameOf(metadata),
     service: String(serviceName ?? ""),
     labels: labelsAt(labels, ["spec", "template", "metadata", "labels"]),
     settings: [
-      ...extractContainers(object, "value").flatMap(settingsOf),
-      ...startedSettings(
+      ...servers.flatMap(settingsOf),
+      ...tutorialServerLines(
         template,
         nameOf(metadata),
         String(serviceName ?? ""),
         object.lineOf(["spec", "template", "spec", "containers", 0], "command"),
       ),
     ],
+    unevaluated: isScripted
+      ? [{ kind: "script", name }]
+      : servers.flatMap(({ unevaluated }) => unevaluated.filter(({ kind }) => kind !== "script")),
     idVariable: serverIdVariables.find((one) => JSON.stringify(template ?? {}).includes(`"name":"${one}"`)),
-    wrongId: wrongIdIn(object),
+    wrongId: findNonNumericId(object),
     line: object.lineOf(["spec"], "serviceName"),
-    pods: { count: typeof replicas === "number" ? replicas : 1, line: object.lineOf(["spec"], "replicas") },
+    pods: {
+      count: typeof replicas === "number" ? replicas : 1,
+      start: typeof start === "number" ? start : 0,
+      line: object.lineOf(["spec"], "replicas"),
+    },
     numbered: undefined,
   };
   return { sets: [set], services: [] };
 }
 
-/** What Kubernetes can fill in for a pod, and is no number; a label may have its place in the set. */
+/** Matches the pod fields that are never a number. A label is not among them, because it may hold the pod's ordinal. */
 const wordFields = /^(?:metadata\.(?:name|namespace|uid)|status\.\w+|spec\.\w+)$/;
 
-/** `valueFrom: { fieldRef: { fieldPath: metadata.name } }` in the variable from which an image writes myid, and no script of its own. */
-function wrongIdIn(object: KubernetesObject): StatefulSet["wrongId"] {
+/** Finds an id variable that refers to a field such as `metadata.name`, in a container without its own start script. */
+function findNonNumericId(object: KubernetesObject): StatefulSet["wrongId"] {
   const template = fieldsOf(fieldsOf(fieldsOf(object.fields["spec"])["template"])["spec"]);
   const { containers } = template;
   const found = (Array.isArray(containers) ? containers : []).flatMap((container, index) => {
@@ -152,8 +170,8 @@ function nameOf(metadata: unknown): { readonly name: string; readonly namespace:
   return { name: String(name), namespace: namespace === undefined ? undefined : String(namespace) };
 }
 
-/** What the environment of a container sets; what an image adds to it, a command may change. */
-function settingsOf({ image, variables }: Container): Property[] {
-  const servers = buildContainerServer("", image, variables).settings.filter(({ key }) => key.startsWith("server."));
-  return [...settingsFromVariables(variables), ...servers.filter(({ value }) => !/[${]/.test(value))];
+/** Returns the settings that a container's variables set. The defaults of its image are left out, because a script may differ. */
+function settingsOf(server: ContainerServer): Property[] {
+  const settings = selectCertainSettings(server);
+  return settings.filter(({ key, value }) => key !== "dataDir" && !hasPlaceholder(value));
 }

@@ -26,7 +26,7 @@ export function unrollLoop(lines: readonly string[], from: number, to: number): 
 function expandLine(line: string, values: readonly (readonly [string, string])[]): string {
   // The last assignment wins.
   const known = new Map(values);
-  const named = expandVariables(line, known, "shell");
+  const named = expandVariables(line, known);
   return named.replace(/\$\(\( *(\w+) *([+-]) *(\w+) *\)\)/g, (written, one: string, sign: string, other: string) => {
     const [left, right] = [one, other].map((word) => Number(known.get(word) ?? word));
     const sum = (left ?? 0) + (sign === "+" ? 1 : -1) * (right ?? 0);
@@ -60,25 +60,10 @@ export function splitShellWords(line: string): string[] {
   return words.map((word) => word.replace(/["']/g, ""));
 }
 
-const variableSyntax = {
-  shell: /\$(?:\{(\w+)\}|(\w+))/g,
-  /** Also `${NAME:-default}` and `${NAME:?error}`. `$$` is an escaped dollar sign. */
-  compose: /(?<!\$)\$(?:\{(\w+)(?::?[-?][^{}]*)?\}|(\w+))/g,
-};
-
 /** Replaces `$NAME` and `${NAME}` with their values. An unknown variable stays as it is written. */
-export function expandVariables(
-  text: string,
-  values: ReadonlyMap<string, string>,
-  syntax: keyof typeof variableSyntax,
-): string {
+function expandVariables(text: string, values: ReadonlyMap<string, string>): string {
   return text.replace(
-    variableSyntax[syntax],
+    /\$(?:\{(\w+)\}|(\w+))/g,
     (written, braced?: string, bare?: string) => values.get(braced ?? bare ?? "") ?? written,
   );
-}
-
-/** Replaces each `${NAME:-default}` and `${NAME-default}` with its default. */
-export function expandDefaults(text: string): string {
-  return text.replace(/\$\{\w+:?-([^${}]*)\}/g, "$1");
 }

@@ -2,6 +2,11 @@ import { isServerLog, keepClientLines, readClientLog } from "../../diagnose/evid
 import { addInput } from "../../diagnose/input/add-input.ts";
 import { classifyFiles, unrelatedFileErrorCode } from "../../diagnose/input/classify-files.ts";
 import { Collector } from "../../diagnose/input/collector.ts";
+import {
+  type ConfiguredEnsemble,
+  findEnsembleOfLogs,
+  separateEnsembles,
+} from "../../diagnose/input/separate-ensembles.ts";
 import type { Assumed, Diagnosis } from "../../diagnose/model/diagnosis.ts";
 import type { Finding } from "../../diagnose/model/finding.ts";
 import { findClosestGroup } from "../../diagnose/parse/ensemble-names.ts";
@@ -113,6 +118,7 @@ async function diagnoseFiles(
   );
   const others: LocatedError[] = [...unusable];
   const diagnosers: Collector[] = [];
+  const configured: ConfiguredEnsemble[][] = [];
   const patterns = [...electionPatterns, ...failurePatterns].map(withClientPortCheck);
   const ensembles = await openEnsembles(
     sources.map(({ source }) => source),
@@ -123,6 +129,7 @@ async function diagnoseFiles(
       for (const { file, inputs } of inputFiles)
         if ((findClosestGroup(file, groups) ?? at) === at) for (const input of inputs) addInput(diagnoser, file, input);
       if (among) diagnoser.given.keepConfigsOf(among);
+      configured[at] = separateEnsembles(diagnoser.given);
       return { members: diagnoser.given.configured, timing: {} };
     },
     { patterns, keepsUnnamed: true, pods, warn },
@@ -161,6 +168,12 @@ async function diagnoseFiles(
       else if (!withInputs.has(file))
         others.push({ file, fault: await unrelatedFileErrorCode(file, tail, readScenario) });
     }
+    const ownLogs = sources.flatMap(({ source: { file }, tail }) =>
+      own.has(file) && !silent.has(file) ? [{ file, tail }] : [],
+    );
+    const logged = findEnsembleOfLogs(configured[at] ?? [], ownLogs);
+    if (logged) diagnoser.given.addAll(logged.store);
+    configured[at] = configured[at]?.filter((one) => one !== logged) ?? [];
     chosen.end(diagnoser.endMs);
     diagnoses.push(diagnoser.diagnose(tally.elections, isReported));
   }
@@ -176,10 +189,13 @@ async function diagnoseFiles(
     const each = (await Promise.all(again)).map(({ diagnosis }) => diagnosis);
     return { diagnosis: combineEnsembles(each, groups), others, faults };
   }
-  const diagnosis = combineEnsembles(
-    diagnoses,
-    ensembles.map(({ known }) => known.files),
-  );
+  const logFiles = ensembles.map(({ known }) => known.files);
+  const [first, ...more] = diagnoses;
+  const unlogged = more.length === 0 ? (configured[0] ?? []) : [];
+  const diagnosis =
+    first && unlogged.length > 0
+      ? addConfiguredEnsembles(first, logFiles[0]?.length ? logFiles[0] : files, unlogged, isReported)
+      : combineEnsembles(diagnoses, logFiles);
   if (
     dataFileErrors.length > 0 &&
     diagnosis.findings.length === 0 &&
@@ -203,6 +219,31 @@ async function diagnoseFiles(
     others: [...others, ...Array.from(idle, (file) => ({ file, fault: faultOf(file) }))],
     faults,
   };
+}
+
+/** Diagnoses ensembles that have only configurations, and combines them with the diagnosis of all other input. */
+function addConfiguredEnsembles(
+  rest: Diagnosis,
+  restFiles: readonly string[],
+  ensembles: readonly ConfiguredEnsemble[],
+  isReported: Parameters<Collector["diagnose"]>[1],
+): Diagnosis {
+  const parts = ensembles.map(({ hosts, files, store }) => {
+    const collector = new Collector();
+    collector.given.addAll(store);
+    const isAmbiguous = ensembles.some((other) => other.store !== store && other.hosts[0] === hosts[0]);
+    return {
+      diagnosis: collector.diagnose([], isReported),
+      files,
+      name: isAmbiguous ? [...hosts, `(${files[0]})`] : hosts,
+    };
+  });
+  if (!hasNoDiagnosableInput(rest)) parts.unshift({ diagnosis: rest, files: restFiles, name: restFiles });
+  return combineEnsembles(
+    parts.map(({ diagnosis }) => diagnosis),
+    parts.map(({ files }) => files),
+    parts.map(({ name }) => name),
+  );
 }
 
 /** Loads the scenario readers on demand, because few diagnoses need them. */

@@ -1,6 +1,7 @@
 /** Checks of configuration files that several rules share. */
 
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
+import { cached } from "../facts/cache.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import { isLoopbackHost } from "../parse/own-host.ts";
@@ -44,6 +45,8 @@ export function checkEnsembleSize(config: ConfigFile, sids: readonly number[]): 
   const participants = pods ? Number(pods.value) : voters.length;
   const evidence = pods ? [pods.evidence] : voters.map((voter) => voter.evidence);
   if (participants === 0 || config.groups.length > 0) return [];
+  // An oracle lets one of two servers continue alone (QuorumOracleMaj).
+  if (participants === 2 && config.settings.has("oraclePath")) return [];
   if (participants < 3 && (pods ? participants : config.servers.size) > 1) {
     return [findingFromFiles("warning", sids, evidence, { kind: "tiny-ensemble", participants })];
   }
@@ -53,7 +56,7 @@ export function checkEnsembleSize(config: ConfigFile, sids: readonly number[]): 
 }
 
 /** If `peerType` and the server list disagree, the list wins (QuorumPeerConfig.setupPeerType). */
-function checkPeerType({ settings, servers }: ConfigFile, owner: number | undefined): Finding[] {
+function checkPeerType({ settings, servers, isPartial }: ConfigFile, owner: number | undefined): Finding[] {
   const setting = settings.get("peerType");
   const isObserver = setting?.value.toLowerCase() === "observer";
   const own = owner === undefined ? undefined : servers.get(owner);
@@ -64,7 +67,7 @@ function checkPeerType({ settings, servers }: ConfigFile, owner: number | undefi
     const evidence = [setting.evidence, ...(own ? [own.evidence] : [])];
     return listed ? [] : [findingFromFiles("error", sids, evidence, { kind: "observer-votes" })];
   }
-  if (own?.role !== "observer") return [];
+  if (own?.role !== "observer" || isPartial) return [];
   return [findingFromFiles("note", [own.id], [own.evidence], { kind: "observer-untold" })];
 }
 
@@ -91,4 +94,29 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
 function onlyHost({ servers }: ConfigFile): string | undefined {
   const hosts = new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host)));
   return servers.size > 1 && hosts.size === 1 ? [...hosts][0] : undefined;
+}
+
+/** Returns whether a configuration starts a member of an ensemble, not a standalone server (QuorumPeerConfig.isDistributed). */
+export function isEnsembleConfig({ settings, servers }: ConfigFile): boolean {
+  const mustJoin = servers.size > 0 && settings.get("standaloneEnabled")?.value.toLowerCase() === "false";
+  return servers.size > 1 || mustJoin || settings.has("dynamicConfigFile");
+}
+
+/**
+ * Returns whether the server is known to be older than a version such as "3.7". The version comes from the tag of the
+ * image, from a path, or from the logs if all of them agree.
+ */
+export function isReleaseBefore(version: string, { image, file, settings }: ConfigFile, facts: Facts): boolean {
+  const inPath = /zookeeper-(3\.\d+)\.\d/.exec(`${file} ${settings.get("dataDir")?.value}`)?.[1];
+  const own = image?.version ?? inPath;
+  const versions = own ? [own] : cached(findLoggedVersions, facts);
+  const rank = (text: string) => Number(text.split(".")[0]) * 1000 + Number(text.split(".")[1]);
+  return versions.length > 0 && versions.every((one) => rank(one) < rank(version));
+}
+
+/** Returns the last version that the end of each log shows. */
+function findLoggedVersions({ logTails, logsWithoutElections }: Facts): string[] {
+  return [...logTails, ...logsWithoutElections].flatMap(
+    ({ tail }) => [...tail.text.matchAll(/Server environment:zookeeper\.version=(\d+\.\d+)/g)].at(-1)?.[1] ?? [],
+  );
 }

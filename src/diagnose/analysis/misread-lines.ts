@@ -7,7 +7,7 @@ import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-text.ts";
-import { checkEachConfig } from "./configs.ts";
+import { checkEachConfig, isReleaseBefore } from "./configs.ts";
 
 export function findMisreadLines(facts: Facts): Finding[] {
   return checkEachConfig(facts, (config, sids) => {
@@ -15,8 +15,21 @@ export function findMisreadLines(facts: Facts): Finding[] {
     const mistakes = config.lines.flatMap(
       (line) => findMistake(line, config) ?? (allowsWhitespace ? undefined : findSpaceNextToPort(line, config)) ?? [],
     );
-    return groupMistakes(mistakes).map((finding) => ({ ...finding, sids }));
+    return groupMistakes(mistakes).map((finding) =>
+      isReadAsFalse(finding, config, facts)
+        ? { ...finding, sids, severity: "warning", readAsFalse: true }
+        : { ...finding, sids },
+    );
   });
+}
+
+/** Up to 3.6, any value other than `true` means false, except for two settings (ZOOKEEPER-3721). */
+function isReadAsFalse(finding: Finding, config: ConfigFile, facts: Facts): finding is FindingOf<"misread-value"> {
+  if (finding.kind !== "misread-value" || finding.want !== "switch") return false;
+  const isStrict = finding.keys.some(
+    (key) => !booleanKeys.includes(key) || /^(?:standalone|reconfig)Enabled$/.test(key),
+  );
+  return !isStrict && isReleaseBefore("3.7", config, facts);
 }
 
 const numberKeys = [
@@ -29,7 +42,8 @@ const numberKeys = [
 const booleanKeys = [
   ...["quorumListenOnAllIPs", "syncEnabled", "standaloneEnabled", "reconfigEnabled", "sslQuorum", "portUnification"],
   ...["localSessionsEnabled", "localSessionsUpgradingEnabled", "multiAddress.enabled", "quorum.auth.enableSasl"],
-  ...["quorum.auth.learnerRequireSasl", "quorum.auth.serverRequireSasl"],
+  ...["quorum.auth.learnerRequireSasl", "quorum.auth.serverRequireSasl", "sslQuorumReloadCertFiles"],
+  ...["multiAddress.reachabilityCheckEnabled", "jvm.pause.monitor"],
 ];
 
 const pathKeys = ["dataDir", "dataLogDir", "dynamicConfigFile"];
@@ -83,7 +97,11 @@ function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | unde
     evidence,
     what: { kind: "misread-value", read, want, comment },
   });
-  if (numberKeys.includes(key) && !/^[+-]?\d{1,10}$/.test(value)) return misread("number");
+  if (numberKeys.includes(key) && !isJavaInt(value)) return misread("number");
+  // With an oracle, groups and weights are not read.
+  const readsGroups = !comment && !settings.has("oraclePath");
+  if (/^weight\.\d+$/.test(key) && readsGroups && !/^[+-]?\d+$/.test(value)) return misread("number");
+  if (/^group\.\d+$/.test(key) && readsGroups && !/^\d+(?::\d+)*:*$/.test(value)) return misread("text");
   if (booleanKeys.includes(key) && !/^(?:true|false)$/i.test(value)) return misread("switch");
   // Quotes, or backslashes that Java removes.
   if (pathKeys.includes(key) && (comment || /^["'“]/.test(value) || /^[A-Za-z]:[^\\/]/.test(value)))
@@ -91,6 +109,10 @@ function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | unde
   const isOfServer = /^(?:server|group|weight)\./.test(key);
   if (isOfServer && settings.has("dynamicConfigFile")) return { key, evidence, what: { kind: "misplaced-line" } };
   return comment && (isOfServer || knownKeys.includes(key)) ? misread("text") : undefined;
+}
+
+function isJavaInt(value: string): boolean {
+  return /^[+-]?\d+$/.test(value) && Number(value) >= -(2 ** 31) && Number(value) < 2 ** 31;
 }
 
 /** `:3888 `, `:3888 ;2181`, `; 2181` */

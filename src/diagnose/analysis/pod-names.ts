@@ -67,7 +67,7 @@ function findUnlistedPodIds(
   const [wanted, ...others] = new Set(own.map(({ from }) => from));
   if (!numbered || wanted === undefined || others.length > 0) return [];
   const listed = sortUnique(new Set(own.map(({ server }) => server.id)));
-  const all = Array.from({ length: Math.min(pods.count, maxPods) }, (_, at) => at + numbered.from);
+  const all = Array.from({ length: Math.min(pods.count, maxPods) }, (_, at) => at + pods.start + numbered.from);
   const ids = all.filter((id) => !listed.includes(id));
   const [id] = ids;
   if (id === undefined) return [];

@@ -24,7 +24,7 @@ export function addInput(collector: Collector, file: string, input: Input): void
       given.addDataFile(input.dataFile);
       break;
     case "containers":
-      given.addContainers(file, input.text, input.servers, input.origin);
+      given.addContainers({ file: input.file ?? file, text: input.text }, input.servers, input.origin, input.override);
       break;
     case "kubernetes":
       given.addObjects(file, input.text, input.workloads);

@@ -293,6 +293,7 @@ export class Collector {
       service,
       names: collectServerNames(facts),
       ...(variables && { variables }),
+      ...(this.given.unchecked.length > 0 && { unchecked: this.given.unchecked }),
       looked: {
         logs: new Set([
           ...this.#files,

@@ -1,10 +1,12 @@
 /** Stores the configurations, myid files and deployment files of one ensemble. */
 
 import type { ComposeServer } from "../../deployment/compose.ts";
+import { selectCertainSettings, type Unevaluated } from "../../deployment/image-entrypoints.ts";
 import type { KubernetesWorkloads } from "../../deployment/kubernetes-workloads.ts";
 import { splitLines } from "../../text/lines.ts";
-import { type Container, containerOf, lineOf } from "../evidence/config/container-setup.ts";
+import { type Container, containerOf } from "../evidence/config/container-setup.ts";
 import { type MyidFile, readMyidFile } from "../evidence/config/myid.ts";
+import { type NamedText, SourceText } from "../evidence/config/source-text.ts";
 import {
   type ConfigFile,
   membersOf,
@@ -59,49 +61,51 @@ export class ConfigStore {
    *
    * @param origin distinguishes this file from others in the same text, which may be on other hosts
    */
-  addContainers(file: string, text: string, servers: readonly ComposeServer[], origin = file): void {
+  addContainers(main: NamedText, servers: readonly ComposeServer[], origin = main.file, override?: NamedText): void {
+    // A Compose file and its override file are each read together with the other.
+    if (override && this.containers.some((one) => one.origin === origin)) return;
+    const source = new SourceText(main, override);
     for (const server of servers) {
-      const {
-        name,
-        settings,
-        myid,
-        neighbours,
-        published,
-        forwarded,
-        copies,
-        version,
-        ignored: ignoredVariables,
-      } = server;
-      this.containers.push(containerOf(server, file, text, origin));
-      if (settings.length === 0) continue;
-      const label = `${origin} (${name})`;
-      const image = version && { version: version.text, evidence: lineOf(file, version.line, text) };
-      const ignored = ignoredVariables.map((one) => ({ ...one, evidence: lineOf(file, one.line, text) }));
-      const network = { neighbours, published, forwarded, isOpen: server.isOpen === true };
-      this.configs.push({ ...parseConfig(label, file, settings, text), origin, ...network, image, ignored });
-      if (!myid) continue;
-      const own = {
-        ...readMyidFile(label, myid.text),
-        evidence: lineOf(file, myid.line, text),
-        setup: server.setup,
-        scaled: server.scaled,
-      };
+      this.containers.push(containerOf(server, source, origin));
+      if (server.settings.length === 0) continue;
+      const config = containerConfig(server, source, origin);
+      this.configs.push(config);
+      const { myid, setup, scaled, copies, name } = server;
+      if (!myid || hasUnusedId(server, servers)) continue;
+      const own = { ...readMyidFile(config.file, myid.text), evidence: source.quote(myid.line), setup, scaled };
       this.myids.push(own);
       // Docker names the second replica NAME.2.
-      const isEnsemble = settings.filter(({ key }) => key.startsWith("server.")).length > 1;
-      if (copies > 1 && isEnsemble) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
+      if (copies > 1 && countServerLines(server) > 1) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
     }
   }
 
   /** Adds Kubernetes objects. The settings of a StatefulSet count as a configuration. */
   addObjects(file: string, text: string, objects: KubernetesWorkloads): void {
     this.objects.push({ ...objects, file, lines: splitLines(text) });
-    for (const { name, settings } of objects.sets) {
-      const label = `${file} (${name})`;
-      const isKnown = this.configs.some(({ origin, file: other }) => (origin ?? other) === file);
-      if (settings.length > 0 && !isKnown)
-        this.configs.push({ ...parseConfig(label, file, settings, text), origin: file });
+    if (this.configs.some(({ origin, file: other }) => (origin ?? other) === file)) return;
+    for (const { name, settings } of objects.sets.filter((set) => set.settings.length > 0)) {
+      const config = parseConfig(`${file} (${name})`, new SourceText({ file, text }), settings);
+      this.configs.push({ ...config, origin: file, isPartial: true });
     }
+  }
+
+  /** Adds everything from another store. */
+  addAll(other: ConfigStore): void {
+    this.configs.push(...other.configs);
+    this.myids.push(...other.myids);
+    this.containers.push(...other.containers);
+    this.objects.push(...other.objects);
+    this.epochs.push(...other.epochs);
+    this.dataFiles.push(...other.dataFiles);
+  }
+
+  /** What the deployments depend on, but what was not evaluated. A zoo.cfg that was given counts as the mounted one. */
+  get unchecked(): Unevaluated[] {
+    const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);
+    const all = [...this.containers, ...this.objects.flatMap(({ sets }) => sets)]
+      .flatMap(({ unevaluated }) => unevaluated)
+      .filter(({ kind }) => kind !== "config" || !hasPlainConfig);
+    return [...new Map(all.map((one) => [`${one.kind} ${one.name}`, one])).values()];
   }
 
   addEpoch(file: string, text: string): void {
@@ -123,4 +127,27 @@ export class ConfigStore {
     const current = new Set(selectActiveConfigs(this.configs));
     return new Set(this.configs.flatMap((one) => (current.has(one) ? [] : [...one.servers.keys()])));
   }
+}
+
+function containerConfig(server: ComposeServer, source: SourceText, origin: string): ConfigFile {
+  const { name, neighbours, published, forwarded, version, profiles, onOtherNetworks = [] } = server;
+  return {
+    ...parseConfig(`${origin} (${name})`, source, selectCertainSettings(server)),
+    ...{ origin, neighbours, published, forwarded },
+    isOpen: server.isOpen === true,
+    isPartial: server.unevaluated.length > 0,
+    container: { name, evidence: source.quote(server.settings[0]?.line ?? 1), profiles, onOtherNetworks },
+    image: version && { version: version.text, evidence: source.quote(version.line) },
+    ignored: server.ignored.map((one) => ({ ...one, evidence: source.quote(one.line) })),
+  };
+}
+
+function countServerLines({ settings }: ComposeServer): number {
+  return settings.filter(({ key }) => key.startsWith("server.")).length;
+}
+
+/** Returns whether a container runs standalone with an id that another one has too. That does no harm. */
+function hasUnusedId(server: ComposeServer, all: readonly ComposeServer[]): boolean {
+  const isStandalone = countServerLines(server) === 0 && !server.isOpen && server.unevaluated.length === 0;
+  return isStandalone && all.some((other) => other !== server && other.myid?.text === server.myid?.text);
 }

@@ -7,6 +7,7 @@ import { readManifest } from "../../deployment/kubernetes-servers.ts";
 import { type KubernetesWorkloads, readWorkloads } from "../../deployment/kubernetes-workloads.ts";
 import { stripMarkupFromText } from "../../logs/repair/strip-markup.ts";
 import { isMyidFile } from "../evidence/config/myid.ts";
+import type { NamedText } from "../evidence/config/source-text.ts";
 import { findUnrenderedPlaceholder, type UnrenderedPlaceholder } from "../evidence/config/unrendered-templates.ts";
 import { isConfigName, looksLikeConfig } from "../evidence/config/zoo-cfg.ts";
 import { type DataFile, parseDataFileName } from "../evidence/data-dir/data-files.ts";
@@ -32,6 +33,9 @@ export type Input =
       readonly kind: "containers";
       readonly text: string;
       readonly servers: readonly ComposeServer[];
+      /** The file that `text` is from. Default: the file that was read. */
+      readonly file?: string;
+      readonly override?: NamedText | undefined;
       /** Distinguishes this deployment from others in the same text. */
       readonly origin?: string;
       /** The variable that the server list of a Compose file refers to. */
@@ -65,8 +69,10 @@ export async function readInputs(
     return undefined;
   // A terminal session may show more than the status responses.
   if (looksLikeStatusOutput(head)) return findEmbeddedInputs(file, await decodeAllText(rest));
+  const merged = await readComposeWithOverride(file, readSibling);
+  if (merged) return [merged];
   if (looksLikeCompose(head) && (await readCompose(head)).length > 0)
-    return [await readComposeFile(await decodeAllText(rest), readSibling)];
+    return [await readComposeFile({ file, text: await decodeAllText(rest) }, undefined, readSibling)];
   if (looksLikeConfig(head) || confluentChartValues.test(head) || (head.trim() === "" && isConfigName(file))) {
     const text = await decodeAllText(rest);
     const placeholder = findUnrenderedPlaceholder(text);
@@ -79,14 +85,40 @@ export async function readInputs(
 /** Maximum number of environment files that are read for one Compose file. */
 const maxEnvFiles = 20;
 
-async function readComposeFile(text: string, readSibling: SiblingFileReader): Promise<Input> {
+async function readComposeFile(main: NamedText, override: NamedText | undefined, readSibling: SiblingFileReader) {
+  const allText = `${main.text}\n${override?.text ?? ""}`;
   const envFiles = new Map<string, string>();
-  for (const name of findEnvFileNames(text).slice(0, maxEnvFiles)) {
+  for (const name of findEnvFileNames(allText).slice(0, maxEnvFiles)) {
     const content = await readSibling(name);
     if (content !== undefined) envFiles.set(name, content);
   }
-  const serverListVariable = /SERVERS["']?\s*[=:]\s*["']?\$\{?(\w+)/.exec(text)?.[1];
-  return { kind: "containers", text, servers: await readCompose(text, envFiles), serverListVariable };
+  const serverListVariable = /SERVERS["']?\s*[=:]\s*["']?\$\{?(\w+)/.exec(allText)?.[1];
+  const servers = await readCompose(main.text, envFiles, override?.text);
+  return { kind: "containers", ...main, override, servers, serverListVariable } satisfies Input;
+}
+
+/** Matches the file names that Compose reads by default. The groups are the folder, the stem and ".override". */
+const defaultComposeName = /^(.*[/\\]|)((?:docker-)?compose)(\.override)?\.ya?ml$/;
+
+/** Reads a Compose file together with its override file, given either of them. Returns undefined unless both exist. */
+async function readComposeWithOverride(file: string, readSibling: SiblingFileReader): Promise<Input | undefined> {
+  const [, folder, stem, overrideSuffix] = defaultComposeName.exec(file) ?? [];
+  if (stem === undefined) return undefined;
+  const readFirst = async (...names: readonly string[]): Promise<NamedText | undefined> => {
+    for (const name of names) {
+      const text = await readSibling(name);
+      if (text !== undefined) return { file: `${folder}${name}`, text };
+    }
+    return undefined;
+  };
+  const own = file.slice(folder?.length);
+  const otherStem = overrideSuffix ? stem : `${stem}.override`;
+  const other = await readFirst(`${otherStem}.yml`, `${otherStem}.yaml`);
+  const given = other && (await readFirst(own));
+  if (!other || !given) return undefined;
+  const [main, override] = overrideSuffix ? [other, given] : [given, other];
+  const input = await readComposeFile(main, override, readSibling);
+  return input.servers.length > 0 ? input : undefined;
 }
 
 /** Reads the StatefulSets and Services of a Kubernetes manifest, or those that Helm values describe. */

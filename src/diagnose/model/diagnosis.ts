@@ -1,5 +1,6 @@
 /** What a diagnosis comes to: its findings, what was looked at, who serves. */
 
+import type { Unevaluated } from "../../deployment/image-entrypoints.ts";
 import type { Finding } from "./finding.ts";
 import type { Supervisor } from "./findings/processes.ts";
 
@@ -22,6 +23,8 @@ export interface Diagnosis {
   readonly names: readonly ServerName[];
   /** Present where an image writes zoo.cfg: by its settings, the variables that it makes them from. */
   readonly variables?: Readonly<Record<string, string>>;
+  /** Present if a deployment depends on something that was not evaluated. Findings that depend on it are left out. */
+  readonly unchecked?: readonly Unevaluated[];
   /** Who leads at the end and who follows, where that is shown; `unlogged` are members without a log. */
   readonly service: Leadership;
   /** The cause first, then by severity, and in time. */

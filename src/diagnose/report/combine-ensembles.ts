@@ -21,10 +21,14 @@ const nobody = {
  * @param diagnoses one per ensemble; at least one
  * @param files the logs of each ensemble
  */
-export function combineEnsembles(diagnoses: readonly Diagnosis[], files: readonly (readonly string[])[]): Diagnosis {
+export function combineEnsembles(
+  diagnoses: readonly Diagnosis[],
+  files: readonly (readonly string[])[],
+  givenNames?: readonly (readonly string[])[],
+): Diagnosis {
   const [first] = diagnoses;
   if (first && diagnoses.length === 1) return first;
-  const names = groupsToArguments(files);
+  const names = givenNames ?? groupsToArguments(files);
   const sum = (count: (looked: Diagnosis["looked"]) => number) =>
     diagnoses.reduce((all, { looked }) => all + count(looked), 0);
   return {

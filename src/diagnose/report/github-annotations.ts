@@ -31,6 +31,8 @@ export function renderGithubAnnotations(diagnosis: Diagnosis, words: DiagnoseMes
       `::warning title=undecided::${data(replaceIdsWithNames(`${words.undecided(why)}\n${get}`, sanitizeDeep(diagnosis.names)))}`,
     );
   }
+  if (diagnosis.unchecked)
+    lines.push(`::notice title=unchecked::${data(words.unchecked(sanitizeDeep(diagnosis.unchecked)))}`);
   return lines.map((line) => `${line}\n`).join("");
 }
 

@@ -33,6 +33,7 @@ function ensembleBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] 
     ...heading,
     ...notes.flatMap((finding) => findingBlocks(finding, words, variables)),
     closing(diagnosis, problems.length, words),
+    ...uncheckedBlocks(diagnosis, words),
     ...changeBlocks(changes, words),
   ];
   const names = sanitizeDeep(diagnosis.names);
@@ -80,6 +81,10 @@ function closing({ verdict, looked, service, findings }: Diagnosis, problems: nu
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
   const texts = [words.looked(problems, looked), ...(isSeen ? [words.service(service)] : [])];
   return { kind: "line", text: texts.join(words.space), tone: problems === 0 ? "strong" : "quiet" };
+}
+
+function uncheckedBlocks({ unchecked }: Diagnosis, words: DiagnoseMessages): Block[] {
+  return unchecked ? [{ kind: "line", text: words.unchecked(sanitizeDeep(unchecked)), tone: "quiet" }] : [];
 }
 
 function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnosis["variables"]): Block[] {

@@ -9,6 +9,7 @@ import { clientCutOffRule } from "./clients/client-cut-off.ts";
 import { clientLogRule } from "./clients/client-log.ts";
 import { clientRefusedRule } from "./clients/client-refused.ts";
 import { tooManyConnectionsRule } from "./clients/too-many-connections.ts";
+import { badVariableRule } from "./containers/bad-variable.ts";
 import { hastyUpdateRule } from "./containers/hasty-update.ts";
 import { hostPortRule } from "./containers/host-port.ts";
 import { ignoredVariableRule } from "./containers/ignored-variable.ts";
@@ -94,8 +95,10 @@ import { longLimitRule } from "./settings/long-limit.ts";
 import { misplacedLineRule } from "./settings/misplaced-line.ts";
 import { misreadKeyRule } from "./settings/misread-key.ts";
 import { misreadValueRule } from "./settings/misread-value.ts";
+import { refusedSettingRule } from "./settings/refused-setting.ts";
 import { settingMissingRule } from "./settings/setting-missing.ts";
 import { shortTicksRule } from "./settings/short-ticks.ts";
+import { ticksDifferRule } from "./settings/ticks-differ.ts";
 import { abortedRule } from "./startup/aborted.ts";
 import { cannotBindRule } from "./startup/cannot-bind.ts";
 import { emptyDynamicRule } from "./startup/empty-dynamic.ts";
@@ -221,7 +224,9 @@ export const rules = new RuleSet({
   "misread-key": misreadKeyRule,
   "misread-value": misreadValueRule,
   "misplaced-line": misplacedLineRule,
+  "refused-setting": refusedSettingRule,
   "short-ticks": shortTicksRule,
+  "ticks-differ": ticksDifferRule,
   "long-limit": longLimitRule,
   "bad-server-line": badServerLineRule,
   "id-twice": idTwiceRule,
@@ -239,6 +244,7 @@ export const rules = new RuleSet({
   "no-server-list": noServerListRule,
   "host-port": hostPortRule,
   "ignored-variable": ignoredVariableRule,
+  "bad-variable": badVariableRule,
   unpublished: unpublishedRule,
   "no-such-host": noSuchHostRule,
   "pods-unnamed": podsUnnamedRule,

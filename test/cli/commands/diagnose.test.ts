@@ -46,7 +46,7 @@ since 09:53:45.
     const { code, out } = await runIn(folder, ["diagnose", "3.5.8-seq3-leader-killed", "no-quorum"]);
     expect(code).toBe(1);
     expect(out).toMatch(
-      /^These logs are from 2 ensembles, which are diagnosed separately:\n3\.5\.8-seq3-leader-killed and no-quorum\./,
+      /^The input covers 2 ensembles, which are diagnosed separately:\n3\.5\.8-seq3-leader-killed and no-quorum\./,
     );
     const alone = await Promise.all(
       ["3.5.8-seq3-leader-killed", "no-quorum"].map(async (name) => {

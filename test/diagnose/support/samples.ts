@@ -643,6 +643,38 @@ const details: readonly Detail[] = [
   { kind: "no-such-host", ids: [1, 2], hosts: ["zk1", "zk2"], self: false, contained: true, known: [] },
   { kind: "no-such-host", ids: [2, 3], hosts: ["0.0.0.0"], self: true, contained: false, known: [] },
   { kind: "short-ticks", tickMs: 2, ms: 10 },
+  { kind: "ticks-differ", tickMs: 150, otherTickMs: 2000, timeoutMs: 750 },
+  ...(
+    [
+      "zero",
+      "port-range",
+      "peer-type",
+      "election-algorithm",
+      "needs",
+      "session-timeouts",
+      "client-address",
+      "no-voter",
+      "one-voter",
+      "several-addresses",
+      "group-twice",
+      "group-member",
+      "no-data-dir",
+    ] as const
+  ).map((problem) => ({ kind: "refused-setting", problem, key: "syncLimit", value: "1", other: "2" }) as const),
+  ...(["list-format", "bare-addresses", "client-port-suffix", "empty-entry", "no-client-port", "no-id"] as const).map(
+    (problem) =>
+      ({
+        kind: "bad-variable",
+        problem,
+        name: "ZOO_SERVERS",
+        id: "ZOO_MY_ID",
+        containers: ["zk1"],
+        addresses: [],
+      }) as const,
+  ),
+  { kind: "groupless", ids: [1, 2, 3], weightsOnly: true },
+  { kind: "ignored-variable", name: "ZOO_MY_ID", wanted: "ZOOKEEPER_SERVER_ID", isRequired: true },
+  { kind: "no-such-host", ids: [3], hosts: ["zk1", "zk2"], self: false, contained: true, known: [], isolated: ["zk3"] },
   { kind: "long-limit", key: "syncLimit", keys: ["syncLimit"], ticks: 2000, ms: 4_000_000 },
   { kind: "long-limit", key: "initLimit", keys: ["initLimit", "syncLimit"], ticks: 2000, ms: 4_000_000 },
   { kind: "shared-folder", folder: "/data" },

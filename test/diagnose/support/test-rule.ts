@@ -93,7 +93,7 @@ function kindsOf(findings: readonly Finding[]): Kind[] {
   return [...new Set(findings.map(({ kind }) => kind))].sort();
 }
 
-async function diagnoseFiles(files: Files): Promise<Diagnosis> {
+export async function diagnoseFiles(files: Files): Promise<Diagnosis> {
   async function* chunksOf(file: string) {
     const text = files[file];
     if (text === undefined) throw new Error(`the case has no file ${file}`);

@@ -1,11 +1,11 @@
 /** A container as a Compose file or a `docker run` command defines it. */
 
 import type { ComposeServer, Scaled } from "../../../deployment/compose.ts";
+import type { BadVariable, Unevaluated } from "../../../deployment/image-entrypoints.ts";
 import type { Setup } from "../../../deployment/images.ts";
-import { maskSecrets } from "../../../text/mask-secrets.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
 import type { MyidFile } from "./myid.ts";
+import type { SourceText } from "./source-text.ts";
 
 export interface Container {
   readonly name: string;
@@ -20,27 +20,40 @@ export interface Container {
   readonly scaled: Scaled | undefined;
   /** Client settings that use the port published on the host instead of the container's `port`. */
   readonly miscalled: readonly { readonly address: string; readonly port: number; readonly evidence: Evidence }[];
+  /** `addresses`: those of the servers that the container's list is meant to have, if they are clear. */
+  readonly badVariables: readonly (Omit<BadVariable, "line"> & {
+    readonly addresses: readonly string[];
+    readonly evidence: Evidence;
+  })[];
+  readonly unevaluated: readonly Unevaluated[];
 }
 
-export function containerOf(
-  { name, setup, unlisted, neighbours, scaled, miscalled = [] }: ComposeServer,
-  file: string,
-  text: string,
-  origin: string,
-): Container {
+export function containerOf(server: ComposeServer, source: SourceText, origin: string): Container {
+  const { name, setup, unlisted, neighbours, scaled, miscalled = [], badVariables, unevaluated } = server;
   return {
     name,
     origin,
     network: neighbours === "untold" || neighbours?.length === 0 ? "own" : neighbours && "named",
     setup,
     scaled,
-    unlisted: unlisted === undefined ? undefined : lineOf(file, unlisted, text),
-    miscalled: miscalled.map(({ line, ...one }) => ({ ...one, evidence: lineOf(file, line, text) })),
+    unlisted: unlisted === undefined ? undefined : source.quote(unlisted),
+    miscalled: miscalled.map(({ line, ...one }) => ({ ...one, evidence: source.quote(line) })),
+    badVariables: badVariables.map(({ line, ...one }) => ({
+      ...one,
+      addresses: listedAddresses(server),
+      evidence: source.quote(line),
+    })),
+    unevaluated,
   };
 }
 
-export function lineOf(file: string, line: number, text: string): Evidence {
-  return evidenceAt(file, line - 1, maskSecrets(text).split("\n")[line - 1]);
+/** Returns `host:port:port` for each server that the list is meant to have. Empty unless the ids are 1, 2, 3 and so on. */
+function listedAddresses({ settings }: ComposeServer): string[] {
+  const lines = settings.filter(({ key }) => key.startsWith("server."));
+  const addresses = lines.flatMap(({ key, value }, index) =>
+    key === `server.${index + 1}` ? (/^[^\s:;]+:\d+:\d+(?::observer)?(?=;|$)/.exec(value) ?? []) : [],
+  );
+  return addresses.length === lines.length ? addresses : [];
 }
 
 /**

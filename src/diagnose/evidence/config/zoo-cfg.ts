@@ -6,13 +6,13 @@ import { parseServerAddress, type ServerAddress } from "../../../deployment/serv
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { type Property, readProperties } from "../../../parsers/properties.ts";
 import { splitLines } from "../../../text/lines.ts";
-import { maskSecrets } from "../../../text/mask-secrets.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Member } from "../../model/member.ts";
 import { invisibleCharacters, stripTrailingComment } from "../../parse/java-text.ts";
 import type { LineContext } from "../document/document.ts";
 import { findCrlfLine, restoreLineEndings } from "./crlf.ts";
 import type { MyidFile } from "./myid.ts";
+import { SourceText } from "./source-text.ts";
 
 /** A `server.N` line. */
 export interface ConfigServer extends ServerAddress {
@@ -74,6 +74,17 @@ export interface ConfigFile {
   readonly forwarded?: ReadonlyMap<number, number> | undefined;
   /** For a container, whether a file or command that was not given may add settings. */
   readonly isOpen?: boolean;
+  /** For a container, whether settings are left out because they depend on something that was not evaluated. */
+  readonly isPartial?: boolean;
+  readonly container?: {
+    readonly name: string;
+    /** The line that defines the container. */
+    readonly evidence: Evidence;
+    /** The profiles of a Compose service. Undefined for other containers. */
+    readonly profiles: readonly string[] | undefined;
+    /** The names of containers in the same file that share no network with this one. */
+    readonly onOtherNetworks: readonly string[];
+  };
   /** For a container, the variables that its image ignores, each with the name that the image expects. */
   readonly ignored?: readonly (Omit<IgnoredVariable, "line"> & { readonly evidence: Evidence })[];
   /** For a container, the ZooKeeper version of its image. */
@@ -111,20 +122,19 @@ function pathOf({ file, shown }: Named): string {
 
 export function readConfigFile(file: string, original: string): ConfigFile {
   const text = restoreLineEndings(original);
-  const config = parseConfig(file, file, readProperties(text, "java"), text);
+  const config = parseConfig(file, new SourceText({ file, text }), readProperties(text, "java"));
   const isOnWindows = /^[A-Za-z]:|\\/.test(config.settings.get("dataDir")?.value ?? "");
   // Kafka's start scripts do not parse the file, so line ends do not matter there.
   return isOnWindows || file.endsWith(".properties") ? config : { ...config, windowsLine: findCrlfLine(file, text) };
 }
 
 /**
- * Builds a configuration from its properties. `text` is the content of the whole file.
+ * Builds a configuration from its properties.
  *
  * @param name a label that distinguishes this configuration from others in the same file
  */
-export function parseConfig(name: string, file: string, properties: readonly Property[], text: string): ConfigFile {
-  // Masked as a whole, because the key of a secret can be on another line than its value.
-  const original = splitLines(maskSecrets(text));
+export function parseConfig(name: string, source: SourceText, properties: readonly Property[]): ConfigFile {
+  const lastByKey = new Map(properties.map((property) => [property.key, property]));
   const lines: ConfigLine[] = [];
   const servers = new Map<number, ConfigServer>();
   const twice: { id: number; evidence: Evidence[] }[] = [];
@@ -134,10 +144,12 @@ export function parseConfig(name: string, file: string, properties: readonly Pro
   const settings = new Map<string, Setting>();
   for (const property of properties) {
     const { key } = property;
-    const raw = original[property.line - 1] ?? "";
+    // Java keeps only the last line with a key. A repeated server line is a mistake of its own.
+    if (lastByKey.get(key) !== property && !key.startsWith("server.")) continue;
+    const raw = source.locate(property.line).text;
     // If the setting comes from an environment variable, quote the variable.
     const isVariable = !/^(?:server|group|weight)\./.test(key) && raw.includes(`_`) && !raw.includes(key);
-    const named = evidenceOf(file, property);
+    const named = evidenceOf(source, property);
     const evidence = isVariable && raw.includes(property.value) ? { ...named, text: raw.trim() } : named;
     lines.push({ key, value: property.value, raw, evidence });
     // Continue with the intended value. A rule reports the trailing comment from `lines`.
@@ -146,8 +158,9 @@ export function parseConfig(name: string, file: string, properties: readonly Pro
     const id = /^\d{1,15}$/.test(digits ?? "") ? Number(digits) : undefined;
     const address = kind === "server" && !invisibleCharacters.test(value) ? parseServerAddress(value) : undefined;
     if (kind === undefined) settings.set(key, { value, evidence });
+    else if (id !== undefined && !address && lastByKey.get(key) !== property) twice.push({ id, evidence: [evidence] });
     else if (id === undefined || (kind === "server" && !address)) badLines.push({ key, value, evidence });
-    else if (kind === "group") groups.push({ group: id, ids: value.split(":").map(Number), evidence });
+    else if (kind === "group") groups.push({ group: id, ids: value.split(":").filter(Boolean).map(Number), evidence });
     else if (kind === "weight") weights.set(id, Number(value));
     else if (address) {
       const first = servers.get(id);
@@ -158,10 +171,11 @@ export function parseConfig(name: string, file: string, properties: readonly Pro
     }
   }
   const [first = { key: "", value: "", line: 1, column: 1 }] = properties;
-  return { file: name, lines, servers, twice, groups, weights, badLines, settings, top: evidenceOf(file, first) };
+  return { file: name, lines, servers, twice, groups, weights, badLines, settings, top: evidenceOf(source, first) };
 }
 
-function evidenceOf(file: string, { key, value, line }: Property): Evidence {
+function evidenceOf(source: SourceText, { key, value, line: sourceLine }: Property): Evidence {
+  const { file, line } = source.locate(sourceLine);
   return { file, line, at: null, ms: null, text: key === "" ? "" : `${key}=${value}` };
 }
 
@@ -252,7 +266,7 @@ export function myidBelongsToConfig(myid: MyidFile, config: ConfigFile, configs:
   return alone && (folder === own || folder.startsWith(own === "" ? "data" : `${own}/`));
 }
 
-function folderOf(file: string): string {
+export function folderOf(file: string): string {
   return file.includes("/") ? file.slice(0, file.lastIndexOf("/")) : "";
 }
 

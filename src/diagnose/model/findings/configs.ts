@@ -1,4 +1,5 @@
 import type { Scaled } from "../../../deployment/compose.ts";
+import type { VariableProblem } from "../../../deployment/image-entrypoints.ts";
 import type { QuorumState } from "./quorum-state.ts";
 
 /** Configurations. */
@@ -23,6 +24,30 @@ export type ConfigFinding =
       readonly want: "number" | "switch" | "path" | "text" | "port";
       /** Whether it is what stands behind them to explain them. */
       readonly comment: boolean;
+      /** Present if the server's version reads the value as false, instead of rejecting it. */
+      readonly readAsFalse?: true;
+    }
+  /** A value, or a combination of settings, that ZooKeeper's parser rejects. `value` and `other` are "" if unused. */
+  | {
+      readonly kind: "refused-setting";
+      readonly problem: RefusedProblem;
+      readonly key: string;
+      readonly value: string;
+      /** The setting that `key` needs, or the value that `value` conflicts with. */
+      readonly other: string;
+    }
+  /** Servers have different ticks. `sids` have the shortest, and wait `timeoutMs` for a ping from the leader. */
+  | { readonly kind: "ticks-differ"; readonly tickMs: number; readonly otherTickMs: number; readonly timeoutMs: number }
+  /** The variable `name` is missing although the image requires it, or has a value that the image cannot use. */
+  | {
+      readonly kind: "bad-variable";
+      readonly name: string;
+      readonly problem: VariableProblem;
+      /** The image's variable for the server id. */
+      readonly id: string;
+      readonly containers: readonly string[];
+      /** The addresses that the server list is meant to have. Empty if they are not clear. */
+      readonly addresses: readonly string[];
     }
   /** Lines that end as on Windows, which zkServer.sh does not take. */
   | { readonly kind: "line-ends" }
@@ -46,6 +71,8 @@ export type ConfigFinding =
       /** Whether containers read them. */
       readonly contained: boolean;
       readonly known: readonly string[];
+      /** Present if these containers, whose ids are `ids`, share no network with `hosts`. */
+      readonly isolated?: readonly string[];
     }
   /**
    * Pods of a StatefulSet that have no names, of which server lines have `hosts`: the Service that gives them selects others, or
@@ -78,6 +105,8 @@ export type ConfigFinding =
       readonly kind: "ignored-variable";
       readonly name: string;
       readonly wanted: string;
+      /** Present if the container exits without the wanted variable. */
+      readonly isRequired?: true;
       /** Present where each server has a variable of its own: these, `zk1:2888:3888` of each, and the variable for ids. */
       readonly servers?: { readonly names: readonly string[]; readonly places: readonly string[]; readonly id: string };
     }
@@ -122,7 +151,8 @@ export type ConfigFinding =
   | { readonly kind: "tiny-ensemble" | "even-ensemble"; readonly participants: number }
   /** `peerType=observer` without `:observer`, so it votes; or `:observer` alone, which suffices. */
   | { readonly kind: "observer-votes" | "observer-untold" }
-  | { readonly kind: "groupless"; readonly ids: readonly number[] }
+  /** Voting servers that are in no group. `weightsOnly`: the file has weights, but no group at all. */
+  | { readonly kind: "groupless"; readonly ids: readonly number[]; readonly weightsOnly?: true }
   | { readonly kind: "weightless-group"; readonly group: number; readonly ids: readonly number[] }
   /** A tickTime so short that leader and followers part after `ms` without a word. */
   | { readonly kind: "short-ticks"; readonly tickMs: number; readonly ms: number }
@@ -145,3 +175,29 @@ export interface PortUse {
   readonly id: number | null;
   readonly what: "client" | "quorum" | "election";
 }
+
+/**
+ * Why ZooKeeper rejects a setting:
+ * - `zero`, `port-range`, `peer-type`, `election-algorithm`: the value is not allowed
+ * - `needs`: the setting requires another one
+ * - `session-timeouts`: the minimum is above the maximum
+ * - `client-address`: the setting conflicts with the server's own line
+ * - `no-voter`, `one-voter`: there are too few voting servers
+ * - `several-addresses`: a server line has several addresses
+ * - `group-twice`, `group-member`: a server is in two groups, or a group has an id that is not a voting server
+ * - `no-data-dir`: dataDir is missing
+ */
+export type RefusedProblem =
+  | "zero"
+  | "port-range"
+  | "peer-type"
+  | "election-algorithm"
+  | "needs"
+  | "session-timeouts"
+  | "client-address"
+  | "no-voter"
+  | "one-voter"
+  | "several-addresses"
+  | "group-twice"
+  | "group-member"
+  | "no-data-dir";

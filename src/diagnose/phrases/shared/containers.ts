@@ -1,3 +1,5 @@
+import type { FindingOf } from "../../model/finding-helpers.ts";
+
 /**
  * Formats a server list for the image whose id variable is `id`.
  *
@@ -28,4 +30,9 @@ export function commandsFor(variable: string, commands: readonly string[]): stri
   return variable === "KAFKA_OPTS"
     ? `KAFKA_OPTS: "-Dzookeeper.4lw.commands.whitelist=${all.join(",")}"`
     : `${variable}: "${all.join(", ")}"`;
+}
+
+/** Returns `NAME="…"` with a server list in the format of the image. Uses example hosts if the real ones are not clear. */
+export function correctedList({ name, id, addresses }: FindingOf<"bad-variable">): string {
+  return `${name}="${listFor(id, addresses.length > 0 ? addresses : ["HOST1", "HOST2", "HOST3"])}"`;
 }

@@ -22,6 +22,7 @@ import { messages as startupMessages } from "../../rules/startup/messages.en.ts"
 import { messages as statusMessages } from "../../rules/status/messages.en.ts";
 import { messages as storageMessages } from "../../rules/storage/messages.en.ts";
 import { messages as topologyMessages } from "../../rules/topology/messages.en.ts";
+import { describeUnchecked } from "./unchecked.ts";
 import { doubtText } from "./undecided.ts";
 
 const findings: Messages = {
@@ -46,6 +47,7 @@ const findings: Messages = {
 /** All English messages of a diagnosis. The other languages have the same keys. */
 export const texts = {
   findings,
+  unchecked: describeUnchecked,
   /**
    * Replaces "S-1", the placeholder for a server whose id is unknown.
    *
@@ -97,7 +99,7 @@ export const texts = {
   },
   /** The first line of a report about several ensembles. */
   ensembles: (names: readonly string[]) =>
-    `These logs are from ${names.length} ensembles, which are diagnosed separately: ${list(names)}.`,
+    `The input covers ${names.length} ensembles, which are diagnosed separately: ${list(names)}.`,
   ensemble: (name: string) => `Ensemble ${name}`,
   undecided: (why: string) => `Inconclusive: ${why}`,
   /** The separator between two sentences. */

@@ -20,6 +20,7 @@ import { messages as statusMessages } from "../../rules/status/messages.zh-CN.ts
 import { messages as storageMessages } from "../../rules/storage/messages.zh-CN.ts";
 import { messages as topologyMessages } from "../../rules/topology/messages.zh-CN.ts";
 import type { DiagnoseMessages } from "../en/index.ts";
+import { describeUnchecked } from "./unchecked.ts";
 import { doubtText } from "./undecided.ts";
 
 const findings: Messages = {
@@ -44,6 +45,7 @@ const findings: Messages = {
 /** All simplified Chinese messages of a diagnosis. */
 export const texts: DiagnoseMessages = {
   findings,
+  unchecked: describeUnchecked,
   nameless: (text, isFirst) =>
     text
       .replace(/Leader S-1\b/g, "Leader")
@@ -80,7 +82,7 @@ export const texts: DiagnoseMessages = {
     if (problems === null) return parts.length === 0 ? "已检查输入。" : `已检查 ${list(parts)}。`;
     return `在${parts.length === 0 ? "输入" : ` ${list(parts)}`}${elections > 0 ? `（${elections} 次选举）` : ""}中${what}。`;
   },
-  ensembles: (names) => `这些日志来自 ${names.length} 个集群，下面分别诊断：${list(names)}。`,
+  ensembles: (names) => `输入涉及 ${names.length} 个集群，下面分别诊断：${list(names)}。`,
   ensemble: (name) => `集群 ${name}`,
   undecided: (why) => `无法判断：${why}`,
   space: "",

@@ -1,3 +1,4 @@
+import { findProfileByIdVariable } from "../../../deployment/images.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
@@ -31,6 +32,7 @@ function findIgnoredVariables({ configs }: Facts): FindingOf<"ignored-variable">
       name,
       wanted,
       ...(servers && { servers }),
+      ...(findProfileByIdVariable(wanted)?.requiresIdAndPort && { isRequired: true }),
     });
   });
 }

@@ -5,9 +5,10 @@ import { Servers, serversAndHosts, verb, withQuorumState } from "../../phrases/e
 import { joinIfUsed, oneAtATime } from "../../phrases/en/procedures.ts";
 import { copiesOf, oneByOne } from "../../phrases/en/replicas.ts";
 import type { Messages } from "../../phrases/messages.ts";
-import { listFor } from "../../phrases/shared/containers.ts";
+import { correctedList, listFor } from "../../phrases/shared/containers.ts";
 
 export const messages: Messages<
+  | "bad-variable"
   | "hasty-update"
   | "host-port"
   | "ignored-variable"
@@ -18,6 +19,36 @@ export const messages: Messages<
   | "sidecar"
   | "unpublished"
 > = {
+  "bad-variable": {
+    what: ({ name, problem, containers }) => {
+      const where = containers.length === 0 ? "" : ` for ${list(containers)}`;
+      return {
+        "list-format": `${name} is not in the format that Bitnami's image expects.`,
+        "bare-addresses": `${name} has addresses without "server.N=", which the official image requires.`,
+        "client-port-suffix": `${name} has client ports after a semicolon, which ZooKeeper 3.4 does not support.`,
+        "empty-entry": `${name} has an extra semicolon, so the image writes an empty server line.`,
+        "no-client-port": `${name} is not set${where}.`,
+        "no-id": `${name} is not set${where}, although there is a server list.`,
+      }[problem];
+    },
+    effect: ({ problem }) =>
+      problem === "bare-addresses"
+        ? "The image writes no server lines, so the servers do not form an ensemble."
+        : problem === "list-format"
+          ? "The servers do not start as an ensemble."
+          : "The container exits at startup.",
+    cure: (finding) => {
+      const { name, problem } = finding;
+      if (problem === "no-client-port")
+        return `Set ${name}=2181. For TLS only, set ZOOKEEPER_SECURE_CLIENT_PORT instead.`;
+      if (problem === "no-id")
+        return `Set ${name} on each container to its position in the server list, starting at 1.`;
+      if (problem === "client-port-suffix")
+        return `Remove the semicolon and the client port from each entry of ${name}.`;
+      const fix = `Write the list in this format on all containers: ${correctedList(finding)}.`;
+      return problem === "bare-addresses" ? joinIfUsed(`${fix} For ZooKeeper 3.4, leave out ";2181".`) : fix;
+    },
+  },
   "hasty-update": {
     what: ({ started, ended, age }) =>
       `The rolling update was too fast: ${ended} was ended when ${started}, ${plural(age, "second")} old, was not back in the ensemble.`,
@@ -35,11 +66,14 @@ export const messages: Messages<
   "ignored-variable": {
     what: ({ name, wanted, servers }) =>
       `The image does not read ${list(servers?.names ?? [name])}: it takes ${servers ? "all servers in " : ""}${wanted}.`,
-    effect: ({ wanted }) =>
-      wanted.endsWith("_ID")
-        ? "Every container runs with the id 1."
-        : "Each container runs stand-alone, without the others.",
-    cure: ({ name, wanted, servers }) => {
+    effect: ({ wanted, isRequired }) =>
+      isRequired
+        ? `The container exits at startup, because ${wanted} is missing.`
+        : wanted.endsWith("_ID")
+          ? "Every container runs with the id 1."
+          : "Each container runs stand-alone, without the others.",
+    cure: ({ name, wanted, servers, isRequired }) => {
+      if (isRequired) return `Rename ${name} to ${wanted}.`;
       if (servers)
         return joinIfUsed(
           `Set the same on all: ${wanted}="${listFor(servers.id, servers.places)}". Each keeps its own id.`,
@@ -67,7 +101,9 @@ export const messages: Messages<
       ),
   },
   "no-such-host": {
-    what: ({ ids, hosts, self, contained, known }) => {
+    what: ({ ids, hosts, self, contained, known, isolated }) => {
+      if (isolated)
+        return `${list(isolated)} ${pluralForm(isolated, "shares", "share")} no Docker network with ${list(hosts)}.`;
       const lines = `The server ${pluralForm(ids, "line", "lines")} of ${servers(ids)} ${pluralForm(ids, "names", "name")} ${list(hosts)}`;
       return self
         ? `${lines}, which ${contained ? "in a container is that container itself" : "is the very machine that reads it"}.`
@@ -75,15 +111,17 @@ export const messages: Messages<
           ? `${lines}, and containers without a --network do not find each other by name.`
           : `${lines}, and no container of the file is called so: ${list(known)}.`;
     },
-    effect: ({ ids }) => `${servers(ids)} cannot be reached.`,
-    cure: ({ self, contained, known }) =>
-      !contained
-        ? "Write the address or host name of each server into its line, alike on all; 0.0.0.0 can stand for none but the one that reads it."
-        : known.length === 0
-          ? "Make a network (docker network create zk), start all containers with --network zk, and write their names (--name) in the server lines; every container may then have the ports 2888 and 3888."
-          : self
-            ? "Write the names of the services in the server lines, or give all network_mode: host."
-            : "Write the name of the service, or give it that name as a network alias.",
+    effect: ({ ids, isolated }) => `The other servers cannot reach ${isolated ? list(isolated) : servers(ids)}.`,
+    cure: ({ self, contained, known, isolated, hosts }) =>
+      isolated
+        ? `Give ${list(isolated)} the same "networks:" as ${list(hosts)}. A service without that key is only in the default network.`
+        : !contained
+          ? "Write the address or host name of each server into its line, alike on all; 0.0.0.0 can stand for none but the one that reads it."
+          : known.length === 0
+            ? "Make a network (docker network create zk), start all containers with --network zk, and write their names (--name) in the server lines; every container may then have the ports 2888 and 3888."
+            : self
+              ? "Write the names of the services in the server lines, or give all network_mode: host."
+              : "Write the name of the service, or give it that name as a network alias.",
   },
   "pods-unnamed": {
     what: ({ why, set, service, wanted, has }) =>

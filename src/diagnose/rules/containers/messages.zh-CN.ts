@@ -2,12 +2,13 @@
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";
-import { listFor } from "../../phrases/shared/containers.ts";
+import { correctedList, listFor } from "../../phrases/shared/containers.ts";
 import { serversAndHosts, withQuorumState } from "../../phrases/zh-CN/common.ts";
 import { joinIfUsed, oneAtATime } from "../../phrases/zh-CN/procedures.ts";
 import { copiesOf, oneByOne } from "../../phrases/zh-CN/replicas.ts";
 
 export const messages: Messages<
+  | "bad-variable"
   | "hasty-update"
   | "host-port"
   | "ignored-variable"
@@ -18,6 +19,34 @@ export const messages: Messages<
   | "sidecar"
   | "unpublished"
 > = {
+  "bad-variable": {
+    what: ({ name, problem, containers }) => {
+      const who = containers.length === 0 ? "容器" : `${list(containers)} `;
+      return {
+        "list-format": `${name} 的格式不符合 Bitnami 镜像的要求。`,
+        "bare-addresses": `${name} 中的地址缺少官方镜像要求的“server.N=”前缀。`,
+        "client-port-suffix": `${name} 在分号后写了客户端端口，但 ZooKeeper 3.4 不支持这种写法。`,
+        "empty-entry": `${name} 中多了一个分号，镜像会因此写出一个空的 server 行。`,
+        "no-client-port": `${who}没有设置 ${name}。`,
+        "no-id": `${who}有服务器列表，但没有设置 ${name}。`,
+      }[problem];
+    },
+    effect: ({ problem }) =>
+      problem === "bare-addresses"
+        ? "镜像不会写出 server 行，这些服务器无法组成集群。"
+        : problem === "list-format"
+          ? "这些服务器无法以集群方式启动。"
+          : "容器在启动时退出。",
+    cure: (finding) => {
+      const { name, problem } = finding;
+      if (problem === "no-client-port")
+        return `设置 ${name}=2181。如果只使用 TLS，改为设置 ZOOKEEPER_SECURE_CLIENT_PORT。`;
+      if (problem === "no-id") return `把每个容器的 ${name} 设为该容器在服务器列表中的序号（从 1 开始）。`;
+      if (problem === "client-port-suffix") return `删除 ${name} 每一项中的分号和客户端端口。`;
+      const fix = `在所有容器上按以下格式写列表：${correctedList(finding)}。`;
+      return problem === "bare-addresses" ? joinIfUsed(`${fix}ZooKeeper 3.4 要去掉“;2181”。`) : fix;
+    },
+  },
   "hasty-update": {
     what: ({ started, ended, age }) =>
       `滚动更新太快：${started} 才启动 ${age} 秒，还没有回到集群，${ended} 就被停止了。`,
@@ -36,9 +65,14 @@ export const messages: Messages<
       servers
         ? `这个镜像不读取 ${list(servers.names)}，所有服务器要一起写在 ${wanted} 中。`
         : `这个镜像不读取 ${name}，它用的是 ${wanted}。`,
-    effect: ({ wanted }) =>
-      wanted.endsWith("_ID") ? "每个容器的 ID 都是 1。" : "每个容器都以单机模式运行，没有其他成员。",
-    cure: ({ name, wanted, servers }) => {
+    effect: ({ wanted, isRequired }) =>
+      isRequired
+        ? `由于缺少 ${wanted}，容器在启动时退出。`
+        : wanted.endsWith("_ID")
+          ? "每个容器的 ID 都是 1。"
+          : "每个容器都以单机模式运行，没有其他成员。",
+    cure: ({ name, wanted, servers, isRequired }) => {
+      if (isRequired) return `把 ${name} 改为 ${wanted}。`;
       if (servers)
         return joinIfUsed(`在每台上都设置 ${wanted}="${listFor(servers.id, servers.places)}"，各台的 ID 保持不变。`);
       const fix = `把 ${name} 改成 ${wanted}。如果卷中已有 myid 文件，也要改正：镜像不会重写它。`;
@@ -64,21 +98,25 @@ export const messages: Messages<
       ),
   },
   "no-such-host": {
-    what: ({ ids, hosts, self, contained, known }) =>
-      self
-        ? `${servers(ids)} 的 server 行写的是 ${list(hosts)}，${contained ? "在容器里那就是容器自己" : "也就是读这份配置的机器自己"}。`
-        : known.length === 0
-          ? `${servers(ids)} 的 server 行写的是 ${list(hosts)}，而没有用 --network 启动的容器，彼此的名字无法解析。`
-          : `${servers(ids)} 的 server 行写的是 ${list(hosts)}，而文件中没有叫这个名字的容器：${list(known)}。`,
-    effect: ({ ids }) => `连不上 ${servers(ids)}。`,
-    cure: ({ self, contained, known }) =>
-      !contained
-        ? "在每一行 server 中写上那台服务器的地址或主机名，所有服务器都写成一样；0.0.0.0 只能代表读这份配置的那一台。"
-        : known.length === 0
-          ? "新建一个网络（docker network create zk），所有容器都用 --network zk 启动，并在 server 行中写容器的名字（--name）；这时每个容器都可以用 2888 和 3888。"
-          : self
-            ? "在 server 行中写服务的名字，或让所有容器使用 network_mode: host。"
-            : "写服务的名字，或给它加上这个网络别名。",
+    what: ({ ids, hosts, self, contained, known, isolated }) =>
+      isolated
+        ? `${list(isolated)} 与 ${list(hosts)} 不在同一个 Docker 网络中。`
+        : self
+          ? `${servers(ids)} 的 server 行写的是 ${list(hosts)}，${contained ? "在容器里那就是容器自己" : "也就是读这份配置的机器自己"}。`
+          : known.length === 0
+            ? `${servers(ids)} 的 server 行写的是 ${list(hosts)}，而没有用 --network 启动的容器，彼此的名字无法解析。`
+            : `${servers(ids)} 的 server 行写的是 ${list(hosts)}，而文件中没有叫这个名字的容器：${list(known)}。`,
+    effect: ({ ids, isolated }) => `其他服务器无法连接 ${isolated ? list(isolated) : servers(ids)}。`,
+    cure: ({ self, contained, known, isolated, hosts }) =>
+      isolated
+        ? `为 ${list(isolated)} 设置与 ${list(hosts)} 相同的 networks。没有这一项的服务只在默认网络中。`
+        : !contained
+          ? "在每一行 server 中写上那台服务器的地址或主机名，所有服务器都写成一样；0.0.0.0 只能代表读这份配置的那一台。"
+          : known.length === 0
+            ? "新建一个网络（docker network create zk），所有容器都用 --network zk 启动，并在 server 行中写容器的名字（--name）；这时每个容器都可以用 2888 和 3888。"
+            : self
+              ? "在 server 行中写服务的名字，或让所有容器使用 network_mode: host。"
+              : "写服务的名字，或给它加上这个网络别名。",
   },
   "pods-unnamed": {
     what: ({ why, set, service, wanted, has }) =>

@@ -12,7 +12,7 @@ export const noSuchHostRule: Rule<"no-such-host"> = {
   kind: "no-such-host",
   summary:
     "A server line names a host that cannot be the other server. With Compose or `docker run`: a name that no " +
-    "container has, `localhost` or 0.0.0.0 (the container itself), or any name without `--network`. In any " +
+    "container has, `localhost` or 0.0.0.0 (the container itself), a container on another network, or any name without `--network`. In any " +
     "configuration: 0.0.0.0 for a server other than the one that reads it.",
   severities: ["error"],
   needs: ["zoo.cfg", "containers"],
@@ -20,6 +20,7 @@ export const noSuchHostRule: Rule<"no-such-host"> = {
   check: (facts) => [
     ...checkEachConfig(facts, (config, [owner]) => findWildcardPeers(config, owner)),
     ...findWrongContainerHosts(facts),
+    ...findIsolatedContainers(facts),
   ],
   servers: { cutOff: ({ ids }) => ids },
 };
@@ -93,4 +94,31 @@ function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongH
       return [];
     return [{ id, host, self: containerLocalAddress.test(host), owner, known, evidence }];
   });
+}
+
+/** Finds containers that share no network with servers in their list. Both sides are affected, so the smaller one is named. */
+function findIsolatedContainers({ configs, myids }: Facts): FindingOf<"no-such-host">[] {
+  const affected = configs.flatMap((config) => {
+    const { container, servers } = config;
+    const listed = [...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host));
+    const hosts = listed.filter((host) => container?.onOtherNetworks.includes(host));
+    return container && hosts.length > 0
+      ? [{ ...container, hosts, owner: findConfigOwner(config, myids, configs) }]
+      : [];
+  });
+  const [side] = groupBy(affected, ({ hosts }) => String(hosts)).sort(([a], [b]) => b.hosts.length - a.hosts.length);
+  if (!side) return [];
+  const ids = sortUnique(side.flatMap(({ owner }) => owner ?? []));
+  const evidence = side.map((one) => one.evidence);
+  const isolated = side.map(({ name }) => name);
+  const detail = {
+    kind: "no-such-host",
+    ids,
+    hosts: side[0].hosts,
+    self: false,
+    contained: true,
+    known: [],
+    isolated,
+  } as const;
+  return [findingFromFiles("error", ids, evidence, detail)];
 }

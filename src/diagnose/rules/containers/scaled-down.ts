@@ -59,9 +59,10 @@ function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"sc
       const [, name, ordinal] = /^(.+)-(\d{1,4})(?:\.|$)/.exec(host) ?? [];
       return name === set ? [{ id, ordinal: Number(ordinal) }] : [];
     });
-    const missing = sortUnique(new Set(pods.flatMap(({ id, ordinal }) => (ordinal >= count ? [id] : []))));
+    const start = facts.objects.flatMap((one) => one.sets).find(({ name }) => name === set)?.pods.start ?? 0;
+    const missing = sortUnique(new Set(pods.flatMap(({ id, ordinal }) => (ordinal >= start + count ? [id] : []))));
     if (missing.length === 0) return [];
-    const wanted = Math.max(...pods.map(({ ordinal }) => ordinal)) + 1;
+    const wanted = Math.max(...pods.map(({ ordinal }) => ordinal)) + 1 - start;
     const standing = facts.members.standing(missing);
     const severity = standing.support.have < standing.support.need ? "error" : "warning";
     const detail = { kind: "scaled-down", set, namespace, count, wanted, missing, standing } as const;

@@ -150,7 +150,9 @@ function differenceOf(id: number, configs: readonly ConfigFile[], facts: Facts):
   if (without.length > 0) return { id, how: "missing", files: without.map(({ file }) => file), evidence };
   const roles = groupBy(lines, ({ server }) => server.role);
   if (roles.length > 1) return { id, how: "role", ...describeMinority(roles) };
-  const known = lines.filter(({ server }) => !server.endpoints.some(({ host }) => isWildcard(host)));
+  const known = lines.filter(
+    ({ server }) => !server.endpoints.some(({ host }) => isWildcard(host) || host.includes("$")),
+  );
   const addresses = groupBy(known, ({ server }) => addressOf(server));
   const hosts = new Set(known.map(({ server }) => server.endpoints.map(({ host }) => host).join()));
   return addresses.length > 1

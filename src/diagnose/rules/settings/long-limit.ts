@@ -20,7 +20,8 @@ const maxLimitMs = 1_800_000;
 const defaultTickMs = 3000;
 
 /** The limits are in ticks, not in ms. */
-function checkLimits({ settings }: ConfigFile, sids: readonly number[]): FindingOf<"long-limit">[] {
+function checkLimits({ settings, isPartial }: ConfigFile, sids: readonly number[]): FindingOf<"long-limit">[] {
+  if (isPartial && !settings.has("tickTime")) return [];
   const tickMs = Number(settings.get("tickTime")?.value ?? defaultTickMs);
   const long = ["initLimit", "syncLimit"].flatMap((key) => {
     const limit = settings.get(key);

@@ -1,10 +1,71 @@
 /** English messages of the settings rules. */
 
-import { list, pluralForm, spellOutCount } from "../../../locales/en/grammar.ts";
+import { list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
 import { expandExponent } from "../../../locales/shared/numbers.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 import { duration } from "../../phrases/en/common.ts";
 import { joinIfUsed, restart } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
+
+const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
+
+/** Returns the problem and the fix of a rejected setting, and the effect if the server may start after all. */
+function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
+  switch (problem) {
+    case "zero":
+      return [`${key} is 0, which ZooKeeper treats as not set.`, `Set ${key}=${usualValues[key]} on all servers.`];
+    case "port-range":
+      return [`${key}=${value} is not a valid port.`, `Set ${key} to a port from 1 to 65535.`];
+    case "peer-type":
+      return [`peerType=${value} is not a valid role.`, "Set peerType=observer or peerType=participant."];
+    case "election-algorithm":
+      return [
+        `electionAlg=${value} selects an election algorithm that ZooKeeper 3.6 removed.`,
+        "Remove electionAlg from zoo.cfg on all servers.",
+        "A server of version 3.6 or later does not start.",
+      ];
+    case "needs":
+      return key.endsWith("Address")
+        ? [`${key} is set, but ${other} is not.`, `Set ${other}, or remove ${key}.`]
+        : [`${key} is true, but ${other} is not.`, `Set ${other}=true, or set ${key}=false.`];
+    case "session-timeouts":
+      return [
+        `The minimum session timeout (${value} ms) is above the maximum (${other} ms).`,
+        "Lower minSessionTimeout or raise maxSessionTimeout. Their defaults are 2 and 20 ticks.",
+      ];
+    case "client-address":
+      return [
+        `${key} is ${value}, but the client ${key === "clientPort" ? "port" : "address"} in the server's own line is ${other}.`,
+        "Use the same client address and port in both places, or remove the part after the semicolon from the server lines.",
+      ];
+    case "no-voter":
+      return [
+        "The configuration has no voting server.",
+        "Add a server line without :observer for each voting server. For a standalone server, remove the server lines and standaloneEnabled=false.",
+      ];
+    case "one-voter":
+      return [
+        "The configuration has observers, but only one voting server.",
+        "Use three voting servers. To keep a single one, set standaloneEnabled=false (ZooKeeper 3.5 or later).",
+      ];
+    case "several-addresses":
+      return [
+        `${key} has several addresses.`,
+        "Check that all servers start with -Dzookeeper.multiAddress.enabled=true, or keep one address per server line.",
+        "The server does not start unless its JVM has the option -Dzookeeper.multiAddress.enabled=true.",
+      ];
+    case "group-twice":
+      return [`S${value} is listed more than once in the groups.`, `List S${value} in exactly one group.N line.`];
+    case "group-member":
+      return [`${key} contains ${value}, which is not the id of a voting server.`, `Remove ${value} from ${key}.`];
+    case "no-data-dir":
+      return [
+        "dataDir is not set.",
+        "Set dataDir to the folder that contains the server's myid file.",
+        "If this is the whole file, the server does not start.",
+      ];
+  }
+}
 
 export const messages: Messages<
   | "bad-server-line"
@@ -14,8 +75,10 @@ export const messages: Messages<
   | "misplaced-line"
   | "misread-key"
   | "misread-value"
+  | "refused-setting"
   | "setting-missing"
   | "short-ticks"
+  | "ticks-differ"
 > = {
   "bad-server-line": {
     what: ({ key, value, keys }) =>
@@ -51,7 +114,7 @@ export const messages: Messages<
   "line-ends": {
     what: () => "zoo.cfg has line ends of Windows (CRLF).",
     effect: () =>
-      "On Linux the server reads it, and zkServer.sh does not: it keeps the process id in a folder of another name, and status and stop fail though the server runs.",
+      "The server reads the file correctly, but on Linux, zkServer.sh status fails although the server is running. Up to version 3.5.2, zkServer.sh stop fails too.",
     cure: ({ sids }) =>
       `Take them away (sed -i 's/\\r$//' zoo.cfg), then ${restart(sids)}, and ask for the status once more.`,
   },
@@ -92,22 +155,42 @@ export const messages: Messages<
       const is = { path: "", text: "", number: ", which is not a number", switch: ", which is not true or false" };
       return `ZooKeeper reads ${key} as "${read}"${is[want]}.`;
     },
-    effect: ({ want }) =>
-      want === "path"
-        ? "It looks for its files there, and finds none."
-        : want === "port"
-          ? "From 3.5 on the server takes it for a part of the number, and does not start."
-          : "The server does not start.",
+    effect: ({ want, readAsFalse, keys }) =>
+      readAsFalse
+        ? "This version of ZooKeeper treats the value as false. From version 3.7, the server does not start."
+        : want === "switch" && !keys.some((key) => /^(?:standalone|reconfig)Enabled$/.test(key))
+          ? "From ZooKeeper 3.7, the server does not start. Older versions treat the value as false."
+          : want === "path"
+            ? "It looks for its files there, and finds none."
+            : want === "port"
+              ? "From 3.5 on the server takes it for a part of the number, and does not start."
+              : "The server does not start.",
     cure: ({ want, comment, read }) =>
       comment
         ? "Give each comment a line of its own: behind a value it is a part of that."
-        : want === "port"
-          ? "Delete each blank there, also at the end of the line, where nobody sees it (sed -i 's/[[:blank:]]*$//' zoo.cfg)."
-          : want === "path"
-            ? "Write the path alone: no quotes, and / or \\\\ in place of a single backslash."
-            : expandExponent(read)
-              ? `Write it out, ${expandExponent(read)}; Helm shortens large numbers unless they stand in quotes in its values.`
-              : "Write the value alone: no unit, no quotes.",
+        : want === "switch"
+          ? "Write true or false, without quotes."
+          : want === "port"
+            ? "Delete each blank there, also at the end of the line, where nobody sees it (sed -i 's/[[:blank:]]*$//' zoo.cfg)."
+            : want === "path"
+              ? "Write the path alone: no quotes, and / or \\\\ in place of a single backslash."
+              : expandExponent(read)
+                ? `Write it out, ${expandExponent(read)}; Helm shortens large numbers unless they stand in quotes in its values.`
+                : "Write the value alone: no unit, no quotes.",
+  },
+  "refused-setting": {
+    what: (finding) => describeRefusal(finding)[0],
+    effect: (finding) => describeRefusal(finding)[2] ?? "The server does not start.",
+    cure: (finding) => describeRefusal(finding)[1],
+  },
+  "ticks-differ": {
+    what: ({ sids, tickMs, otherTickMs }) =>
+      `tickTime is ${tickMs} ms on ${sids.length === 0 ? "one server" : servers(sids)}, but ${otherTickMs} ms on another server.`,
+    effect: ({ severity, timeoutMs, otherTickMs }) =>
+      severity === "error"
+        ? `A follower with the shorter tick waits only ${timeoutMs} ms for the leader. A leader with the longer tick pings every ${otherTickMs / 2} ms, so that follower keeps disconnecting.`
+        : "Timeouts differ between servers, and the default limits for session timeouts do too.",
+    cure: ({ otherTickMs }) => `Use one value on all servers, such as tickTime=${otherTickMs}.`,
   },
   "setting-missing": {
     what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} not set.`,

@@ -1,10 +1,71 @@
 /** Simplified Chinese messages of the settings rules. */
 
 import { expandExponent } from "../../../locales/shared/numbers.ts";
-import { list } from "../../../locales/zh-CN/grammar.ts";
+import { list, servers } from "../../../locales/zh-CN/grammar.ts";
+import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { duration } from "../../phrases/zh-CN/common.ts";
 import { joinIfUsed, restart } from "../../phrases/zh-CN/procedures.ts";
+
+const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
+
+/** Returns the problem and the fix of a rejected setting, and the effect if the server may start after all. */
+function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
+  switch (problem) {
+    case "zero":
+      return [`${key} 为 0，ZooKeeper 视为未设置。`, `在所有服务器上设置 ${key}=${usualValues[key]}。`];
+    case "port-range":
+      return [`${key}=${value} 不是有效的端口。`, `把 ${key} 设为 1 到 65535 之间的端口。`];
+    case "peer-type":
+      return [`peerType=${value} 不是有效的角色。`, "设置 peerType=observer 或 peerType=participant。"];
+    case "election-algorithm":
+      return [
+        `electionAlg=${value} 指定的选举算法已在 ZooKeeper 3.6 中移除。`,
+        "从所有服务器的 zoo.cfg 中删除 electionAlg。",
+        "3.6 及以后版本的服务器无法启动。",
+      ];
+    case "needs":
+      return key.endsWith("Address")
+        ? [`设置了 ${key}，但没有设置 ${other}。`, `设置 ${other}，或删除 ${key}。`]
+        : [`启用了 ${key}，但没有启用 ${other}。`, `设置 ${other}=true，或设置 ${key}=false。`];
+    case "session-timeouts":
+      return [
+        `会话超时的下限（${value} 毫秒）大于上限（${other} 毫秒）。`,
+        "调小 minSessionTimeout，或调大 maxSessionTimeout。两者的默认值分别是 2 个和 20 个 tick。",
+      ];
+    case "client-address":
+      return [
+        `${key} 是 ${value}，但本机 server 行中的客户端${key === "clientPort" ? "端口" : "地址"}是 ${other}。`,
+        "两处使用相同的客户端地址和端口，或删除 server 行中分号及其后的部分。",
+      ];
+    case "no-voter":
+      return [
+        "配置中没有参与投票的服务器。",
+        "为每台参与投票的服务器添加不带 :observer 的 server 行。如果要单机运行，删除 server 行和 standaloneEnabled=false。",
+      ];
+    case "one-voter":
+      return [
+        "配置中有观察者，但参与投票的服务器只有一台。",
+        "使用三台参与投票的服务器。如果只保留一台，需要设置 standaloneEnabled=false（ZooKeeper 3.5 及以后的版本）。",
+      ];
+    case "several-addresses":
+      return [
+        `${key} 有多个地址。`,
+        "确认所有服务器启动时都带有 -Dzookeeper.multiAddress.enabled=true，或在每个 server 行中只保留一个地址。",
+        "除非 JVM 带有 -Dzookeeper.multiAddress.enabled=true 选项，否则服务器无法启动。",
+      ];
+    case "group-twice":
+      return [`S${value} 在分组中出现了不止一次。`, `只在一个 group.N 行中列出 S${value}。`];
+    case "group-member":
+      return [`${key} 中的 ${value} 不是参与投票的服务器的 ID。`, `从 ${key} 中删除 ${value}。`];
+    case "no-data-dir":
+      return [
+        "没有设置 dataDir。",
+        "把 dataDir 设为存放该服务器 myid 文件的目录。",
+        "如果这是完整的配置文件，服务器无法启动。",
+      ];
+  }
+}
 
 export const messages: Messages<
   | "bad-server-line"
@@ -14,8 +75,10 @@ export const messages: Messages<
   | "misplaced-line"
   | "misread-key"
   | "misread-value"
+  | "refused-setting"
   | "setting-missing"
   | "short-ticks"
+  | "ticks-differ"
 > = {
   "bad-server-line": {
     what: ({ key, value, keys }) =>
@@ -51,7 +114,7 @@ export const messages: Messages<
   "line-ends": {
     what: () => "zoo.cfg 使用了 Windows 的换行符（CRLF）。",
     effect: () =>
-      "在 Linux 上，服务器能读，zkServer.sh 却不能：它把进程号存到另一个名字的目录里，服务器虽然在运行，status 和 stop 也会失败。",
+      "服务器能正确读取该文件，但在 Linux 上，即使服务器在运行，zkServer.sh status 也会失败。在 3.5.2 及更早的版本中，zkServer.sh stop 同样会失败。",
     cure: ({ sids }) => `去掉它们（sed -i 's/\\r$//' zoo.cfg），${restart(sids)}，再查一次状态。`,
   },
   "long-limit": {
@@ -89,22 +152,42 @@ export const messages: Messages<
       const is = { path: "", text: "", number: "，不是数字", switch: "，不是 true 或 false" };
       return `ZooKeeper 把 ${key} 的值读作“${read}”${is[want]}。`;
     },
-    effect: ({ want }) =>
-      want === "path"
-        ? "它到那里去找文件，什么也找不到。"
-        : want === "port"
-          ? "从 3.5 起，服务器把空格当成端口的一部分，无法启动。"
-          : "服务器无法启动。",
+    effect: ({ want, readAsFalse, keys }) =>
+      readAsFalse
+        ? "这个版本的 ZooKeeper 把该值当作 false。从 3.7 起，服务器将无法启动。"
+        : want === "switch" && !keys.some((key) => /^(?:standalone|reconfig)Enabled$/.test(key))
+          ? "从 ZooKeeper 3.7 起，服务器无法启动；更早的版本把该值当作 false。"
+          : want === "path"
+            ? "它到那里去找文件，什么也找不到。"
+            : want === "port"
+              ? "从 3.5 起，服务器把空格当成端口的一部分，无法启动。"
+              : "服务器无法启动。",
     cure: ({ want, comment, read }) =>
       comment
         ? "注释要单独占一行：写在后面，就成了值的一部分。"
-        : want === "port"
-          ? "删掉空格，尤其是看不见的行尾空格（sed -i 's/[[:blank:]]*$//' zoo.cfg）。"
-          : want === "path"
-            ? "只写路径：不加引号，单个反斜杠要写成 / 或两个反斜杠。"
-            : expandExponent(read)
-              ? `写成完整的数字 ${expandExponent(read)}；Helm 的 values 中，大数字不加引号就会被缩写。`
-              : "只写值：不加单位，不加引号。",
+        : want === "switch"
+          ? "写成 true 或 false，不加引号。"
+          : want === "port"
+            ? "删掉空格，尤其是看不见的行尾空格（sed -i 's/[[:blank:]]*$//' zoo.cfg）。"
+            : want === "path"
+              ? "只写路径：不加引号，单个反斜杠要写成 / 或两个反斜杠。"
+              : expandExponent(read)
+                ? `写成完整的数字 ${expandExponent(read)}；Helm 的 values 中，大数字不加引号就会被缩写。`
+                : "只写值：不加单位，不加引号。",
+  },
+  "refused-setting": {
+    what: (finding) => describeRefusal(finding)[0],
+    effect: (finding) => describeRefusal(finding)[2] ?? "服务器无法启动。",
+    cure: (finding) => describeRefusal(finding)[1],
+  },
+  "ticks-differ": {
+    what: ({ sids, tickMs, otherTickMs }) =>
+      `${sids.length === 0 ? "有一台服务器" : `${servers(sids)} `}的 tickTime 是 ${tickMs} 毫秒，另一台服务器却是 ${otherTickMs} 毫秒。`,
+    effect: ({ severity, timeoutMs, otherTickMs }) =>
+      severity === "error"
+        ? `tick 较短的跟随者只等待 Leader ${timeoutMs} 毫秒，而 tick 较长的 Leader 每 ${otherTickMs / 2} 毫秒才发送一次心跳，因此该跟随者会反复断开连接。`
+        : "各服务器的超时时间不同，会话超时的默认上下限也不同。",
+    cure: ({ otherTickMs }) => `在所有服务器上使用相同的值，例如 tickTime=${otherTickMs}。`,
   },
   "setting-missing": {
     what: ({ keys }) => `没有设置 ${list(keys)}。`,

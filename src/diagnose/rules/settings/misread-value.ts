@@ -6,7 +6,7 @@ export const misreadValueRule: Rule<"misread-value"> = {
   kind: "misread-value",
   summary:
     "Java reads a value differently than a person does, because of a trailing comment, quotes, a unit or whitespace.",
-  severities: ["error"],
+  severities: ["error", "warning"],
   needs: ["zoo.cfg"],
   basis: "observed",
   tags: ["config-error", "config-line"],

@@ -1,4 +1,4 @@
-import { checkEachConfig } from "../../analysis/configs.ts";
+import { checkEachConfig, isEnsembleConfig } from "../../analysis/configs.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
@@ -19,13 +19,14 @@ export const settingMissingRule: Rule<"setting-missing"> = {
 
 /** Follows QuorumPeerConfig.checkValidity. */
 function findMissingLimits(
-  { file, settings, servers, lines }: ConfigFile,
+  config: ConfigFile,
   sids: readonly number[],
   { tallies }: Facts,
 ): FindingOf<"setting-missing">[] {
+  const { file, settings, lines, isPartial } = config;
   // A dynamic file has neither `dataDir` nor limits.
   const dataDir = settings.get("dataDir");
-  if (!dataDir || !(servers.size > 1 || settings.has("dynamicConfigFile"))) return [];
+  if (!dataDir || isPartial || !isEnsembleConfig(config)) return [];
   // A misspelled key counts as present, because `misread-key` reports it.
   const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
   // People who paste a configuration often omit the usual lines. A server's complaint shows that they really are missing.

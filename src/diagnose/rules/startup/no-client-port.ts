@@ -44,7 +44,8 @@ function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"n
  * Returns whether a complete configuration has no client port, neither as a setting nor in a server line or dynamic
  * file.
  */
-function isPortless({ settings, servers }: ConfigFile, configs: readonly ConfigFile[]): boolean {
+function isPortless({ settings, servers, isPartial }: ConfigFile, configs: readonly ConfigFile[]): boolean {
+  if (isPartial) return false;
   if (!settings.has("dataDir") || settings.has("clientPort") || settings.has("secureClientPort")) return false;
   const dynamic = settings.has("dynamicConfigFile") ? configs.filter((one) => !one.settings.has("dataDir")) : [];
   if (settings.has("dynamicConfigFile") && dynamic.length === 0) return false;

@@ -1,24 +1,30 @@
-import { checkEachConfig } from "../../analysis/configs.ts";
+import { checkEachConfig, isReleaseBefore } from "../../analysis/configs.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, membersOf } from "../../evidence/config/zoo-cfg.ts";
-import { findingFromFiles } from "../../facts/facts.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 export const grouplessRule: Rule<"groupless"> = {
   kind: "groupless",
-  summary: "There are groups, and a voting server is in none of them.",
+  summary: "There are groups or weights, and a voting server is in no group.",
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
   fileGroup: "ensemble",
-  check: (facts) => checkEachConfig(facts, findServersWithoutGroup),
+  check: (facts) => checkEachConfig(facts, (config, sids) => findServersWithoutGroup(config, sids, facts)),
 };
 
-function findServersWithoutGroup(config: ConfigFile, sids: readonly number[]): FindingOf<"groupless">[] {
-  if (config.groups.length === 0) return [];
+function findServersWithoutGroup(config: ConfigFile, sids: readonly number[], facts: Facts): FindingOf<"groupless">[] {
+  const { groups, weights, settings, isPartial } = config;
+  if (groups.length + weights.size === 0 || settings.has("oraclePath") || isPartial) return [];
+  // Since 3.5, a weight alone selects QuorumHierarchical.
+  if (groups.length === 0 && isReleaseBefore("3.5", config, facts)) return [];
   const ids = membersOf(config)
     .filter(({ role, group }) => role === "participant" && group === undefined)
     .map(({ sid }) => sid);
   const lines = ids.flatMap((id) => config.servers.get(id)?.evidence ?? []);
-  return ids.length === 0 ? [] : [findingFromFiles("error", sids, lines, { kind: "groupless", ids })];
+  if (ids.length === 0) return [];
+  if (groups.length > 0) return [findingFromFiles("error", sids, lines, { kind: "groupless", ids })];
+  const weightLines = config.lines.filter(({ key }) => key.startsWith("weight.")).map(({ evidence }) => evidence);
+  return [findingFromFiles("error", sids, weightLines, { kind: "groupless", ids, weightsOnly: true })];
 }

@@ -27,9 +27,16 @@ export const messages: Messages<
     cure: ({ participants: n }) => `Use ${n - 1} or ${n + 1}, or make one an observer.`,
   },
   groupless: {
-    what: ({ ids }) => `${Servers(ids)} ${pluralForm(ids, "belongs", "belong")} to no group, though there are groups.`,
-    effect: () => "ZooKeeper does not start with such a file: every server must be in exactly one group.",
-    cure: () => "Add them to a group.N line.",
+    what: ({ ids, weightsOnly }) =>
+      weightsOnly
+        ? "The configuration has weights, but no groups."
+        : `The configuration has groups, but ${servers(ids)} ${pluralForm(ids, "is", "are")} in none of them.`,
+    effect: () =>
+      "The server does not start. With groups or weights, every voting server must be in exactly one group.",
+    cure: ({ ids, weightsOnly }) =>
+      weightsOnly
+        ? `Add group.1=${ids.join(":")} on all servers, or remove the weight lines.`
+        : `Add ${servers(ids)} to a group.N line on all servers.`,
   },
   "observer-untold": {
     what: ({ sids }) => `${first(sids)} is an observer by its server line; peerType=observer is not set.`,

@@ -27,9 +27,13 @@ export const messages: Messages<
     cure: ({ participants: n }) => `改用 ${n - 1} 台或 ${n + 1} 台，或把其中一台改为观察者。`,
   },
   groupless: {
-    what: ({ ids }) => `配置了分组，${servers(ids)} 却不属于任何组。`,
-    effect: () => "ZooKeeper 无法用这样的文件启动：每台服务器都必须恰好属于一组。",
-    cure: () => "把它们加入某一行 group.N。",
+    what: ({ ids, weightsOnly }) =>
+      weightsOnly ? "配置中有权重，但没有分组。" : `配置中有分组，但 ${servers(ids)} 不属于任何组。`,
+    effect: () => "服务器无法启动。使用分组或权重时，每台参与投票的服务器都必须恰好属于一个组。",
+    cure: ({ ids, weightsOnly }) =>
+      weightsOnly
+        ? `在所有服务器上添加 group.1=${ids.join(":")}，或删除 weight 行。`
+        : `在所有服务器上，把 ${servers(ids)} 加入某个 group.N 行。`,
   },
   "observer-untold": {
     what: ({ sids }) => `按 server 行，${of(sids)}是观察者；但没有设置 peerType=observer。`,

@@ -108,7 +108,8 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
   const own = { name: String(fieldsOf(metadata)["name"] ?? ""), line: lineOf(["spec"], "replicas") };
   if (kind === "StatefulSet" && /zookeeper/i.test(JSON.stringify(spec))) {
     const order = podOrderOf(spec);
-    return { ...own, replicas: spec["replicas"], ...(order && { order }) };
+    const { start } = fieldsOf(spec["ordinals"]);
+    return { ...own, replicas: spec["replicas"], ...(typeof start === "number" && { start }), ...(order && { order }) };
   }
   // The Strimzi and Pravega operators create StatefulSets from these kinds. Pravega adds servers one by one to the
   // running ensemble.
@@ -122,12 +123,18 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
 interface Pods {
   readonly name: string;
   readonly replicas: unknown;
+  /** The ordinal of the first pod. Default: 0. */
+  readonly start?: number;
   readonly line: number;
   readonly order?: PodOrder;
 }
 
-/** Compares the pods named in the `server.N` lines (ordinals start at 0) with the StatefulSet's replica count. */
-function matchPods({ name, replicas, line }: Pods, settings: readonly Property[], file: string): ContainerEnsemble {
+/** Compares the pods named in the `server.N` lines with the StatefulSet's replica count. */
+function matchPods(
+  { name, replicas, line, start = 0 }: Pods,
+  settings: readonly Property[],
+  file: string,
+): ContainerEnsemble {
   const count = typeof replicas === "number" ? replicas : 1;
   const pods = settings.flatMap(({ key, value }) => {
     const [, set, number] = /^([\w-]+)-(\d+)[.:]/.exec(value) ?? [];
@@ -138,7 +145,7 @@ function matchPods({ name, replicas, line }: Pods, settings: readonly Property[]
   const isShort = pods.length > 0 && pods.length < count;
   return {
     faults: isShort ? [{ file, line, fault: ["podsUnlisted", count, pods.length] }] : [],
-    off: pods.filter(({ number }) => number >= count).map(({ sid }) => sid),
+    off: pods.filter(({ number }) => number < start || number >= start + count).map(({ sid }) => sid),
     elsewhere: [],
   };
 }

@@ -1,4 +1,12 @@
 import { configWith, keepsCalling, looking, terminal, threeServers } from "../../support/case-inputs.ts";
+import {
+  addresses,
+  bitnamiServices,
+  composeFile,
+  confluentServices,
+  officialServices,
+  serverLines,
+} from "../../support/compose-builder.ts";
 import { cfg, logOf } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
@@ -103,13 +111,23 @@ testRule("hasty-update", {
   ],
 });
 
+const onNetworkZk = officialServices({}, { networks: ["zk"] });
+
 testRule("no-such-host", {
-  valid: [{ name: "only one server line has 0.0.0.0", files: { "zoo.cfg": threeServers.replace("zk1:", "0.0.0.0:") } }],
+  valid: [
+    { name: "all services are on one named network", files: composeFile(onNetworkZk) },
+    { name: "only one server line has 0.0.0.0", files: { "zoo.cfg": threeServers.replace("zk1:", "0.0.0.0:") } },
+  ],
   invalid: [
     {
       name: "every server line has 0.0.0.0",
       files: { "zoo.cfg": threeServers.replace(/zk\d:/g, "0.0.0.0:") },
       finding: { severity: "error", ids: [1, 2, 3], hosts: ["0.0.0.0"] },
+    },
+    {
+      name: "one service lacks the network of the others",
+      files: composeFile({ ...onNetworkZk, zk3: officialServices()["zk3"] }),
+      finding: { severity: "error", ids: [3], isolated: ["zk3"], hosts: ["zk1", "zk2"], evidence: ["compose.yaml:4"] },
     },
   ],
 });
@@ -225,6 +243,51 @@ testRule("sidecar", {
       files: terminal(notServing, "$ kubectl get ns --show-labels", "mid Active 9d istio-injection=enabled"),
       finding: { severity: "error" },
       explains: ["not-serving"],
+    },
+  ],
+});
+
+testRule("bad-variable", {
+  valid: [
+    { name: "Bitnami's image has a list of addresses", files: composeFile(bitnamiServices()) },
+    { name: "Confluent's image has an id, a port and a list", files: composeFile(confluentServices()) },
+    {
+      name: "a custom entry point may read the list",
+      files: composeFile(officialServices({ ZOO_SERVERS: addresses(",") }, { entrypoint: "/start.sh" })),
+    },
+  ],
+  invalid: [
+    {
+      name: "Bitnami's image has the official image's list",
+      files: composeFile(bitnamiServices({ ZOO_SERVERS: serverLines() })),
+      finding: { severity: "error", problem: "list-format", addresses: addresses(",").split(",") },
+    },
+    {
+      name: "the official image has bare addresses",
+      files: composeFile(officialServices({ ZOO_SERVERS: addresses(",") })),
+      finding: { severity: "error", problem: "bare-addresses" },
+      explains: ["no-client-port"],
+    },
+    {
+      name: "version 3.4 has client ports in its list",
+      files: composeFile(officialServices({}, { image: "zookeeper:3.4.14" })),
+      finding: { severity: "error", problem: "client-port-suffix" },
+    },
+    {
+      name: "Confluent's list ends with a semicolon",
+      files: composeFile(confluentServices({ ZOOKEEPER_SERVERS: `${addresses(";")};` })),
+      finding: { severity: "error", problem: "empty-entry" },
+    },
+    {
+      name: "Confluent's image has no client port",
+      files: composeFile(confluentServices({ ZOOKEEPER_CLIENT_PORT: undefined })),
+      finding: { severity: "error", problem: "no-client-port", name: "ZOOKEEPER_CLIENT_PORT" },
+      explains: ["no-client-port"],
+    },
+    {
+      name: "Confluent's image has a list but no id",
+      files: composeFile(confluentServices({ ZOOKEEPER_SERVER_ID: undefined })),
+      finding: { severity: "error", problem: "no-id", containers: ["zk1", "zk2", "zk3"] },
     },
   ],
 });

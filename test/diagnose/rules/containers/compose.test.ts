@@ -318,9 +318,9 @@ test.each([
   const { out } = await run(["diagnose", "compose.yml"], { files: { "compose.yml": text } });
   expect(out).toContain(`compose.yml:7  ${limit}: 20000`);
   expect(out).toContain(`Set ${limit}=10`);
-  // Beside a zoo.cfg that is mounted it is that which counts.
+  // With a mounted zoo.cfg, the image does not use the variable.
   const files = {
     "compose.yml": text.replaceAll("    environment", "    volumes: [./zoo.cfg:/conf/zoo.cfg]\n    environment"),
   };
-  expect((await run(["diagnose", "compose.yml"], { files })).out).toContain("Set initLimit=10");
+  expect((await run(["diagnose", "compose.yml"], { files })).code).toBe(0);
 });

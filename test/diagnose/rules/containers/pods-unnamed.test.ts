@@ -42,7 +42,7 @@ test("another Service than the server lines have, or one that is not headless", 
 });
 
 test("numbers as Helm shortens them, or with a unit", async () => {
-  const long = `$ helm get manifest zk\n${set("hs", { ZOO_MAX_SESSION_TIMEOUT: 'value: "6e+07"' })}`;
+  const long = `$ helm get manifest zk\n${set("hs", { ZOO_MAX_CLIENT_CNXNS: 'value: "6e+07"' })}`;
   expect(await told({ a: long })).toEqual(["exit 1", "misread-value  a:20"]);
   expect((await run(["diagnose", "a"], { files: { a: long } })).out).toContain("60000000");
   expect((await told({ "a.yaml": set("hs", { ZOO_TICK_TIME: 'value: "2000ms"' }) }))[1]).toMatch(/^misread-value/);

@@ -1,8 +1,11 @@
 import { configWith, threeServers } from "../../support/case-inputs.ts";
-import { cfg } from "../../support/log-builder.ts";
+import { cfg, logOf } from "../../support/log-builder.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const edited = (from: string, to: string) => ({ "zoo.cfg": threeServers.replaceAll(from, to) });
+const logOfVersion = (version: string) => ({
+  "zk1.log": logOf(1, [0, "Starting quorum peer"], [1, `Server environment:zookeeper.version=${version}`]),
+});
 const byteOrderMark = "\ufeff";
 const dynamicFile = "dynamicConfigFile=/data/zoo.cfg.dynamic";
 
@@ -59,6 +62,11 @@ testRule("misread-value", {
       name: "a boolean is yes",
       files: configWith("sslQuorum=yes"),
       finding: { severity: "error", key: "sslQuorum", read: "yes", want: "switch" },
+    },
+    {
+      name: "a boolean is yes, and version 3.5 reads that as false",
+      files: { ...configWith("sslQuorum=yes"), ...logOfVersion("3.5.9") },
+      finding: { severity: "warning", key: "sslQuorum", readAsFalse: true },
     },
   ],
 });
@@ -117,5 +125,62 @@ testRule("line-ends", {
       files: edited("\n", "\r\n"),
       finding: { severity: "warning" },
     },
+  ],
+});
+
+// parser-agreement.test.ts compares many more files with ZooKeeper's parser.
+testRule("refused-setting", {
+  valid: [
+    { name: "the server lines repeat clientPort", files: edited(":3888", ":3888;2181") },
+    {
+      name: "only another server's line has another client port",
+      files: edited("zk3:2888:3888", "zk3:2888:3888;2182"),
+    },
+    { name: "version 3.4 has electionAlg=0", files: { "zookeeper-3.4.14/zoo.cfg": cfg([1, 2, 3], "electionAlg=0") } },
+  ],
+  invalid: [
+    {
+      name: "the server lines have another client port",
+      files: edited(":3888", ":3888;2182"),
+      finding: { severity: "error", problem: "client-address", value: "2181", other: "2182" },
+    },
+    {
+      name: "there is one voter and an observer",
+      files: { "zoo.cfg": cfg([1], "server.2=zk2:2888:3888:observer") },
+      finding: { severity: "error", problem: "one-voter" },
+      explains: ["tiny-ensemble"],
+    },
+    {
+      name: "servers require SASL but learners do not",
+      files: configWith("quorum.auth.enableSasl=true", "quorum.auth.serverRequireSasl=true"),
+      finding: { severity: "error", problem: "needs", other: "quorum.auth.learnerRequireSasl" },
+    },
+    {
+      name: "syncLimit is 0",
+      files: edited("syncLimit=5", "syncLimit=0"),
+      finding: { severity: "error", problem: "zero", key: "syncLimit" },
+    },
+    {
+      name: "an unknown version has electionAlg=0",
+      files: configWith("electionAlg=0"),
+      finding: { severity: "warning", problem: "election-algorithm" },
+    },
+  ],
+});
+
+const withFirstTick = (tickMs: number) => ({
+  "zk1/zoo.cfg": threeServers.replace("tickTime=2000", `tickTime=${tickMs}`),
+  "zk2/zoo.cfg": threeServers,
+});
+
+testRule("ticks-differ", {
+  valid: [{ name: "all servers have the same tick", files: withFirstTick(2000) }],
+  invalid: [
+    {
+      name: "a follower times out between two pings",
+      files: withFirstTick(150),
+      finding: { severity: "error", sids: [1], tickMs: 150, otherTickMs: 2000, timeoutMs: 750 },
+    },
+    { name: "the ticks differ only a little", files: withFirstTick(1000), finding: { severity: "note" } },
   ],
 });

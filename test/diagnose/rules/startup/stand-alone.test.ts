@@ -27,7 +27,7 @@ test("one variable per server is reported, because no image reads such variables
   const own = (prefix: string) => places.map((place, at) => `-e ${prefix}_SERVER_${at + 1}=${place}`).join(" ");
   const confluents = containers(
     "confluentinc/cp-zookeeper:5.3.1",
-    (id) => `-e ZOOKEEPER_SERVER_ID=${id} ${own("ZOOKEEPER")}`,
+    (id) => `-e ZOOKEEPER_CLIENT_PORT=2181 -e ZOOKEEPER_SERVER_ID=${id} ${own("ZOOKEEPER")}`,
   );
   expect(await told({ "run.sh": confluents })).toMatchObject({
     code: 1,

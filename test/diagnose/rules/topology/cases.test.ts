@@ -54,7 +54,10 @@ testRule("shared-folder", {
 });
 
 testRule("tiny-ensemble", {
-  valid: [{ name: "three servers vote", files: configWith() }],
+  valid: [
+    { name: "two servers have an oracle", files: { "zoo.cfg": cfg([1, 2], "oraclePath=/oracle") } },
+    { name: "three servers vote", files: configWith() },
+  ],
   invalid: [
     { name: "two servers vote", files: { "zoo.cfg": cfg([1, 2]) }, finding: { severity: "warning", participants: 2 } },
   ],
@@ -100,6 +103,11 @@ testRule("observer-untold", {
 testRule("groupless", {
   valid: [{ name: "every server is in a group", files: configWith(...twoGroups) }],
   invalid: [
+    {
+      name: "there is a weight but no group",
+      files: configWith("weight.1=2"),
+      finding: { severity: "error", ids: [1, 2, 3], weightsOnly: true, evidence: ["zoo.cfg:9"] },
+    },
     { name: "one server is in no group", files: configWith("group.1=1:2"), finding: { severity: "error", ids: [3] } },
   ],
 });

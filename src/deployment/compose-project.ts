@@ -1,0 +1,171 @@
+/** Loads the services of a Compose project as the Compose Specification describes: interpolated, merged, and with their env files. */
+
+import { fieldsOf } from "../parsers/plain-data.ts";
+import { readYaml } from "../parsers/yaml.ts";
+import { positionAt, splitLines } from "../text/lines.ts";
+import { type EnvFiles, parseEnvFile, stripDotSlash } from "./env-files.ts";
+import { interpolate } from "./interpolation.ts";
+import { type Variable, Variables } from "./variables.ts";
+
+type Fields = Record<string, unknown>;
+
+export interface ComposeService {
+  readonly name: string;
+  /** The number of the task, if Swarm gives each replica its own variables. */
+  readonly task: number | undefined;
+  readonly fields: Fields;
+  /** The variables from `environment` and from the env files that were read. */
+  readonly variables: Variables;
+  readonly unreadEnvFiles: readonly string[];
+  readonly imageLine: number;
+}
+
+export interface ComposeProject {
+  readonly services: readonly ComposeService[];
+  /** The top-level `networks`. */
+  readonly networks: Fields;
+  /** Whether `include` adds services that were not read. */
+  readonly hasIncludes: boolean;
+}
+
+/** A service as one file defines it. */
+interface Definition {
+  readonly fields: Fields;
+  readonly environment: ReadonlyMap<string, Variable>;
+  readonly line: number;
+  readonly imageLine: number | undefined;
+  /** Returns whether a field has the tag `!reset` or `!override`, so that it is not merged. */
+  readonly tagOf: (...path: readonly string[]) => string | undefined;
+}
+
+/** @param override the text of the override file; its lines are numbered as if it followed `text` */
+export async function loadComposeProject(text: string, files: EnvFiles, override?: string): Promise<ComposeProject> {
+  const known = parseEnvFile(files.get(".env") ?? "");
+  const base = await readComposeFile(text, known, 0);
+  const more = override === undefined ? undefined : await readComposeFile(override, known, splitLines(text).length);
+  const definitions = new Map(base.services);
+  for (const [name, own] of more?.services ?? []) {
+    const earlier = definitions.get(name);
+    definitions.set(name, earlier ? mergeDefinitions(earlier, own) : own);
+  }
+  const active = known.get("COMPOSE_PROFILES")?.split(/\s*,\s*/);
+  const isActive = ({ fields }: Definition) => {
+    const profiles = profilesOf(fields);
+    return !active || profiles.length === 0 || active.some((one) => one === "*" || profiles.includes(one));
+  };
+  return {
+    services: [...definitions].flatMap(([name, one]) => (isActive(one) ? toServices(name, one, files, known) : [])),
+    networks: { ...fieldsOf(base.root["networks"]), ...fieldsOf(more?.root["networks"]) },
+    hasIncludes: "include" in { ...base.root, ...more?.root },
+  };
+}
+
+export function profilesOf({ profiles }: Fields): string[] {
+  return Array.isArray(profiles) ? profiles.map(String) : [];
+}
+
+async function readComposeFile(written: string, known: ReadonlyMap<string, string>, linesBefore: number) {
+  // Some tools write the merge key with its tag, which the YAML parser rejects. The padding keeps the offsets.
+  const text = written.replace(/!!merge +<</g, (key) => "<<".padEnd(key.length));
+  const { data, offset } = await readYaml(text);
+  const root = fieldsOf(mapStrings(data, (value) => interpolate(value, known)));
+  const lineOf = (path: readonly (string | number)[], key?: string) =>
+    linesBefore + positionAt(text, offset(["services", ...path], key)).line;
+  const services = Object.entries(fieldsOf(root["services"])).map(([name, service]): [string, Definition] => {
+    const { environment, ...fields } = fieldsOf(service);
+    const isList = Array.isArray(environment);
+    const variables = Object.entries(isList ? environment : fieldsOf(environment)).map(([key, entry]) => {
+      const line = isList ? lineOf([name, "environment", Number(key)]) : lineOf([name, "environment"], key);
+      const [, variable = key, value = null] = isList
+        ? (/^([^=]*)(?:=(.*))?$/s.exec(String(entry)) ?? [])
+        : ["", key, entry];
+      // A variable without a value is passed on from the environment of Compose.
+      return [variable, { value: String(value ?? interpolate(`\${${variable}}`, known)), line }] as const;
+    });
+    const tagOf = (...path: readonly string[]) => {
+      const start = offset(["services", name, ...path.slice(0, -1)], path.at(-1));
+      const [, key, tag] = /^["']?([\w.-]+)["']?: +!(reset|override)\b/.exec(text.slice(start, start + 200)) ?? [];
+      return key === path.at(-1) ? tag : undefined;
+    };
+    const imageLine = "image" in fields ? lineOf([name], "image") : undefined;
+    return [name, { fields, environment: new Map(variables), line: lineOf([], name), imageLine, tagOf }];
+  });
+  return { root, services };
+}
+
+function mapStrings(value: unknown, change: (text: string) => string): unknown {
+  if (typeof value === "string") return change(value);
+  if (Array.isArray(value)) return value.map((item) => mapStrings(item, change));
+  if (typeof value !== "object" || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapStrings(item, change)]));
+}
+
+/** Follows "Merge and override" of the Compose Specification. */
+function mergeDefinitions(base: Definition, override: Definition): Definition {
+  const { tagOf } = override;
+  const fields = { ...base.fields };
+  for (const [key, value] of Object.entries(override.fields)) {
+    if (tagOf(key) === "reset") delete fields[key];
+    else if (tagOf(key) === "override" || key === "command" || key === "entrypoint") fields[key] = value;
+    else fields[key] = mergeValues(normalizeField(key, fields[key]), normalizeField(key, value));
+  }
+  const environment = new Map(tagOf("environment") ? [] : base.environment);
+  for (const [name, variable] of tagOf("environment") === "reset" ? [] : override.environment) {
+    if (tagOf("environment", name) === "reset") environment.delete(name);
+    else environment.set(name, variable);
+  }
+  return { ...base, fields, environment, imageLine: override.imageLine ?? base.imageLine };
+}
+
+/** Converts the short form of a field to the long one, so that both forms can be merged. */
+function normalizeField(key: string, value: unknown): unknown {
+  if (key === "networks" && Array.isArray(value)) return Object.fromEntries(value.map((name) => [name, null]));
+  return key === "env_file" && typeof value === "string" ? [value] : value;
+}
+
+function mergeValues(base: unknown, override: unknown): unknown {
+  if (Array.isArray(base) && Array.isArray(override)) return [...base, ...override];
+  if (override === null) return base ?? null;
+  if (typeof override !== "object" || Array.isArray(override)) return override;
+  const earlier = fieldsOf(base);
+  const merged = Object.entries(override).map(([key, value]) => [key, mergeValues(earlier[key], value)]);
+  return { ...earlier, ...Object.fromEntries(merged) };
+}
+
+const taskSlot = /\{\{ *\.Task\.Slot *\}\}/g;
+
+/** Maximum number of Swarm tasks that are read for one service. */
+export const maxTasks = 100;
+
+/** Returns the service with its env files applied, or one service per task if it uses `{{.Task.Slot}}`. */
+function toServices(
+  name: string,
+  { fields, environment, line, imageLine = line }: Definition,
+  files: EnvFiles,
+  known: ReadonlyMap<string, string>,
+): ComposeService[] {
+  const envFiles = [fields["env_file"] ?? []].flat().map((one) => stripDotSlash(String(fieldsOf(one)["path"] ?? one)));
+  const fromFiles = envFiles.flatMap((file) => [...parseEnvFile(files.get(file) ?? "", known)]);
+  const all = new Map([...fromFiles.map(([key, value]) => [key, { value, line }] as const), ...environment]);
+  const service = { name, imageLine, unreadEnvFiles: envFiles.filter((file) => !files.has(file)) };
+  const texts = [fields["hostname"], ...Array.from(all.values(), ({ value }) => value)];
+  const hasSlots = texts.some((text) => String(text).search(taskSlot) >= 0);
+  if (!hasSlots || fieldsOf(fields["deploy"])["mode"] === "global")
+    return [{ ...service, task: undefined, fields, variables: new Variables(all, line) }];
+  return Array.from({ length: Math.min(countReplicas(fields), maxTasks) }, (_, index) => {
+    const fill = (text: string) => text.replace(taskSlot, String(index + 1));
+    const own = new Map(Array.from(all, ([key, one]) => [key, { ...one, value: fill(one.value) }]));
+    return {
+      ...service,
+      task: index + 1,
+      fields: fieldsOf(mapStrings(fields, fill)),
+      variables: new Variables(own, line),
+    };
+  });
+}
+
+/** Returns the number of containers of a service. A global service, with one on every host, counts as 2. */
+export function countReplicas({ deploy, scale }: Fields): number {
+  const { mode, replicas = scale } = fieldsOf(deploy);
+  return mode === "global" ? 2 : /^\d+$/.test(String(replicas)) ? Number(replicas) : 1;
+}

@@ -1,0 +1,27 @@
+/** Replaces variables in the values of a Compose file (Compose Specification, "Interpolation"). */
+
+/** Matches `$$`, `$NAME`, `${NAME}` and `${NAME:-default}`, whose default may contain one more level of braces. */
+const expression = /\$(?:(\$)|([A-Za-z_]\w*)|\{(\w+)(?:(:?)([-+?])((?:[^{}]|\{[^{}]*\})*))?\})/g;
+
+/** Longer results are left unexpanded, because variables that refer to each other can double in size with each line. */
+const maxLength = 100_000;
+
+/**
+ * Returns a value with the known variables replaced. A variable that is not known gets its default if it has one.
+ * Otherwise it becomes `${NAME}`, because the shell that runs Compose may set it.
+ */
+export function interpolate(text: string, known: ReadonlyMap<string, string>): string {
+  let length = text.length;
+  // A value that is only `${NAME:-}` has no useful default, so it must come from the shell.
+  const required = text.replace(/^(\$\{\w+):?-\}$/, "$1}");
+  return required.replace(expression, (_, dollar, bare, braced, colon, operator, argument = "") => {
+    if (dollar) return "$";
+    const name: string = bare ?? braced;
+    const value = known.get(name);
+    const isSet = value !== undefined && (value !== "" || !colon);
+    if (operator === "-" && !isSet) return interpolate(argument, known);
+    length += value?.length ?? 0;
+    if (value === undefined || length > maxLength) return `\${${name}}`;
+    return operator === "+" && isSet ? interpolate(argument, known) : value;
+  });
+}

@@ -1,0 +1,39 @@
+/** The environment variables of a container. */
+
+export interface Variable {
+  readonly value: string;
+  readonly line: number;
+}
+
+export class Variables {
+  /** The line that defines the container. It is quoted for a variable that is not set. */
+  readonly top: number;
+  readonly #all: ReadonlyMap<string, Variable>;
+
+  constructor(all: ReadonlyMap<string, Variable>, top: number) {
+    this.#all = all;
+    this.top = top;
+  }
+
+  get all(): (Variable & { readonly name: string })[] {
+    return Array.from(this.#all, ([name, variable]) => ({ name, ...variable }));
+  }
+
+  has(name: string): boolean {
+    return this.#all.has(name);
+  }
+
+  /** Returns the first of these variables that is set. */
+  get(...names: readonly string[]): Variable | undefined {
+    return names.flatMap((name) => this.#all.get(name) ?? [])[0];
+  }
+}
+
+/** Returns the variables and template expressions in a value that a shell, Kubernetes, Swarm or Helm has yet to replace. */
+export function findPlaceholders(value: string): string[] {
+  return Array.from(value.matchAll(/\$[{(]?(\w*)|\{\{[^{}]*(?:\}\})?/g), ([whole, name]) => name || whole);
+}
+
+export function hasPlaceholder(value: string): boolean {
+  return /\$|\{\{/.test(value);
+}

@@ -1,0 +1,77 @@
+/** Separates the configurations of several ensembles, so that no rule compares one ensemble with another. */
+
+import { type ConfigFile, myidBelongsToConfig } from "../evidence/config/zoo-cfg.ts";
+import type { TailBuffer } from "../evidence/server-log/tail-summary.ts";
+import { findClosestGroup } from "../parse/ensemble-names.ts";
+import { ConfigStore } from "./config-store.ts";
+import { groupConfigsByEnsemble, listedHosts } from "./group-configs.ts";
+
+/** What was given about one ensemble, besides logs. */
+export interface ConfiguredEnsemble {
+  /** The hosts of its server list. */
+  readonly hosts: readonly string[];
+  readonly files: readonly string[];
+  readonly store: ConfigStore;
+}
+
+/**
+ * Moves the content of a store into one new store per ensemble. Configurations that fit none stay behind, and myid and data
+ * files that fit none are dropped. Changes nothing, and returns an empty list, if there is only one ensemble.
+ */
+export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
+  const groups = groupConfigsByEnsemble(all.configs, all.myids);
+  if (groups.length < 2) return [];
+  const ensembles = groups.map((configs) => ({
+    hosts: [...new Set(configs.flatMap(listedHosts))],
+    files: [...new Set(configs.map(({ top }) => top.file))],
+    store: new ConfigStore(),
+  }));
+  const fileGroups = ensembles.map(({ files }) => files);
+  const nearestStore = (file: string) => ensembles[findClosestGroup(file, fileGroups) ?? -1]?.store;
+  const storeOf = (config: ConfigFile) =>
+    ensembles[groups.findIndex((group) => group.includes(config))]?.store ??
+    (config.container ? undefined : nearestStore(config.top.file)) ??
+    all;
+
+  const configs = all.configs.splice(0);
+  for (const config of configs) storeOf(config).configs.push(config);
+  for (const myid of all.myids.splice(0)) {
+    const config = configs.find((one) => myidBelongsToConfig(myid, one, configs));
+    (config ? storeOf(config) : nearestStore(myid.evidence.file))?.myids.push(myid);
+  }
+  for (const container of all.containers.splice(0)) {
+    const config = configs.find(
+      ({ origin, container: own }) => origin === container.origin && own?.name === container.name,
+    );
+    (config ? storeOf(config) : all).containers.push(container);
+  }
+  for (const epoch of all.epochs.splice(0)) nearestStore(epoch.evidence.file)?.epochs.push(epoch);
+  for (const data of all.dataFiles.splice(0)) nearestStore(data.evidence.file)?.dataFiles.push(data);
+  for (const manifest of all.objects.splice(0)) {
+    for (const { hosts, store } of ensembles) {
+      const sets = manifest.sets.filter(({ name }) =>
+        hosts.some((host) => host.replace(/-\d+(?:\..*)?$/, "") === name),
+      );
+      store.objects.push({ ...manifest, sets });
+    }
+  }
+  return ensembles;
+}
+
+/** Returns the one ensemble whose hosts the logs mention, or else the one whose files are next to the logs. */
+export function findEnsembleOfLogs(
+  ensembles: readonly ConfiguredEnsemble[],
+  logs: readonly { readonly file: string; readonly tail: TailBuffer }[],
+): ConfiguredEnsemble | undefined {
+  if (ensembles.length === 0) return undefined;
+  // A pasted text may contain the configurations too, so only its log lines count.
+  const lines = logs.flatMap(({ tail }) =>
+    tail.text.split("\n").filter((line) => /\b(?:INFO|WARN|ERROR)\b/.test(line)),
+  );
+  const addressed = new Set(lines.flatMap((line) => line.toLowerCase().match(/(?<![\w.-])[\w.-]+(?=\/|:\d)/g) ?? []));
+  const named = ensembles.filter(({ hosts }) => hosts.some((host) => addressed.has(host)));
+  if (named.length === 1) return named[0];
+  const fileGroups = ensembles.map(({ files }) => files);
+  const [nearest, ...others] = new Set(logs.map(({ file }) => findClosestGroup(file, fileGroups)));
+  return others.length === 0 ? ensembles[nearest ?? -1] : undefined;
+}

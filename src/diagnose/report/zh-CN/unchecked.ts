@@ -1,0 +1,19 @@
+import type { Unevaluated } from "../../../deployment/image-entrypoints.ts";
+import { list } from "../../../locales/zh-CN/grammar.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+
+const phrases: Record<Unevaluated["kind"], (names: string) => string> = {
+  variable: (names) => `变量 ${names} 的值`,
+  file: (names) => `文件 ${names} 的内容`,
+  config: (names) => `挂载到 ${names} 的配置`,
+  image: (names) => `未知镜像 ${names} 的行为`,
+  script: (names) => `容器 ${names} 的自定义启动方式`,
+};
+
+/** Returns the line that lists what a deployment depends on, but what was not evaluated. */
+export function describeUnchecked(all: readonly Unevaluated[]): string {
+  const parts = groupBy(all, ({ kind }) => kind).map((group) =>
+    phrases[group[0].kind](list(group.map(({ name }) => name))),
+  );
+  return `未检查取决于以下内容的设置：${parts.join("；")}。`;
+}
