@@ -82,7 +82,7 @@ describe.each(documents)("%s", (name) => {
   });
 
   // The findings page is generated from the rules.
-  if (!["docs/findings.md", "docs/diagnose.md", "docs/accuracy.md"].includes(name)) {
+  if (name !== "docs/findings.md") {
     test("has no table cell of more than 25 words", () => {
       const cells = prose.split("\n").flatMap((line) => (/^ *\|/.test(line) ? line.split(/(?<!\\)\|/) : []));
       // A code span counts as one word.

@@ -67,7 +67,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "simulations tried for one server": [maxTrials],
   "length of a line": [maxLineBytes],
   "length of a word or of a run of spaces (quotes, commas and semicolons end a word)": [maxRun],
-  "text searched for commands, answers and configurations beside a log": [maxHeadLines, maxConfig],
+  "text searched for commands, answers and configurations next to a log": [maxHeadLines, maxConfig],
   "size of an export that is one JSON or YAML document, or one table": [maxExportBytes],
   "size of a log with the newest line first": [maxReversed],
   "servers told apart in one file": [maxWriters],
