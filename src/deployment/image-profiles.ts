@@ -33,8 +33,6 @@ export interface ImageProfile {
   readonly readsValuesFromFiles?: true;
   /** Whether the container exits without a client port, or with a server list but no id. Otherwise the default id is 1. */
   readonly requiresIdAndPort?: true;
-  /** Whether myid is written at every start. Otherwise a myid file in a volume is kept. */
-  readonly rewritesMyid?: true;
   /** The variable with the heap size, if the variables of zkServer.sh have no effect. */
   readonly heapVariable?: string;
 }
@@ -116,7 +114,6 @@ export const confluentImage: ImageProfile = {
   defaults: { initLimit: "10", syncLimit: "5" },
   numberedSettings: { group: "ZOOKEEPER_GROUPS", weight: "ZOOKEEPER_WEIGHTS" },
   requiresIdAndPort: true,
-  rewritesMyid: true,
   heapVariable: "KAFKA_HEAP_OPTS",
 };
 

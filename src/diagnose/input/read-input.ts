@@ -6,6 +6,7 @@ import { findEnvFileNames } from "../../deployment/env-files.ts";
 import { readManifest } from "../../deployment/kubernetes-servers.ts";
 import { type KubernetesWorkloads, readWorkloads } from "../../deployment/kubernetes-workloads.ts";
 import { stripMarkupFromText } from "../../logs/repair/strip-markup.ts";
+import { isServerLog } from "../evidence/clients/client-log.ts";
 import { isMyidFile } from "../evidence/config/myid.ts";
 import type { NamedText } from "../evidence/config/source-text.ts";
 import { findUnrenderedPlaceholder, type UnrenderedPlaceholder } from "../evidence/config/unrendered-templates.ts";
@@ -20,6 +21,7 @@ import {
   hasMultipleConfigs,
   hasSurroundingText,
 } from "../evidence/document/embedded-files.ts";
+import { isPlainManifest } from "../evidence/kubernetes/manifests.ts";
 import { type Observations, readObservations } from "../evidence/readers.ts";
 import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/four-letter-words.ts";
 import { decodeAllText, type FileHead } from "./file-head.ts";
@@ -64,6 +66,11 @@ export async function readInputs(
   if (isEpochFile(file)) return [{ kind: "epoch", text: await decodeAllText(rest) }];
   const dataFile = head === "" ? parseDataFileName(file, true) : undefined;
   if (dataFile) return [{ kind: "data-file", dataFile }];
+  if (isPlainManifest(head) && !looksLikeConfig(head) && !hasSurroundingText(head)) {
+    // Start scripts and probes quote log messages and status responses, which are not events here.
+    const inputs = (await findEmbeddedInputs(file, head)).filter(({ kind }) => kind !== "status");
+    if (inputs.length > 0 || isServerLog(head)) return inputs;
+  }
   // In a configuration file, a repeated setting is a mistake, not the start of a second configuration.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;

@@ -215,3 +215,40 @@ test.each<[string, Files]>([
 ])("services may have the same id if they %s", async (_, files) => {
   expect((await summarize(files)).kinds).toEqual([]);
 });
+
+test("a script in a manifest may quote a status response", async () => {
+  const manifest = `apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: zk
+spec:
+  serviceName: zk-hs
+  replicas: 3
+  template:
+    spec:
+      containers:
+        - image: ${images.official}
+          env: [{ name: ZOO_INIT_LIMIT, value: "10" }]
+          command:
+            - bash
+            - -c
+            - |
+              until [ "$(echo srvr | nc localhost 2181)" != "This ZooKeeper instance is not currently serving requests" ]
+              do sleep 1; done
+`;
+  expect((await summarize({ "zk.yaml": manifest })).kinds).toEqual([]);
+});
+
+test.each([
+  ["ZOO_HEAP_SIZE", bitnamiServices()],
+  ["KAFKA_HEAP_OPTS", confluentServices()],
+  ["SERVER_JVMFLAGS", officialServices()],
+])("the fix for a full heap names %s, which the image reads", async (variable, ensemble) => {
+  const log = logOf(
+    1,
+    [0, "Starting quorum peer, myid=1"],
+    [20, "Unexpected exception, exiting abnormally", "java.lang.OutOfMemoryError: Java heap space"],
+  );
+  const { out } = await report({ ...composeFile(ensemble), "zk1.log": log });
+  expect(out.match(/ZOO_HEAP_SIZE|KAFKA_HEAP_OPTS|SERVER_JVMFLAGS/g)).toEqual([variable]);
+});

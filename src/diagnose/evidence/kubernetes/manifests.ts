@@ -6,3 +6,14 @@ export interface ManifestFile extends KubernetesWorkloads {
   readonly file: string;
   readonly lines: readonly string[];
 }
+
+/** Matches the lines of a manifest: top-level keys other than `status`, separators, comments and indented lines. */
+const manifestLine = /^(?:(?:apiVersion|kind|metadata|spec|data|stringData|type|items)\s*:|---|#|- |\s|$)/;
+
+/** Returns whether a text has only Kubernetes objects as they were written, with no command output around or in them. */
+export function isPlainManifest(text: string): boolean {
+  return (
+    /^apiVersion\s*:/m.test(text) &&
+    text.split("\n").every((line) => manifestLine.test(line) && !/^ {0,2}status:/.test(line))
+  );
+}

@@ -29,7 +29,12 @@ export type ProcessFinding =
    */
   | { readonly kind: "mishap"; readonly what: RecoverableError; readonly about: string; readonly reason: string | null }
   /** The JVM ran out of memory. `reason` is its message, such as "Java heap space". */
-  | { readonly kind: "out-of-memory"; readonly reason: string }
+  | {
+      readonly kind: "out-of-memory";
+      readonly reason: string;
+      /** The variable that sets the heap size, if the server's image has its own. */
+      readonly heapVariable?: string;
+    }
   /** A key store or trust store that cannot be used. */
   | { readonly kind: "key-store"; readonly reason: string }
   /** A server restarts repeatedly without logging an error: `starts` times within `withinMs`. */

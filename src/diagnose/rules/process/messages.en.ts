@@ -203,12 +203,12 @@ export const messages: Messages<
       `${first(sids)} ${/thread/i.test(reason) ? "could not start a new thread" : "ran out of memory"}${timesText(count)}: ${reason}.`,
     effect: ({ severity }) =>
       severity === "warning" ? servedAfterRestart : "The server exits, often after repeated long pauses.",
-    cure: ({ reason }) =>
+    cure: ({ reason, heapVariable = "-Xmx in SERVER_JVMFLAGS or ZK_SERVER_HEAP" }) =>
       /thread/i.test(reason)
         ? "Raise the number of threads that its user or container may have (ulimit -u, pids limit). With EPERM in a container, update Docker to 20.10.10 or later: older ones refuse threads to new images."
         : /insufficient memory|reserve enough|[Cc]annot allocate/.test(reason)
-          ? "Its machine or container has less free memory than its JVM wants: lower the heap (-Xmx in SERVER_JVMFLAGS or ZK_SERVER_HEAP), or give it more memory."
-          : "Give its JVM a larger heap (-Xmx in SERVER_JVMFLAGS or ZK_SERVER_HEAP, below the limit of its container), and see what made the data grow.",
+          ? `Its machine or container has less free memory than its JVM wants: lower the heap (${heapVariable}), or give it more memory.`
+          : `Give its JVM a larger heap (${heapVariable}, below the limit of its container), and see what made the data grow.`,
   },
   paused: {
     what: ({ sids, longestMs, count }) =>

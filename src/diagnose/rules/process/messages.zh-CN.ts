@@ -180,12 +180,12 @@ export const messages: Messages<
       `${of(sids)}${/thread/i.test(reason) ? "无法再创建线程" : "内存不足"}${count > 1 ? `（${count} 次）` : ""}：${reason}。`,
     effect: ({ severity }) =>
       severity === "warning" ? servedAfterRestart : "该服务器会退出，退出之前往往多次长时间停顿。",
-    cure: ({ reason }) =>
+    cure: ({ reason, heapVariable = "SERVER_JVMFLAGS 中的 -Xmx 或 ZK_SERVER_HEAP" }) =>
       /thread/i.test(reason)
         ? "调大它的用户或容器可以拥有的线程数（ulimit -u、pids 限制）。如果容器中报 EPERM，把 Docker 更新到 20.10.10 及以后的版本：旧版本不让新镜像创建线程。"
         : /insufficient memory|reserve enough|[Cc]annot allocate/.test(reason)
-          ? "机器或容器的空闲内存少于它的 JVM 所要的：调小堆（SERVER_JVMFLAGS 中的 -Xmx 或 ZK_SERVER_HEAP），或增加内存。"
-          : "给它的 JVM 更大的堆（SERVER_JVMFLAGS 中的 -Xmx 或 ZK_SERVER_HEAP，要小于容器的限制），并查明数据为什么变多。",
+          ? `机器或容器的空闲内存少于它的 JVM 所要的：调小堆（${heapVariable}），或增加内存。`
+          : `给它的 JVM 更大的堆（${heapVariable}，要小于容器的限制），并查明数据为什么变多。`,
   },
   paused: {
     what: ({ sids, longestMs, count }) =>

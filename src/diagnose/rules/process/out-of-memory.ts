@@ -1,5 +1,7 @@
+import { findProfileByIdVariable } from "../../../deployment/images.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { findCommonSetup } from "../../evidence/config/container-setup.ts";
 import { findingsOf } from "../../facts/cache.ts";
 
 export const outOfMemoryRule: Rule<"out-of-memory"> = {
@@ -11,6 +13,10 @@ export const outOfMemoryRule: Rule<"out-of-memory"> = {
   rank: "host",
   tags: ["process-down", "blocks-leading", "ensemble-wide"],
   check: (facts) => findingsOf("out-of-memory", classifyExits, facts),
+  enrich: (finding, facts) => {
+    const heapVariable = findProfileByIdVariable(findCommonSetup(facts, finding.sids)?.id)?.heapVariable;
+    return heapVariable ? { ...finding, heapVariable } : finding;
+  },
   causedBy: [
     {
       kind: "out-of-memory",

@@ -78,7 +78,7 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   number:
     "Find the line with that value, and keep only the number: no unit, bracket or trailing comment. If a start script generates zoo.cfg from container variables, correct the variable.",
   addresses:
-    "Use only one address in each server line, or set multiAddress.enabled=true on all servers (all must run 3.6 or later).",
+    "Use only one address in each server line, or start all servers with the JVM option -Dzookeeper.multiAddress.enabled=true (all must run 3.6 or later).",
   class:
     "Add the jar with that class to the lib folder (the full release includes it), or remove that setting from zoo.cfg.",
   folder: `Docker creates a folder if the file to be mounted does not exist on the host.${numberSteps([

@@ -68,7 +68,8 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   line: "每台服务器写一行 server.N=host:2888:3888，所有服务器上都一样。",
   number:
     "找到含有该值的那一行，只留下数字：后面不要有单位、括号或注释。如果该文件由容器的启动脚本根据环境变量生成，就改正那个变量。",
-  addresses: "每个 server 行只留一个地址，或在所有服务器上设置 multiAddress.enabled=true（都要是 3.6 及以后的版本）。",
+  addresses:
+    "每个 server 行只留一个地址，或为所有服务器加上 JVM 选项 -Dzookeeper.multiAddress.enabled=true（都要是 3.6 及以后的版本）。",
   class: "把含有这个类的 jar 放进 lib（完整的发行包里有），或从 zoo.cfg 中去掉这项设置。",
   folder: `要挂载的文件在宿主机上不存在时，Docker 会建一个同名目录。${numberSteps(["在宿主机上删除这个空目录（rmdir）。", "在同一路径写好配置文件。", "重新创建容器。"])}`,
   unreadable: "让运行 ZooKeeper 的用户能读取该文件（chown、chmod；使用 SELinux 时在卷后面加 :z）。",
