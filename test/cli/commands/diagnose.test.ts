@@ -225,7 +225,7 @@ S3.
     const { code, out } = await run(["diagnose", "a:b.cfg", "--format", "github"], { files });
     expect(code).toBe(1);
     expect(out).toMatch(
-      /^::error file=a%3Ab\.cfg,line=9,title=bad-server-line::server\.4=100%25 .*%0AEffect: .*%0AFix: .*\n$/,
+      /^::error file=a%3Ab\.cfg,line=9,title=bad-server-line::.* server\.4=100%25\.%0AEffect: .*%0AFix: .*\n$/,
     );
   });
 

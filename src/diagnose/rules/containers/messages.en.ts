@@ -6,6 +6,7 @@ import { joinIfUsed, oneAtATime } from "../../phrases/en/procedures.ts";
 import { copiesOf, oneByOne } from "../../phrases/en/replicas.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { correctedList, listFor } from "../../phrases/shared/containers.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 
 export const messages: Messages<
   | "bad-variable"
@@ -51,53 +52,58 @@ export const messages: Messages<
   },
   "hasty-update": {
     what: ({ started, ended, age }) =>
-      `The rolling update was too fast: ${ended} was ended when ${started}, ${plural(age, "second")} old, was not back in the ensemble.`,
-    effect: () => "Both were missing at once, and without a quorum nobody is served until one of them is back.",
+      `The rolling update was too fast. ${ended} was stopped when ${started} was only ${plural(age, "second")} old, probably before ${started} had rejoined the ensemble.`,
+    effect: () =>
+      "If the remaining servers are not a quorum, no clients are served until one of the two pods has rejoined.",
     cure: () =>
-      "Wait until the pods run: the servers elect a leader by themselves. Delete no data. Before the next update give the StatefulSet a readinessProbe that fails unless srvr answers with a Mode, or set updateStrategy OnDelete and delete one pod at a time, the leader last, and wait for each to rejoin.",
+      `Do not delete any data:${numberSteps([
+        "Wait until the pods are running. The servers then elect a leader automatically.",
+        "Before the next update, give the StatefulSet a readinessProbe that succeeds only if srvr answers with a Mode line. Alternatively, set updateStrategy to OnDelete and delete one pod at a time, the leader last, waiting for each pod to rejoin.",
+      ])}`,
   },
   "host-port": {
     what: ({ addresses, port }) =>
-      `${list(addresses)} ${pluralForm(addresses, "is a port", "are ports")} of the host: between containers it is ${port}.`,
-    effect: () => "Clients in other containers are refused there.",
+      `${list(addresses)} ${pluralForm(addresses, "uses a port that is", "use ports that are")} published on the host, but other containers must connect to port ${port}.`,
+    effect: () => "Clients in other containers cannot connect.",
     cure: ({ addresses, port }) =>
-      `Write ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}; ports of the host are for clients outside.`,
+      `Use ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}. Published ports are only for clients outside the Docker network.`,
   },
   "ignored-variable": {
     what: ({ name, wanted, servers }) =>
-      `The image does not read ${list(servers?.names ?? [name])}: it takes ${servers ? "all servers in " : ""}${wanted}.`,
+      `The image does not read ${list(servers?.names ?? [name])}. It expects ${servers ? "all servers in " : ""}${wanted}.`,
     effect: ({ wanted, isRequired }) =>
       isRequired
         ? `The container exits at startup, because ${wanted} is missing.`
         : wanted.endsWith("_ID")
-          ? "Every container runs with the id 1."
-          : "Each container runs stand-alone, without the others.",
+          ? "The containers get the default id, 1."
+          : "Each container runs standalone, not as part of an ensemble.",
     cure: ({ name, wanted, servers, isRequired }) => {
       if (isRequired) return `Rename ${name} to ${wanted}.`;
       if (servers)
         return joinIfUsed(
-          `Set the same on all: ${wanted}="${listFor(servers.id, servers.places)}". Each keeps its own id.`,
+          `Set ${wanted}="${listFor(servers.id, servers.places)}" on all containers. Each container keeps its own id.`,
         );
-      const fix = `Write ${wanted} in place of ${name}. Where a volume keeps a myid file, correct that, too: an image does not write it anew.`;
-      return wanted.endsWith("_ID") ? fix : joinIfUsed(fix);
+      return wanted.endsWith("_ID")
+        ? `Rename ${name} to ${wanted}. If a volume already has a myid file, correct that file too, because the image does not overwrite it.`
+        : joinIfUsed(`Replace ${name} with ${wanted}, in the list format of this image.`);
     },
   },
   "no-server-list": {
     what: ({ hosts, scaled }) =>
       scaled
-        ? `The ${copiesOf(scaled)} each run alone: nothing tells them of each other.`
-        : `${list(hosts)} each run alone: nothing tells their containers of the others.`,
+        ? `The ${copiesOf(scaled)} are probably meant to be an ensemble, but have no server list.`
+        : `${list(hosts)} are probably meant to be an ensemble, but have no server list.`,
     effect: ({ scaled }) =>
       scaled
-        ? "They are no ensemble: each has data of its own, and clients meet now one, now another."
-        : "They are no ensemble: each has data of its own.",
+        ? "Each server runs standalone with its own data, so a client sees different data depending on which server it reaches."
+        : "Each server runs standalone with its own data.",
     cure: ({ hosts, id, list: variable, scaled }) =>
       joinIfUsed(
         scaled
-          ? `${oneByOne(scaled, { id, list: variable })} To try things out one is enough.`
+          ? `${oneByOne(scaled, { id, list: variable })} For testing, one replica is enough.`
           : id === ""
-            ? `This image can only run a server alone. Take one that can do more, such as zookeeper:3.9, and give each its own ZOO_MY_ID and all ZOO_SERVERS: ${listFor("ZOO_MY_ID", hosts)}. To try things out one server is enough.`
-            : `Give each its own ${id} (1, 2, …), and all the same ${variable}: ${listFor(id, hosts)}. To try things out one server is enough.`,
+            ? `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and the same ZOO_SERVERS: ${listFor("ZOO_MY_ID", hosts)}. For testing, one server is enough.`
+            : `Give each container its own ${id} (1, 2, …), and the same ${variable}: ${listFor(id, hosts)}. For testing, one server is enough.`,
       ),
   },
   "no-such-host": {
@@ -106,59 +112,60 @@ export const messages: Messages<
         return `${list(isolated)} ${pluralForm(isolated, "shares", "share")} no Docker network with ${list(hosts)}.`;
       const lines = `The server ${pluralForm(ids, "line", "lines")} of ${servers(ids)} ${pluralForm(ids, "names", "name")} ${list(hosts)}`;
       return self
-        ? `${lines}, which ${contained ? "in a container is that container itself" : "is the very machine that reads it"}.`
+        ? `${lines}, which ${contained ? "inside a container means that container itself" : "means the machine that reads the file"}.`
         : known.length === 0
-          ? `${lines}, and containers without a --network do not find each other by name.`
-          : `${lines}, and no container of the file is called so: ${list(known)}.`;
+          ? `${lines}, but containers that are started without --network cannot resolve each other's names.`
+          : `${lines}, but no container in the file has such a name. The known names are ${list(known)}.`;
     },
     effect: ({ ids, isolated }) => `The other servers cannot reach ${isolated ? list(isolated) : servers(ids)}.`,
     cure: ({ self, contained, known, isolated, hosts }) =>
       isolated
         ? `Give ${list(isolated)} the same "networks:" as ${list(hosts)}. A service without that key is only in the default network.`
         : !contained
-          ? "Write the address or host name of each server into its line, alike on all; 0.0.0.0 can stand for none but the one that reads it."
+          ? "Use the real address or host name in each server line, on all servers. A server may have 0.0.0.0 only in its own line."
           : known.length === 0
-            ? "Make a network (docker network create zk), start all containers with --network zk, and write their names (--name) in the server lines; every container may then have the ports 2888 and 3888."
+            ? `Put the containers on one network:${numberSteps(["Run docker network create zk.", "Use the container names (--name) in the server lines. Every container can then use the ports 2888 and 3888.", "Start all containers with --network zk."])}`
             : self
-              ? "Write the names of the services in the server lines, or give all network_mode: host."
-              : "Write the name of the service, or give it that name as a network alias.",
+              ? "Use the service names in the server lines, or set network_mode: host for all services."
+              : "Use the service name in the server line, or add the listed name to the service as a network alias.",
   },
   "pods-unnamed": {
     what: ({ why, set, service, wanted, has }) =>
       why === "selector"
-        ? `The Service ${service} selects pods with ${wanted}, and those of the StatefulSet ${set} have ${has || "no such label"}.`
+        ? `The Service ${service} selects pods with ${wanted}, but the pods of the StatefulSet ${set} have ${has || "no such label"}.`
         : why === "service"
-          ? `The server lines have names by the Service ${wanted}, but that of the StatefulSet ${set} is ${has}.`
+          ? `The host names in the server lines use the Service ${wanted}, but the serviceName of the StatefulSet ${set} is ${has}.`
           : `The Service ${service} of the StatefulSet ${set} is not headless.`,
     effect: ({ set, service, ids, hosts }) =>
-      `Names such as ${hosts[0] ?? `${set}-0.${service}`} do not resolve: ${ids.length === 0 ? "the servers" : servers(ids)} cannot be reached.`,
+      `Names such as ${hosts[0] ?? `${set}-0.${service}`} do not resolve, so ${ids.length === 0 ? "the servers" : servers(ids)} cannot be reached.`,
     cure: ({ why, set, service, wanted, has }) =>
       why === "selector"
-        ? `Give the Service the labels of the pods${has ? ` (${has})` : ""}; kubectl get endpoints ${service} then shows them. The pods need no restart.`
+        ? `Change the selector of the Service to the labels of the pods${has ? ` (${has})` : ""}. Check that kubectl get endpoints ${service} then lists the pods. No restart is needed.`
         : why === "service"
-          ? `Write ${has} in place of ${wanted} in the server lines, as in ${set}-0.${has}.`
-          : `Set clusterIP: None in it; for that it must be deleted and created anew (its pods stay).`,
+          ? `Replace ${wanted} with ${has} in the server lines, as in ${set}-0.${has}.`
+          : `Delete the Service ${service}, and create it again with clusterIP: None. This does not delete the pods.`,
   },
   "scaled-down": {
     what: ({ set, count, missing }) =>
-      `${Servers(missing)} ${verb(missing, "does", "do")} not run: StatefulSet ${set} is scaled to ${count}, and the configuration has more servers.`,
+      `${Servers(missing)} ${verb(missing, "is", "are")} not running. The StatefulSet ${set} is scaled to ${count}, but the configuration lists more servers.`,
     effect: ({ missing, standing }) => withQuorumState(`${servers(missing)} cannot vote`, standing),
     cure: ({ set, namespace, wanted }) =>
-      `Scale it up again: kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}. Where an operator or a chart made it, set the same number there. Leave the data and the server lines as they are.`,
+      `Scale the StatefulSet up: kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}. If an operator or a Helm chart manages the StatefulSet, set the same number there. Do not change the data or the server lines.`,
   },
   sidecar: {
     what: () =>
-      "The pods have an Istio sidecar, and zoo.cfg has no quorumListenOnAllIPs=true: that is probably why the servers do not reach each other.",
+      "The pods have an Istio sidecar, and zoo.cfg has no quorumListenOnAllIPs=true. That is probably why the servers cannot reach each other.",
     effect: () =>
-      "ZooKeeper listens for the other servers at the address of its pod alone, and the sidecar (before Istio 1.10) calls it at 127.0.0.1.",
+      "ZooKeeper listens for other servers only on the address of its pod, but before Istio 1.10, the sidecar forwards connections to 127.0.0.1.",
     cure: () =>
-      `Add quorumListenOnAllIPs=true to zoo.cfg (the ConfigMap) for all servers, and restart the pods ${oneAtATime}; or keep the sidecar away from these ports: traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts: "2888,3888". If that changes nothing, give the log of a server.`,
+      `Add quorumListenOnAllIPs=true to zoo.cfg (the ConfigMap) for all servers, and restart the pods ${oneAtATime}. Alternatively, bypass the sidecar by setting traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts to "2888,3888". If the problem remains, run diagnose again with a server log.`,
   },
   unpublished: {
     what: ({ sids, hosts, ports }) =>
       `The ${pluralForm(Math.max(1, sids.length + hosts.length), "container", "containers")} of ${serversAndHosts(sids, hosts)} ${pluralForm(Math.max(1, sids.length + hosts.length), "does", "do")} not publish ${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}.`,
-    effect: () => "Servers on other hosts cannot connect there, so no votes come in.",
+    effect: () =>
+      "Servers on other hosts cannot connect to an unpublished port, so they cannot exchange votes or follow a leader through it.",
     cure: ({ ports }) =>
-      `Start every container with ${ports.map((port) => `-p ${port}:${port}`).join(" ")} (in a docker-compose file: ports), or all with --network host.`,
+      `Start every container with ${ports.map((port) => `-p ${port}:${port}`).join(" ")} (in a Compose file, use "ports"). Alternatively, start all containers with --network host.`,
   },
 };

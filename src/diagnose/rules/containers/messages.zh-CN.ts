@@ -3,6 +3,7 @@
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { correctedList, listFor } from "../../phrases/shared/containers.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 import { serversAndHosts, withQuorumState } from "../../phrases/zh-CN/common.ts";
 import { joinIfUsed, oneAtATime } from "../../phrases/zh-CN/procedures.ts";
 import { copiesOf, oneByOne } from "../../phrases/zh-CN/replicas.ts";
@@ -49,14 +50,17 @@ export const messages: Messages<
   },
   "hasty-update": {
     what: ({ started, ended, age }) =>
-      `滚动更新太快：${started} 才启动 ${age} 秒，还没有回到集群，${ended} 就被停止了。`,
-    effect: () => "两台同时缺席，达不到过半；其中一台回来之前没有服务。",
+      `滚动更新过快：${started} 启动仅 ${age} 秒，很可能还没有重新加入集群，${ended} 就被停止了。`,
+    effect: () => "如果剩余的服务器不过半，在这两个 Pod 之一重新加入之前，集群无法提供服务。",
     cure: () =>
-      "等 Pod 都运行起来：服务器会自行选出 Leader。不要删除数据。下次更新之前，为 StatefulSet 设置 readinessProbe，只有 srvr 的回答中有 Mode 才算就绪；或把 updateStrategy 设为 OnDelete，逐个删除 Pod，等上一个重新加入后再删下一个，Leader 最后。",
+      `不要删除任何数据：${numberSteps([
+        "等待所有 Pod 运行起来，服务器会自动选出 Leader。",
+        "下次更新之前，为 StatefulSet 设置 readinessProbe，仅当 srvr 的响应中有 Mode 行时才算就绪。也可以把 updateStrategy 设为 OnDelete，逐个删除 Pod，等上一个重新加入后再删下一个，最后删除 Leader。",
+      ])}`,
   },
   "host-port": {
     what: ({ addresses, port }) => `${list(addresses)} 用的是主机上的端口：容器之间应当用 ${port}。`,
-    effect: () => "其他容器中的客户端在那里会被拒绝。",
+    effect: () => "其他容器中的客户端无法连接。",
     cure: ({ addresses, port }) =>
       `改成 ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}；主机上的端口只供容器之外的客户端使用。`,
   },
@@ -64,30 +68,31 @@ export const messages: Messages<
     what: ({ name, wanted, servers }) =>
       servers
         ? `这个镜像不读取 ${list(servers.names)}，所有服务器要一起写在 ${wanted} 中。`
-        : `这个镜像不读取 ${name}，它用的是 ${wanted}。`,
+        : `这个镜像不读取 ${name}，只读取 ${wanted}。`,
     effect: ({ wanted, isRequired }) =>
       isRequired
         ? `由于缺少 ${wanted}，容器在启动时退出。`
         : wanted.endsWith("_ID")
-          ? "每个容器的 ID 都是 1。"
+          ? "容器会使用默认 ID（1）。"
           : "每个容器都以单机模式运行，没有其他成员。",
     cure: ({ name, wanted, servers, isRequired }) => {
       if (isRequired) return `把 ${name} 改为 ${wanted}。`;
       if (servers)
         return joinIfUsed(`在每台上都设置 ${wanted}="${listFor(servers.id, servers.places)}"，各台的 ID 保持不变。`);
-      const fix = `把 ${name} 改成 ${wanted}。如果卷中已有 myid 文件，也要改正：镜像不会重写它。`;
-      return wanted.endsWith("_ID") ? fix : joinIfUsed(fix);
+      return wanted.endsWith("_ID")
+        ? `把 ${name} 改为 ${wanted}。如果存储卷中已有 myid 文件，也要一并改正，因为镜像不会覆盖该文件。`
+        : joinIfUsed(`把 ${name} 改为 ${wanted}，并使用该镜像的列表格式。`);
     },
   },
   "no-server-list": {
     what: ({ hosts, scaled }) =>
       scaled
-        ? `${copiesOf(scaled)}各自单机运行：没有任何设置让它们知道彼此。`
-        : `${list(hosts)} 各自单机运行：没有任何设置把其他服务器告诉它们的容器。`,
+        ? `${copiesOf(scaled)}很可能应当组成一个集群，但没有配置服务器列表。`
+        : `${list(hosts)} 很可能应当组成一个集群，但没有配置服务器列表。`,
     effect: ({ scaled }) =>
       scaled
-        ? "它们不是一个集群：各有各的数据，客户端有时连到这台，有时连到那台。"
-        : "它们不是一个集群：各有各的数据。",
+        ? "各服务器以单机模式运行，数据互不同步，客户端连到不同的服务器会看到不同的数据。"
+        : "各服务器以单机模式运行，数据互不同步。",
     cure: ({ hosts, id, list: variable, scaled }) =>
       joinIfUsed(
         scaled
@@ -113,10 +118,10 @@ export const messages: Messages<
         : !contained
           ? "在每一行 server 中写上那台服务器的地址或主机名，所有服务器都写成一样；0.0.0.0 只能代表读这份配置的那一台。"
           : known.length === 0
-            ? "新建一个网络（docker network create zk），所有容器都用 --network zk 启动，并在 server 行中写容器的名字（--name）；这时每个容器都可以用 2888 和 3888。"
+            ? `把容器放到同一个网络中：${numberSteps(["运行 docker network create zk。", "在 server 行中使用容器名（--name）。这样每个容器都可以使用 2888 和 3888 端口。", "所有容器都用 --network zk 启动。"])}`
             : self
               ? "在 server 行中写服务的名字，或让所有容器使用 network_mode: host。"
-              : "写服务的名字，或给它加上这个网络别名。",
+              : "在 server 行中使用服务名，或把现有的名字添加为该服务的网络别名。",
   },
   "pods-unnamed": {
     what: ({ why, set, service, wanted, has }) =>
@@ -129,7 +134,7 @@ export const messages: Messages<
       `${hosts[0] ?? `${set}-0.${service}`} 这样的名字无法解析：连不上${ids.length === 0 ? "这些服务器" : ` ${servers(ids)}`}。`,
     cure: ({ why, set, service, wanted, has }) =>
       why === "selector"
-        ? `把 Service 的 selector 改成 Pod 的标签${has ? `（${has}）` : ""}，之后 kubectl get endpoints ${service} 会列出它们。Pod 不必重启。`
+        ? `把 Service 的 selector 改成 Pod 的标签${has ? `（${has}）` : ""}，之后 kubectl get endpoints ${service} 应当列出这些 Pod。Pod 不必重启。`
         : why === "service"
           ? `把 server 行中的 ${wanted} 改成 ${has}，例如 ${set}-0.${has}。`
           : "设置 clusterIP: None；为此要删除并重建这个 Service（Pod 不受影响）。",
@@ -139,19 +144,19 @@ export const messages: Messages<
       `${servers(missing)} 没有运行：StatefulSet ${set} 的副本数是 ${count}，少于配置中的服务器数。`,
     effect: ({ missing, standing }) => withQuorumState(`${servers(missing)} 不能投票`, standing),
     cure: ({ set, namespace, wanted }) =>
-      `恢复副本数：kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}。如果它由 operator 或 chart 创建，在那里也要设成这个数。数据和 server 行都不要动。`,
+      `恢复副本数：kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}。如果该 StatefulSet 由 operator 或 Helm chart 管理，在那里也要设成这个数。数据和 server 行都不要动。`,
   },
   sidecar: {
     what: () =>
       "Pod 带有 Istio sidecar，而 zoo.cfg 中没有 quorumListenOnAllIPs=true：服务器之间连不上，很可能就是这个原因。",
     effect: () => "ZooKeeper 只在 Pod 的地址上等待其他服务器，而 sidecar（Istio 1.10 之前）转发到的是 127.0.0.1。",
     cure: () =>
-      `在所有服务器的 zoo.cfg（ConfigMap）中加上 quorumListenOnAllIPs=true，并逐个重启 Pod${oneAtATime}；或让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果仍然如此，请给出一台服务器的日志。`,
+      `在所有服务器的 zoo.cfg（ConfigMap）中加上 quorumListenOnAllIPs=true，并逐个重启 Pod${oneAtATime}；或让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果仍然如此，请带上一台服务器的日志重新运行 diagnose。`,
   },
   unpublished: {
     what: ({ sids, hosts, ports }) =>
       `${serversAndHosts(sids, hosts)}的容器没有把端口 ${list(ports.map(String))} 映射到主机上。`,
-    effect: () => "别的主机上的服务器连不到那里，选票也就进不来。",
+    effect: () => "其他主机上的服务器连不上未映射的端口，因此无法通过该端口交换选票或跟随 Leader。",
     cure: ({ ports }) =>
       `每个容器启动时都加上 ${ports.map((port) => `-p ${port}:${port}`).join(" ")}（docker-compose 文件中为 ports），或都使用 --network host。`,
   },

@@ -4,7 +4,7 @@ import { list, pluralForm, servers, spellOutCount } from "../../../locales/en/gr
 import { expandExponent } from "../../../locales/shared/numbers.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { duration } from "../../phrases/en/common.ts";
-import { joinIfUsed, restart } from "../../phrases/en/procedures.ts";
+import { joinIfUsed } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
@@ -83,75 +83,74 @@ export const messages: Messages<
   "bad-server-line": {
     what: ({ key, value, keys }) =>
       keys.length > 1
-        ? `The lines of ${list(keys)} are none that ZooKeeper understands: ${key}=${value}.`
-        : `${key}=${value} is not a line that ZooKeeper understands.`,
+        ? `ZooKeeper cannot parse the lines of ${list(keys)}. The first is ${key}=${value}.`
+        : `ZooKeeper cannot parse the line ${key}=${value}.`,
     effect: () => "The server does not start.",
     cure: ({ value, bare }) =>
       bare
         ? "Put each IPv6 address in brackets: server.1=[2001:db8::1]:2888:3888."
         : /[,;\s]server\.\d+=/.test(value)
-          ? "In zoo.cfg give each server a line of its own. In ZOO_SERVERS put a blank between them: neither a comma nor a semicolon parts them."
+          ? "In zoo.cfg, put each server on its own line. In ZOO_SERVERS, separate the servers with spaces, not with commas or semicolons."
           : /^server\.\d+=|,[^,]+:\d+:\d+/.test(value)
-            ? "Give each server a line of its own. ZOOKEEPER_SERVERS takes addresses alone, with a semicolon between them: zk1:2888:3888;zk2:2888:3888."
+            ? "In zoo.cfg, put each server on its own line. In ZOOKEEPER_SERVERS, write only the addresses, separated by semicolons: zk1:2888:3888;zk2:2888:3888."
             : /[^\x20-\x7e]/.test(value)
-              ? "Type that line anew in ASCII: characters stand there that cannot be seen, or look like : and digits."
-              : "Write server.N=host:2888:3888, with :observer behind it where it is one.",
+              ? "Retype the line in ASCII. It contains characters that are invisible, or that only look like a colon or a digit."
+              : "Write the line as server.N=host:2888:3888. For an observer, append :observer.",
   },
   "id-twice": {
-    what: ({ id, times }) => `server.${id} is written ${times === 2 ? "twice" : `${spellOutCount(times)} times`}.`,
+    what: ({ id, times }) => `server.${id} is defined ${times === 2 ? "twice" : `${spellOutCount(times)} times`}.`,
     effect: ({ times, alone }) =>
       alone
-        ? "Only the last one counts, and a list of one is no ensemble: each server runs alone, with data of its own."
-        : `Only the last one counts: the other ${times === 2 ? "server does" : "servers do"} not belong to the ensemble.`,
+        ? "ZooKeeper uses only the last of these lines. With a single server in the list, each server runs standalone and keeps its own data."
+        : `ZooKeeper uses only the last of these lines, so the other ${times === 2 ? "server is" : "servers are"} not in the ensemble.`,
     cure: ({ id, times, free, alone }) => {
       const fix =
         free !== undefined
-          ? `Write server.${free} in the ${free > id ? "second" : "first"} of these lines, alike on all, and ${free} into the myid file of that server.`
-          : `Give each server an id of its own (server.1, server.2${times > 2 ? ", server.3" : ""}, …), alike on all, and write that number into its myid file.`;
+          ? `On all servers, change the ${free > id ? "second" : "first"} of these lines to server.${free}. Write ${free} into the myid file of the server in that line.`
+          : `Give each server its own id (server.1, server.2${times > 2 ? ", server.3" : ""}, …), and use the same lines on all servers. Write each server's id into its myid file.`;
       return alone ? joinIfUsed(fix) : fix;
     },
   },
   "line-ends": {
-    what: () => "zoo.cfg has line ends of Windows (CRLF).",
+    what: () => "zoo.cfg has Windows line endings (CRLF).",
     effect: () =>
       "The server reads the file correctly, but on Linux, zkServer.sh status fails although the server is running. Up to version 3.5.2, zkServer.sh stop fails too.",
-    cure: ({ sids }) =>
-      `Take them away (sed -i 's/\\r$//' zoo.cfg), then ${restart(sids)}, and ask for the status once more.`,
+    cure: () => "Convert the line endings (sed -i 's/\\r$//' zoo.cfg), and run zkServer.sh status again.",
   },
   "long-limit": {
     what: ({ key, ticks, ms, keys }) =>
-      `${list(keys)} ${pluralForm(keys, "is", "are")} given in ticks, not in ms: ${key}=${ticks} is ${duration(ms)}.`,
-    effect: () => "For so long servers wait for one that is gone, or hangs, before they elect another leader.",
+      `${list(keys)} ${pluralForm(keys, "is", "are")} measured in ticks, not in milliseconds: ${key}=${ticks} is ${duration(ms)}.`,
+    effect: () => "If a server hangs or stops responding, the other servers can wait that long before they react.",
     cure: ({ keys }) =>
-      `Set ${list(keys.map((key) => `${key}=${key === "initLimit" ? 10 : 5}`))}, alike on all servers; large data need a larger initLimit.`,
+      `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))} on all servers. A large data set may need a higher initLimit.`,
   },
   "misplaced-line": {
-    what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "stands", "stand")} beside dynamicConfigFile.`,
-    effect: () => "The server does not start: its members may stand in the dynamic file alone.",
+    what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} in the same file as dynamicConfigFile.`,
+    effect: () => "The server does not start. With dynamicConfigFile, only the dynamic file may list members.",
     cure: ({ keys }) => `Move ${list(keys)} to the dynamic file, or remove dynamicConfigFile.`,
   },
   "misread-key": {
     what: ({ key, keys, read }) =>
       keys.length > 1
-        ? `ZooKeeper does not know ${list(keys)} as they are written: it reads the first as "${read}".`
-        : `ZooKeeper reads ${key} as "${read}", a setting that it does not know.`,
+        ? `ZooKeeper does not recognize ${list(keys)} as written. The first key is read as "${read}".`
+        : `ZooKeeper reads ${key} as "${read}", which is not a known setting.`,
     effect: ({ keys }) =>
       keys.every((key) => /^server\./.test(key))
-        ? `To the server ${list(keys)} ${pluralForm(keys, "does", "do")} not exist: it counts quorums of another ensemble.`
-        : `${list(keys)} ${pluralForm(keys, "is", "are")} not set.`,
+        ? `The server ignores ${list(keys)}, so it calculates the quorum from an incomplete member list.`
+        : `The server behaves as if ${list(keys)} were not set.`,
     cure: ({ key, keys, read }) =>
       /^[\x21-\x7e]+$/.test(read)
-        ? `Write ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? ", with just these capitals" : ""}.`
-        : `Type the ${pluralForm(keys, "line", "lines")} of ${list(keys)} anew: ${pluralForm(keys, "a character stands", "characters stand")} there that cannot be seen. Save the file as UTF-8 without a byte-order mark (BOM).`,
+        ? `Write ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? ". Keys are case-sensitive" : ""}.`
+        : `Retype the ${pluralForm(keys, "line", "lines")} of ${list(keys)} to remove the invisible characters. Save the file as UTF-8 without a byte-order mark (BOM).`,
   },
   "misread-value": {
     what: ({ key, keys, read, want, comment }) => {
       if (want === "port")
-        return `${pluralForm(keys, "A blank stands", "Blanks stand")} beside a port in the ${pluralForm(keys, "line", "lines")} of ${list(keys)}.`;
+        return `There is whitespace next to a port in the ${pluralForm(keys, "line", "lines")} of ${list(keys)}.`;
       if (keys.length > 1)
         return comment
-          ? `ZooKeeper takes the comments behind ${list(keys)} for a part of their values.`
-          : `ZooKeeper cannot use the values of ${list(keys)} as they are written: ${key} is "${read}".`;
+          ? `ZooKeeper reads the comments after ${list(keys)} as part of the values.`
+          : `ZooKeeper cannot use the values of ${list(keys)} as written. For example, ${key} is "${read}".`;
       const is = { path: "", text: "", number: ", which is not a number", switch: ", which is not true or false" };
       return `ZooKeeper reads ${key} as "${read}"${is[want]}.`;
     },
@@ -161,22 +160,22 @@ export const messages: Messages<
         : want === "switch" && !keys.some((key) => /^(?:standalone|reconfig)Enabled$/.test(key))
           ? "From ZooKeeper 3.7, the server does not start. Older versions treat the value as false."
           : want === "path"
-            ? "It looks for its files there, and finds none."
+            ? "The server uses a different path than intended, so it does not find the files in the intended folder."
             : want === "port"
-              ? "From 3.5 on the server takes it for a part of the number, and does not start."
+              ? "From ZooKeeper 3.5, the whitespace is read as part of the port, and the server does not start."
               : "The server does not start.",
     cure: ({ want, comment, read }) =>
       comment
-        ? "Give each comment a line of its own: behind a value it is a part of that."
+        ? "Move each comment to its own line. zoo.cfg does not allow a comment after a value."
         : want === "switch"
           ? "Write true or false, without quotes."
           : want === "port"
-            ? "Delete each blank there, also at the end of the line, where nobody sees it (sed -i 's/[[:blank:]]*$//' zoo.cfg)."
+            ? "Remove the whitespace next to the ports, including any at the end of a line (sed -i 's/[[:blank:]]*$//' zoo.cfg)."
             : want === "path"
-              ? "Write the path alone: no quotes, and / or \\\\ in place of a single backslash."
+              ? "Write the path without quotes. Use / or \\\\ instead of a single backslash."
               : expandExponent(read)
-                ? `Write it out, ${expandExponent(read)}; Helm shortens large numbers unless they stand in quotes in its values.`
-                : "Write the value alone: no unit, no quotes.",
+                ? `Write the number in full: ${expandExponent(read)}. In Helm values, put large numbers in quotes, or Helm converts them to this notation.`
+                : "Write only the value, without a unit or quotes.",
   },
   "refused-setting": {
     what: (finding) => describeRefusal(finding)[0],
@@ -194,12 +193,12 @@ export const messages: Messages<
   },
   "setting-missing": {
     what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} not set.`,
-    effect: ({ keys }) => `ZooKeeper does not start as part of an ensemble without ${pluralForm(keys, "it", "them")}.`,
-    cure: ({ keys }) => `Write ${list(keys.map((key) => `${key}=${key === "initLimit" ? 10 : 5}`))}.`,
+    effect: () => "The server does not start, because a member of an ensemble needs both initLimit and syncLimit.",
+    cure: ({ keys }) => `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))}.`,
   },
   "short-ticks": {
-    what: ({ tickMs }) => `tickTime is ${tickMs} ms: it is given in ms, not in seconds.`,
-    effect: ({ ms }) => `Leader and followers part when they hear nothing of each other for ${ms} ms.`,
-    cure: () => "Set tickTime=2000, alike on all servers.",
+    what: ({ tickMs }) => `tickTime is only ${tickMs} ms. The unit is milliseconds, not seconds.`,
+    effect: ({ ms }) => `The leader and its followers disconnect after only ${ms} ms without a message.`,
+    cure: () => "Set tickTime=2000 on all servers.",
   },
 };

@@ -5,7 +5,7 @@ import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { duration } from "../../phrases/zh-CN/common.ts";
-import { joinIfUsed, restart } from "../../phrases/zh-CN/procedures.ts";
+import { joinIfUsed } from "../../phrases/zh-CN/procedures.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
@@ -98,16 +98,16 @@ export const messages: Messages<
               : "写成 server.N=host:2888:3888，观察者在后面加上 :observer。",
   },
   "id-twice": {
-    what: ({ id, times }) => `server.${id} 写了${times === 2 ? "两" : ` ${times} `}次。`,
+    what: ({ id, times }) => `server.${id} 定义了${times === 2 ? "两" : ` ${times} `}次。`,
     effect: ({ alone }) =>
       alone
-        ? "只有最后一行算数，而只有一台就不成集群：每台服务器各自单机运行，数据互不相通。"
-        : "只有最后一行算数：其余的服务器不属于集群。",
+        ? "只有最后一行生效。列表中只剩一台服务器，因此各服务器都以单机模式运行，数据互不同步。"
+        : "只有最后一行生效，其余几行中的服务器不在集群中。",
     cure: ({ id, free, alone }) => {
       const fix =
         free !== undefined
           ? `把其中${free > id ? "第二" : "第一"}行改为 server.${free}，各台的配置保持一致，并在那台服务器的 myid 文件中写 ${free}。`
-          : "每台服务器用自己的 ID（server.1、server.2……），各台的配置保持一致，并把这个数字写进它的 myid 文件。";
+          : "每台服务器用自己的 ID（server.1、server.2……），各台的配置保持一致，并把这个数字写进该服务器的 myid 文件。";
       return alone ? joinIfUsed(fix) : fix;
     },
   },
@@ -115,13 +115,13 @@ export const messages: Messages<
     what: () => "zoo.cfg 使用了 Windows 的换行符（CRLF）。",
     effect: () =>
       "服务器能正确读取该文件，但在 Linux 上，即使服务器在运行，zkServer.sh status 也会失败。在 3.5.2 及更早的版本中，zkServer.sh stop 同样会失败。",
-    cure: ({ sids }) => `去掉它们（sed -i 's/\\r$//' zoo.cfg），${restart(sids)}，再查一次状态。`,
+    cure: () => "转换换行符（sed -i 's/\\r$//' zoo.cfg），然后重新运行 zkServer.sh status。",
   },
   "long-limit": {
     what: ({ key, ticks, ms, keys }) => `${list(keys)} 的单位是 tick，不是毫秒：${key}=${ticks} 就是 ${duration(ms)}。`,
-    effect: () => "有服务器消失或卡住时，其余的要等这么久，才会重新选举。",
+    effect: () => "如果某台服务器卡住或不再响应，其他服务器可能要等这么久才会处理。",
     cure: ({ keys }) =>
-      `在所有服务器上设置 ${list(keys.map((key) => `${key}=${key === "initLimit" ? 10 : 5}`))}；数据很多时，initLimit 可以再大一些。`,
+      `在所有服务器上设置 ${list(keys.map((key) => `${key}=${usualValues[key]}`))}；数据量很大时，可能需要更大的 initLimit。`,
   },
   "misplaced-line": {
     what: ({ keys }) => `${list(keys)} 与 dynamicConfigFile 写在了同一个文件中。`,
@@ -131,12 +131,12 @@ export const messages: Messages<
   "misread-key": {
     what: ({ key, keys, read }) =>
       keys.length > 1
-        ? `${list(keys)} 这样写，ZooKeeper 不认识：它把第一个读作“${read}”。`
-        : `ZooKeeper 把 ${key} 读作“${read}”，不认识这个设置。`,
+        ? `ZooKeeper 无法识别 ${list(keys)} 的写法，第一个被读作“${read}”。`
+        : `ZooKeeper 把 ${key} 读作“${read}”，这不是已知的配置项。`,
     effect: ({ keys }) =>
       keys.every((key) => /^server\./.test(key))
-        ? `该服务器没有 ${list(keys)}，按另一份成员名单计算过半。`
-        : `等于没有设置 ${list(keys)}。`,
+        ? `服务器会忽略 ${list(keys)}，按不完整的成员列表计算过半。`
+        : `相当于没有设置 ${list(keys)}。`,
     cure: ({ key, keys, read }) =>
       /^[\x21-\x7e]+$/.test(read)
         ? `写成 ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? "，注意大小写" : ""}。`
@@ -148,7 +148,7 @@ export const messages: Messages<
       if (keys.length > 1)
         return comment
           ? `ZooKeeper 把 ${list(keys)} 后面的注释当成了值的一部分。`
-          : `${list(keys)} 的值这样写，ZooKeeper 用不了：${key} 是“${read}”。`;
+          : `ZooKeeper 无法使用 ${list(keys)} 的值，例如 ${key} 的值是“${read}”。`;
       const is = { path: "", text: "", number: "，不是数字", switch: "，不是 true 或 false" };
       return `ZooKeeper 把 ${key} 的值读作“${read}”${is[want]}。`;
     },
@@ -158,13 +158,13 @@ export const messages: Messages<
         : want === "switch" && !keys.some((key) => /^(?:standalone|reconfig)Enabled$/.test(key))
           ? "从 ZooKeeper 3.7 起，服务器无法启动；更早的版本把该值当作 false。"
           : want === "path"
-            ? "它到那里去找文件，什么也找不到。"
+            ? "服务器使用的路径与预期不同，因此找不到预期目录中的文件。"
             : want === "port"
               ? "从 3.5 起，服务器把空格当成端口的一部分，无法启动。"
               : "服务器无法启动。",
     cure: ({ want, comment, read }) =>
       comment
-        ? "注释要单独占一行：写在后面，就成了值的一部分。"
+        ? "把注释移到单独的一行。zoo.cfg 不支持在值的后面写注释。"
         : want === "switch"
           ? "写成 true 或 false，不加引号。"
           : want === "port"
@@ -191,12 +191,12 @@ export const messages: Messages<
   },
   "setting-missing": {
     what: ({ keys }) => `没有设置 ${list(keys)}。`,
-    effect: () => "缺了它，ZooKeeper 无法作为集群的一员启动。",
-    cure: ({ keys }) => `写上 ${list(keys.map((key) => `${key}=${key === "initLimit" ? 10 : 5}`))}。`,
+    effect: () => "服务器无法启动：集群成员必须同时设置 initLimit 和 syncLimit。",
+    cure: ({ keys }) => `设置 ${list(keys.map((key) => `${key}=${usualValues[key]}`))}。`,
   },
   "short-ticks": {
-    what: ({ tickMs }) => `tickTime 只有 ${tickMs} 毫秒：它的单位是毫秒，不是秒。`,
-    effect: ({ ms }) => `Leader 和跟随者只要 ${ms} 毫秒收不到对方的消息，就会分开。`,
+    what: ({ tickMs }) => `tickTime 只有 ${tickMs} 毫秒。该配置项的单位是毫秒，不是秒。`,
+    effect: ({ ms }) => `Leader 和跟随者只要 ${ms} 毫秒收不到对方的消息，就会断开连接。`,
     cure: () => "在所有服务器上设置 tickTime=2000。",
   },
 };

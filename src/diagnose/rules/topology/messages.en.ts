@@ -6,6 +6,7 @@ import { first, portPurposes, Servers } from "../../phrases/en/common.ts";
 import { oneAtATime, separateDataDirs } from "../../phrases/en/procedures.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { twoPorts } from "../../phrases/shared/addresses.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 
 const portUseText = ({ id, what }: PortUse) =>
   id === null ? `the ${portPurposes[what]}` : `the ${portPurposes[what]} of S${id}`;
@@ -21,10 +22,10 @@ export const messages: Messages<
   | "weightless-group"
 > = {
   "even-ensemble": {
-    what: ({ participants }) => `The ensemble has an even number of voting servers, ${participants}.`,
+    what: ({ participants }) => `The ensemble has an even number of voting servers (${participants}).`,
     effect: ({ participants: n }) =>
-      `A quorum needs ${n / 2 + 1}, so ${n / 2 - 1} may fail: no more than with ${n - 1}.`,
-    cure: ({ participants: n }) => `Use ${n - 1} or ${n + 1}, or make one an observer.`,
+      `A quorum needs ${n / 2 + 1} servers, so only ${n / 2 - 1} may fail. An ensemble of ${n - 1} tolerates as many failures.`,
+    cure: ({ participants: n }) => `Use ${n - 1} or ${n + 1} voting servers, or make one server an observer.`,
   },
   groupless: {
     what: ({ ids, weightsOnly }) =>
@@ -39,41 +40,46 @@ export const messages: Messages<
         : `Add ${servers(ids)} to a group.N line on all servers.`,
   },
   "observer-untold": {
-    what: ({ sids }) => `${first(sids)} is an observer by its server line; peerType=observer is not set.`,
-    effect: () => "It observes all the same; ZooKeeper logs a warning at each start.",
-    cure: () => "Set peerType=observer in its zoo.cfg.",
+    what: ({ sids }) => `${first(sids)} is an observer according to its server line, but peerType=observer is not set.`,
+    effect: () => "The server still runs as an observer, and logs a warning at each start.",
+    cure: () => "Set peerType=observer in the zoo.cfg of that server.",
   },
   "observer-votes": {
-    what: () => "A server has peerType=observer, but its server line does not say :observer.",
-    effect: () => "The list of servers decides: it votes, and counts towards the quorum.",
-    cure: () => "Write :observer at the end of its server line, on every server.",
+    what: ({ sids }) => `${first(sids)} has peerType=observer, but its server line lacks :observer.`,
+    effect: () => "The server line takes precedence, so the server votes and counts towards the quorum.",
+    cure: () => "On all servers, add :observer after the election port in that server line.",
   },
   "port-collision": {
     what: ({ host, port, uses: all, lines }) =>
       lines
-        ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "each name" : "names"} port ${port} twice: followers and elections each need their own.`
-        : `Port ${port} of ${host} is given ${all.length > 2 ? `${all.length} times` : "twice"}: ${list(all.map(portUseText))}.`,
-    effect: () => "Only one can listen there; the other does not start or has no part in elections.",
+        ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "each use" : "uses"} port ${port} twice. The quorum port and the election port must differ.`
+        : `Port ${port} of ${host} is assigned ${all.length > 2 ? `${all.length} times` : "twice"}: ${list(all.map(portUseText))}.`,
+    effect: ({ lines }) =>
+      lines
+        ? "Depending on its version, the server either does not start or cannot open both ports."
+        : "Only one listener can open the port, so a server fails to start or cannot take part in elections.",
     cure: ({ lines, port }) =>
       lines
-        ? `Write ${lines.length > 1 ? "each" : "it"} as server.N=HOST:${twoPorts(port)} on all servers, open both ports in their firewalls, then restart the servers ${oneAtATime}.`
-        : "Correct the host of one, or give each its own port.",
+        ? `Use two different ports:${numberSteps([`On all servers, write ${lines.length > 1 ? "each of these lines" : "the line"} as server.N=HOST:${twoPorts(port)}.`, "Open both ports in the firewalls.", `Restart the servers ${oneAtATime}.`])}`
+        : "If the servers are on different hosts, correct the host in the server line. Otherwise, assign a different port to each use.",
   },
   "shared-folder": {
     what: ({ sids, folder }) =>
-      `${sids.length < 2 ? "Several servers" : Servers(sids)} are on one host, and keep their data in one folder: ${folder}.`,
-    effect: () => "There is one myid file for all, and they overwrite each other's data.",
+      `${sids.length < 2 ? "Several servers" : Servers(sids)} are on the same host and use the same data folder: ${folder}.`,
+    effect: () => "The servers share one myid file and overwrite each other's data.",
     cure: ({ sids, folder }) => separateDataDirs(sids, folder),
   },
   "tiny-ensemble": {
-    what: ({ participants }) => `The ensemble has ${plural(participants, "voting server")}.`,
+    what: ({ participants }) => `The ensemble has only ${plural(participants, "voting server")}.`,
     effect: ({ participants }) =>
-      participants === 2 ? "Both are needed: when one fails, nobody is served." : "When it fails, nobody is served.",
-    cure: () => "Use three.",
+      participants === 2
+        ? "A quorum needs both servers. If either fails, no clients are served."
+        : "If that server fails, no clients are served.",
+    cure: () => "Use three voting servers.",
   },
   "weightless-group": {
     what: ({ group, ids }) => `Every server of group ${group} (${servers(ids)}) has weight 0.`,
-    effect: () => "The group has no say in elections, and none of them can lead.",
-    cure: () => "Give at least one of them a weight, or make them observers.",
+    effect: () => "The group does not count in elections, and none of its servers can become the leader.",
+    cure: () => "Give at least one server in the group a weight above 0, or make these servers observers.",
   },
 };

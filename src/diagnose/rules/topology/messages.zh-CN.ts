@@ -4,6 +4,7 @@ import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.t
 import type { PortUse } from "../../model/findings/configs.ts";
 import type { Messages } from "../../phrases/messages.ts";
 import { twoPorts } from "../../phrases/shared/addresses.ts";
+import { numberSteps } from "../../phrases/shared/procedures.ts";
 import { of, portPurposes } from "../../phrases/zh-CN/common.ts";
 import { oneAtATime, separateDataDirs } from "../../phrases/zh-CN/procedures.ts";
 
@@ -37,40 +38,45 @@ export const messages: Messages<
   },
   "observer-untold": {
     what: ({ sids }) => `按 server 行，${of(sids)}是观察者；但没有设置 peerType=observer。`,
-    effect: () => "它照样是观察者；只是 ZooKeeper 每次启动都会警告。",
-    cure: () => "在它的 zoo.cfg 中设置 peerType=observer。",
+    effect: () => "该服务器仍以观察者身份运行，只是每次启动时会记录一条警告。",
+    cure: () => "在该服务器的 zoo.cfg 中设置 peerType=observer。",
   },
   "observer-votes": {
-    what: () => "有一台服务器设置了 peerType=observer，但它的 server 行没有写 :observer。",
-    effect: () => "以服务器列表为准：它会投票，也计入过半。",
-    cure: () => "在每台服务器上，都在它的 server 行末尾加上 :observer。",
+    what: ({ sids }) => `${of(sids)}设置了 peerType=observer，但对应的 server 行没有写 :observer。`,
+    effect: () => "以服务器列表为准：该服务器会参与投票，也计入过半。",
+    cure: () => "在所有服务器上，给该 server 行的选举端口后面加上 :observer。",
   },
   "port-collision": {
     what: ({ host, port, uses: all, lines }) =>
       lines
-        ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "各自" : ""}把端口 ${port} 写了两次：跟随 Leader 和选举要各用一个端口。`
+        ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "各自" : ""}把端口 ${port} 写了两次。集群通信端口和选举端口必须不同。`
         : `${host} 的端口 ${port} 重复：${list(all.map(portUseText))}。`,
-    effect: () => "只有一方能监听它；另一方无法启动，或不能参加选举。",
+    effect: ({ lines }) =>
+      lines
+        ? "视版本而定，服务器要么无法启动，要么无法同时监听这两个端口。"
+        : "该端口只能被监听一次，因此会有服务器无法启动或无法参加选举。",
     cure: ({ lines, port }) =>
       lines
-        ? `在所有服务器上写成 server.N=HOST:${twoPorts(port)}，在防火墙中放行这两个端口，然后逐台重启服务器${oneAtATime}。`
-        : "改正其中一台的主机，或让它们各用各的端口。",
+        ? `使用两个不同的端口：${numberSteps([`在所有服务器上写成 server.N=HOST:${twoPorts(port)}。`, "在防火墙中放行这两个端口。", `逐台重启服务器${oneAtATime}。`])}`
+        : "如果这些服务器在不同的主机上，改正 server 行中的主机；否则为每种用途分配不同的端口。",
   },
   "shared-folder": {
     what: ({ sids, folder }) =>
       `${sids.length < 2 ? "几台服务器" : `${servers(sids)} `}在同一台主机上，数据却放在同一个目录：${folder}。`,
-    effect: () => "它们共用一个 myid 文件，还会互相覆盖数据。",
+    effect: () => "这些服务器共用一个 myid 文件，还会互相覆盖数据。",
     cure: ({ sids, folder }) => separateDataDirs(sids, folder),
   },
   "tiny-ensemble": {
     what: ({ participants }) => `集群只有 ${participants} 台有投票权的服务器。`,
     effect: ({ participants }) =>
-      participants === 2 ? "两台缺一不可：有一台出故障，就没有服务。" : "它出故障，就没有服务。",
-    cure: () => "改用 3 台。",
+      participants === 2
+        ? "过半需要两台都在线，任何一台出故障，集群都无法提供服务。"
+        : "这台服务器出故障时，集群无法提供服务。",
+    cure: () => "使用 3 台参与投票的服务器。",
   },
   "weightless-group": {
     what: ({ group, ids }) => `组 ${group} 的服务器（${servers(ids)}）权重都是 0。`,
-    effect: () => "这一组在选举中没有发言权，其中的服务器也都不能当选。",
-    cure: () => "至少给其中一台权重，或把它们改为观察者。",
+    effect: () => "这一组在选举中不计票，其中的服务器也都不能当选。",
+    cure: () => "至少给组内一台服务器设置大于 0 的权重，或把这些服务器改为观察者。",
   },
 };
