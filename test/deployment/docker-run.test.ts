@@ -11,7 +11,7 @@ const shown = (text: string) =>
     servers: settings.filter(({ key }) => key.startsWith("server.")).map(({ key, line }) => `${key}:${line}`),
   }));
 
-test("a command over several lines, with every way to give a variable", () => {
+test("a multi-line command is parsed, with every syntax for a variable", () => {
   const text = `I ran\n\n$ docker run -d --name zoo1 --net=host -p 2181:2181 \\\n  -e ZOO_MY_ID=4 --env 'ZOO_SERVERS=${list}' \\\n  zookeeper:3.5.6 --help\n`;
   expect(shown(text)).toEqual([
     {
@@ -31,4 +31,4 @@ test.each([
   "for i in $(cat ids); do docker run -e ZOO_MY_ID=$i zookeeper; done",
   "docker run -e ZOO_MY_ID=1",
   "I used docker run, and it did not work",
-])("%s says nothing of an ensemble", (text) => expect(parseDockerRunCommands(text)).toEqual([]));
+])("%s yields no server", (text) => expect(parseDockerRunCommands(text)).toEqual([]));

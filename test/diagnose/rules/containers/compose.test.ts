@@ -17,29 +17,29 @@ async function found(text: string) {
   return findings.map(({ kind, ids, self }) => `${kind} ${ids}${self ? " itself" : ""}`);
 }
 
-test("those of services, and of another network, are right", async () => {
+test("service names, qualified names and IP addresses are valid hosts", async () => {
   expect(await found(compose(["zoo1", "zoo2", "zoo3"]))).toEqual([]);
   expect(await found(compose(["zk1.example.net", "10.0.0.2", "zoo3"]))).toEqual([]);
 });
 
-test("one that no container has, unless a service adds it", async () => {
+test("a host that no container has is reported, unless extra_hosts adds it", async () => {
   const hosts = ["zoo1", "zookeeper2", "zoo3"];
   expect(await found(compose(hosts))).toEqual(["no-such-host 2"]);
   expect(await found(compose(hosts, '    extra_hosts: ["zookeeper2:10.0.0.2"]\n'))).toEqual([]);
 });
 
-test("names of servers that run on other hosts may be right", async () => {
+test("an unknown host is not reported if the file has only some of the servers", async () => {
   const text = compose(["zoo1", "zookeeper2", "zoo3"]);
   expect(await found(text.slice(0, text.indexOf("  zoo2:")))).not.toContain("no-such-host 2");
 });
 
-test("localhost is the container itself, but for those with the network of the host", async () => {
+test("localhost is the container itself, unless it uses the host network", async () => {
   const hosts = ["localhost", "localhost", "localhost"];
   expect(await found(compose(hosts))).toContain("no-such-host 1,2,3 itself");
   expect(await found(compose(hosts, "    network_mode: host\n"))).not.toContain("no-such-host 1,2,3 itself");
 });
 
-test("0.0.0.0 matters where the image is one that passes it on to the others", async () => {
+test("0.0.0.0 is reported only for versions that send it to the other servers", async () => {
   const own = (version: string) =>
     compose(["zoo1", "zoo2", "zoo3"])
       .replaceAll("zookeeper:3.8", `zookeeper:${version}`)
@@ -54,7 +54,7 @@ test("0.0.0.0 matters where the image is one that passes it on to the others", a
   expect(later.out).not.toContain("0.0.0.0 as its own election address");
 });
 
-test("settings that a shell fills in are taken for the usual ones", async () => {
+test("settings that come from the shell are not reported", async () => {
   expect(
     await found(compose(["zoo1", "zoo2", "zoo3"]).replaceAll("ZOO_MY_ID", "ZOO_TICK_TIME: $TICK\n      ZOO_MY_ID")),
   ).toEqual([]);
@@ -69,7 +69,7 @@ test("settings that a shell fills in are taken for the usual ones", async () => 
   expect(await found(`services:\n${confluents.join("")}`)).toEqual([]);
 });
 
-test("several containers of one service have one id, unless the swarm numbers them", async () => {
+test("replicas of a service share one id, unless Swarm numbers them", async () => {
   const stack = (id: string, deploy: string) =>
     `services:\n  zk:\n    image: zookeeper:3.8\n    environment:\n      ZOO_MY_ID: ${id}\n      ZOO_SERVERS: server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181\n    deploy:\n      ${deploy}\n`;
   for (const deploy of ["mode: global", "replicas: 3"])
@@ -83,7 +83,7 @@ test("several containers of one service have one id, unless the swarm numbers th
   expect((await found(stack("$ID", "replicas: 1").replace("server.3", "server.2")))[0]).toMatch(/^id-twice/);
 });
 
-test("Kubernetes manifests that give each server its id", async () => {
+test("duplicate ids in Kubernetes manifests are reported, unless a script may set the id", async () => {
   const deployment = (name: string, id: string, more = "") =>
     `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  template:\n    spec:\n      containers:\n        - name: zk\n          image: zookeeper:3.8\n${more}          env:\n            - name: ZOO_MY_ID\n              value: "${id}"\n            - name: ZOO_SERVERS\n              value: server.1=a:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888;2181\n`;
   const kinds = async (text: string) => {
@@ -98,7 +98,7 @@ test("Kubernetes manifests that give each server its id", async () => {
   expect(await kinds(deployment("a", "1", "          command: [start.sh]\n"))).toEqual([2]);
 });
 
-test("Confluent's image wants semicolons between addresses, and has limits of its own for an ensemble", async () => {
+test("Confluent's image needs semicolons between addresses, and has default limits", async () => {
   const stack = (servers: string, more = "") =>
     `services:\n${[1, 2, 3]
       .map(
@@ -113,7 +113,7 @@ test("Confluent's image wants semicolons between addresses, and has limits of it
   expect(await kinds(stack("zk1:2888:3888,zk2:2888:3888,zk3:2888:3888", limits))).toEqual(["bad-server-line"]);
 });
 
-test("variables that are for another image", async () => {
+test("an id variable of another image is reported, if the image is known", async () => {
   const stack = (image: string, id: string) =>
     `services:\n${[1, 2, 3]
       .map(
@@ -128,7 +128,7 @@ test("variables that are for another image", async () => {
   expect(await kinds(stack("registry.example/bitnami-like:1", "ZOO_MY_ID"))).toEqual([]);
 });
 
-describe("an environment that is pasted alone", () => {
+describe("variables that are pasted without a deployment file", () => {
   const list = [1, 2, 3].map((id) => `server.${id}=zoo${id}:2888:3888;2181`).join(" ");
   const kinds = async (text: string) => {
     const { out, code } = await run(["diagnose", "-", "--json"], { stdin: text });
@@ -151,7 +151,7 @@ describe("an environment that is pasted alone", () => {
   });
 });
 
-test("so it is with docker run, and 0.0.0.0 for the others", async () => {
+test("localhost and 0.0.0.0 as peer addresses are reported for docker run too", async () => {
   const runs = (host: string, more = "") =>
     [1, 2, 3]
       .map(
@@ -178,7 +178,7 @@ test("containers on several hosts need their ports published", async () => {
   expect((await found(runs("", "172.18.0.1"))).join()).not.toContain("unpublished");
 });
 
-describe("containers without a list of servers", () => {
+describe("containers without a server list", () => {
   const stack = (image: string, more = "", client = "") =>
     `services:\n${[1, 2, 3].map((id) => `  zk${id}:\n    image: ${image}\n    ports: ["${2180 + id}:2181"]\n${more}`).join("")}${client}`;
   const client = (address: string) =>
@@ -188,16 +188,16 @@ describe("containers without a list of servers", () => {
     "zookeeper:3.8",
     "wurstmeister/zookeeper",
     "bitnami/zookeeper:3.9",
-  ])("%s: each runs alone", async (image) => {
+  ])("numbered containers of %s are reported", async (image) => {
     expect(await found(stack(image))).toEqual(["no-server-list undefined"]);
   });
 
-  test("those that take it from elsewhere may have one", async () => {
+  test("are not reported if an env file or a volume may supply the list", async () => {
     expect(await found(stack("zookeeper:3.8", "    env_file: zk.env\n"))).toEqual([]);
     expect(await found(stack("zookeeper:3.8", '    volumes: ["./zoo.cfg:/conf/zoo.cfg"]\n'))).toEqual([]);
   });
 
-  test("two of two systems are meant to be alone, unless a client calls both", async () => {
+  test("two containers are reported only if a client lists both", async () => {
     const two = (more: string) => `${stack("zookeeper:3.8").replace(/ {2}zk3:.*$/s, "")}${more}`;
     expect(await found(two(""))).toEqual([]);
     expect(await found(two(client("zk1:2181,zk2:2181/kafka")))).toEqual(["no-server-list undefined"]);
@@ -211,10 +211,10 @@ describe("containers without a list of servers", () => {
   });
 });
 
-describe("the cure names what the image reads", () => {
+describe("the fix names the variables of the image", () => {
   const said = async (text: string) => (await run(["diagnose", "a"], { files: { a: text } })).out.replace(/\s+/g, " ");
 
-  test("Bitnami's numbers the list", async () => {
+  test("Bitnami's image numbers the list unless the entries have ids", async () => {
     const servers = [1, 4, 7].map((id) => `zk${id}:2888:3888`).join();
     const text = `services:\n${[1, 4, 7]
       .map(
@@ -227,7 +227,7 @@ describe("the cure names what the image reads", () => {
     expect(out).toContain("HOST:2888:3888::4");
   });
 
-  test("a host on which no id is set has that of another", async () => {
+  test("a container without an id variable is told to set one", async () => {
     const list = [0, 1, 2].map((id) => `server.${id}=10.4.0.${id + 5}:2888:3888`).join("\n");
     const log =
       "2018-10-30 12:43:06,813 [myid:1] - ERROR [ListenerThread:QuorumCnxManager$Listener@763] - Exception while listening\njava.net.BindException: Cannot assign requested address (Bind failed)\n";
@@ -239,7 +239,7 @@ describe("the cure names what the image reads", () => {
   });
 });
 
-test("containers of one file that are to listen on the address of their host", async () => {
+test("containers that try to listen on their host's address get a list of service names", async () => {
   const service = (id: number) =>
     `  zk${id}:\n    image: bitnami/zookeeper:3.8\n    environment:\n      - ZOO_SERVER_ID=${id}\n      - ZOO_SERVERS=\${HOST}:20001:30001,\${HOST}:20002:30002\n`;
   const log = logOf(1, [
@@ -253,7 +253,7 @@ test("containers of one file that are to listen on the address of their host", a
   expect(out.replace(/\s+/g, " ")).toContain("zk1:2888:3888::1,zk2:2888:3888::2");
 });
 
-test("a zoo.cfg with another data folder than that of the image", async () => {
+test("a missing myid is blamed on the id variable only outside the image's data folder", async () => {
   const missing = (path: string) =>
     logOf(1, [
       0,
@@ -267,7 +267,7 @@ test("a zoo.cfg with another data folder than that of the image", async () => {
   expect(await cure("/data")).not.toContain("from ZOO_MY_ID");
 });
 
-test("who looks into a container starts no second server", async () => {
+test("a shell in a container does not count as a second server", async () => {
   const start = "$ docker run --rm -e ZOO_MY_ID=1 -v /etc/zoo.cfg:/conf/zoo.cfg zookeeper:3.8";
   const text = `${start}\nInvalid config, exiting abnormally\n${start} bash\nbash-4.3# cat /data/myid\n1\n`;
   const { out } = await run(["diagnose", "a"], { files: { a: text } });
@@ -276,7 +276,7 @@ test("who looks into a container starts no second server", async () => {
   expect((await run(["diagnose", "a"], { files: { a: other } })).out).toContain("used twice");
 });
 
-describe("several containers of one description", () => {
+describe("replicas of one definition", () => {
   const deployed = (replicas: number, variables: string, kind = "Deployment") => `apiVersion: apps/v1
 kind: ${kind}
 metadata: { name: coord }
@@ -291,7 +291,7 @@ spec:
 `;
   const id = "{ name: ZOO_MY_ID, value: '1' }";
 
-  test("have no list, and each runs alone", async () => {
+  test("are reported if they have no server list", async () => {
     expect(await found(deployed(2, id))).toEqual(["no-server-list undefined"]);
     expect(await found(deployed(3, "", "StatefulSet"))).toEqual(["no-server-list undefined"]);
     expect(await found(deployed(1, id))).toEqual([]);
@@ -305,7 +305,7 @@ test.each([
   ["zookeeper:3.9", "ZOO_MY_ID", "ZOO_INIT_LIMIT"],
   ["bitnami/zookeeper:3.8", "ZOO_SERVER_ID", "ZOO_INIT_LIMIT"],
   ["confluentinc/cp-zookeeper:7.5.0", "ZOOKEEPER_SERVER_ID", "ZOOKEEPER_INIT_LIMIT"],
-])("what to write where %s makes zoo.cfg", async (image, id, limit) => {
+])("the fix for %s names its variable, and a mounted zoo.cfg overrides that variable", async (image, id, limit) => {
   const list =
     id === "ZOO_MY_ID" ? "server.1=a:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888;2181" : "";
   const addresses = ["a", "b", "c"].map((host) => `${host}:2888:3888`).join(id === "ZOO_SERVER_ID" ? "," : ";");

@@ -24,31 +24,31 @@ async function told(files: Readonly<Record<string, string>>): Promise<string[]> 
   return [`exit ${code}`, ...kinds];
 }
 
-test("all fits", async () => {
+test("a matching StatefulSet and Service are not reported", async () => {
   expect(await told({ "a.yaml": `${service("hs", "app: zk")}---\n${set("hs", servers("hs"))}` })).toEqual(["exit 0"]);
 });
 
-test("a Service that selects other pods, in a file of its own", async () => {
+test("a Service that selects other pods is reported, even from a separate file", async () => {
   const files = { "s.yaml": service("hs", "app: zoo"), "set.yaml": set("hs", servers("hs")) };
   expect(await told(files)).toEqual(["exit 1", "pods-unnamed selector s.yaml:8,set.yaml:11"]);
   // It is for somebody else.
   expect(await told({ ...files, "s.yaml": service("web", "app: zoo") })).toEqual(["exit 0"]);
 });
 
-test("another Service than the server lines have, or one that is not headless", async () => {
+test("a Service that the server lines do not name, or that is not headless, is reported", async () => {
   expect((await told({ "a.yaml": set("hs", servers("zk-headless")) }))[1]).toMatch(/^pods-unnamed service/);
   const open = `${service("hs", "app: zk", "")}---\n${set("hs", servers("hs"))}`;
   expect((await told({ "a.yaml": open }))[1]).toMatch(/^pods-unnamed address/);
 });
 
-test("numbers as Helm shortens them, or with a unit", async () => {
+test("numbers in Helm's exponent notation, or with a unit, are reported", async () => {
   const long = `$ helm get manifest zk\n${set("hs", { ZOO_MAX_CLIENT_CNXNS: 'value: "6e+07"' })}`;
   expect(await told({ a: long })).toEqual(["exit 1", "misread-value  a:20"]);
   expect((await run(["diagnose", "a"], { files: { a: long } })).out).toContain("60000000");
   expect((await told({ "a.yaml": set("hs", { ZOO_TICK_TIME: 'value: "2000ms"' }) }))[1]).toMatch(/^misread-value/);
 });
 
-test("an id that is the name of the pod", async () => {
+test("an id that is the pod's name is reported", async () => {
   const log = logOf(1, [
     0,
     "Invalid config, exiting abnormally",
@@ -60,7 +60,7 @@ test("an id that is the name of the pod", async () => {
   expect(out).toContain("Set ZOO_MY_ID to the number");
 });
 
-test("what was not understood may say that a configuration is not all", async () => {
+test("a file that is not recognized makes the result inconclusive", async () => {
   const files = { "zoo.cfg": "tickTime=2000\ndataDir=/data\nclientPort=2181\n", "notes.txt": "It does not work.\n" };
   expect((await run(["diagnose", "zoo.cfg"], { files })).code).toBe(0);
   expect(await run(["diagnose", "zoo.cfg", "notes.txt"], { files })).toMatchObject({ code: 4 });

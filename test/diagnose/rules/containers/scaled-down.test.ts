@@ -31,23 +31,23 @@ test.each([
   expect(await told({ "zoo.cfg": config, "zk.yaml": manifest(count) })).toMatchObject([down]);
 });
 
-test("with all its pods it is no news", async () => {
+test("a StatefulSet with all its pods is not reported", async () => {
   expect(await told({ "zoo.cfg": config, "sets.txt": sets("1/3") })).toEqual([]);
 });
 
-test("is why their names do not resolve", async () => {
+test("a scaled-down StatefulSet explains why pod names do not resolve", async () => {
   const log = logOf(1, [0, "LOOKING"], away(1), away(2), [20, "Notification time out: 60000"]);
   const found = await told({ "zk-0.log": log, "sets.txt": sets("0/1") });
   expect(found).toMatchObject([{ kind: "scaled-down", missing: [2, 3] }]);
 });
 
-test("of a set of that name in another namespace, or in an older text, it is no news", async () => {
+test("a StatefulSet in another namespace, or an outdated count, is not reported", async () => {
   const all = "$ kubectl get sts -A\nNAMESPACE  NAME  READY  AGE\ninfra  zk  3/3  40d\nqa  zk  1/1  40d\n";
   expect(await told({ "zoo.cfg": config, "sets.txt": all })).toEqual([]);
   expect(await told({ "zoo.cfg": config, "1.txt": sets("1/1"), "2.txt": sets("3/3") })).toEqual([]);
 });
 
-test("the number that is wanted counts, not that of the moment, nor the name in a label", async () => {
+test("only the desired number of replicas counts, not the current number or a label", async () => {
   const labelled = manifest(3).replace("  name: zk\n", "  labels:\n    name: other\n  name: zk\n");
   const claims = "  volumeClaimTemplates:\n  - apiVersion: v1\n    kind: PersistentVolumeClaim\n";
   expect(await told({ "zoo.cfg": config, "zk.yaml": `${labelled}status:\n  replicas: 1\n` })).toEqual([]);
@@ -55,7 +55,7 @@ test("the number that is wanted counts, not that of the moment, nor the name in 
   expect(await told({ "zoo.cfg": config, "zk.yaml": few })).toMatchObject([{ kind: "scaled-down", count: 2 }]);
 });
 
-test("does not hide that those who should run are no quorum either", async () => {
+test("a scaled-down StatefulSet does not hide that the remaining pods have no quorum", async () => {
   const log = logOf(1, [0, "LOOKING"], ...[1, 20, 60].map((at): Said => [at, "Notification time out: 60000 ms"]));
   const found = await told({ "zk-0.log": log, "zoo.cfg": config, "sets.txt": sets("2/2") });
   expect(found.map(({ kind }) => kind)).toContain("no-quorum");

@@ -20,12 +20,12 @@ test.each([
     "0.0.0.0 for whoever reads it",
     file("server.1=a:1:2", "server.2=0.0.0.0:1:2", "server.3=c:1:2").replace("2181", "9"),
   ],
-])("%s: nothing to say, or but a note", async (_, text) => {
+])("a valid configuration gives at most a note: %s", async (_, text) => {
   const { findings } = await diagnosed({ "zoo.cfg": text });
   expect(findings.filter(({ severity }) => severity !== "note")).toEqual([]);
 });
 
-describe("one file", () => {
+describe("mistakes in one configuration", () => {
   test.each([
     ["two servers", cfg([1, 2]), "warning tiny-ensemble [] zoo.cfg:6 zoo.cfg:7"],
     ["four", cfg([1, 2, 3, 4]), "warning even-ensemble [] zoo.cfg:6 zoo.cfg:7 zoo.cfg:8 zoo.cfg:9"],
@@ -78,7 +78,7 @@ describe("one file", () => {
     expect(await findingsOf({ "zoo.cfg": text })).toEqual([finding]);
   });
 
-  test("it is known whose it is by the myid file beside it", async () => {
+  test("the myid file next to a configuration identifies its server", async () => {
     const text = cfg([1, 2, 3], "server.4=zk4:2888:3888:observer");
     expect(await findingsOf({ "zk4/zoo.cfg": text, "zk4/myid": "4\n" })).toEqual([
       "note observer-untold [4] zk4/zoo.cfg:9",
@@ -89,15 +89,15 @@ describe("one file", () => {
   });
 });
 
-describe("several files", () => {
+describe("differences between configurations", () => {
   const all = { "a/zoo.cfg": cfg([1, 2, 3]), "b/zoo.cfg": cfg([1, 2, 3]) };
 
-  test("a member that one of them has not", async () => {
+  test("a member that one file lacks is reported", async () => {
     const { findings } = await diagnosed({ ...all, "c/zoo.cfg": cfg([1, 2]) });
     expect(findings).toMatchObject([{ kind: "members-differ", id: 3, how: "missing", files: ["c/zoo.cfg"] }]);
   });
 
-  test("one that is an observer to one of them, or elsewhere", async () => {
+  test("a member with another role or address in one file is reported", async () => {
     const role = cfg([1, 2], "server.3=zk3:2888:3888:observer");
     const place = cfg([1, 2], "server.3=zk4:2888:3888");
     expect((await diagnosed({ ...all, "c/zoo.cfg": role })).findings[0]).toMatchObject({
@@ -107,14 +107,14 @@ describe("several files", () => {
     expect((await diagnosed({ ...all, "c/zoo.cfg": place })).findings).toMatchObject([{ how: "address", id: 3 }]);
   });
 
-  test("0.0.0.0 is no other address", async () => {
+  test("0.0.0.0 does not count as a different address", async () => {
     const { findings } = await diagnosed({ ...all, "c/zoo.cfg": cfg([1, 2], "server.3=0.0.0.0:2888:3888") });
     expect(findings.map(({ kind, severity }) => ({ kind, severity }))).toEqual([
       { kind: "wildcard-address", severity: "note" },
     ]);
   });
 
-  test("servers on one host with one client port", async () => {
+  test("servers on one host must not share a client port", async () => {
     const text = file("server.1=h:1:2", "server.2=h:3:4", "server.3=h:5:6");
     const { findings } = await diagnosed({
       "zoo-1.cfg": text,
@@ -124,7 +124,7 @@ describe("several files", () => {
     expect(findings).toMatchObject([{ kind: "port-collision", host: "h", port: 2181, sids: [1, 2] }]);
   });
 
-  test("versions of a dynamic file are no disagreement", async () => {
+  test("different versions of a dynamic file are not a disagreement", async () => {
     const version = (number: number, ...ids: readonly number[]) =>
       `${ids.map((id) => `server.${id}=zk${id}:1:2;3`).join("\n")}\nversion=${number}\n`;
     const files = { "zoo.cfg.dynamic.1": version(1, 1, 2, 3), "zoo.cfg.dynamic.2": version(2, 1, 2, 3, 4, 5) };
@@ -133,7 +133,7 @@ describe("several files", () => {
 });
 
 describe("myid files", () => {
-  test("what is no number, no member, or there twice", async () => {
+  test("an id that is not a number, not a member or a duplicate is reported", async () => {
     const files = { "zoo.cfg": cfg([1, 2, 3]), "1/myid": "1\n", "2/myid": "one\n", "3/myid": "1\n", "4/myid": "4\n" };
     expect(await findingsOf(files)).toEqual([
       "error duplicate-sid [1] 1/myid:1 3/myid:1",
@@ -143,14 +143,14 @@ describe("myid files", () => {
   });
 });
 
-test("a log that repeats its configuration is no configuration", () => {
+test("a log that repeats its settings is not read as a configuration", () => {
   const log = "2026-11-22 10:00:00,000 [myid:1] - INFO  [main:A@1] - LOOKING\n".repeat(9);
   expect(looksLikeConfig(`${log}server.1=a:1:2\nserver.2=b:1:2\n${log}`)).toBe(false);
   expect(looksLikeConfig(`# a comment\n\n${cfg([1, 2, 3])}`)).toBe(true);
   expect(looksLikeConfig("key=value\n")).toBe(false);
 });
 
-test("two servers that have each other's address in one file share no port", async () => {
+test("swapped addresses in one file are not reported as a port collision", async () => {
   const one = cfg([1, 2, 3]);
   const other = one
     .replace("server.1=zk1", "server.1=zk0")
@@ -160,7 +160,7 @@ test("two servers that have each other's address in one file share no port", asy
   expect((await findingsOf(files)).map((finding) => finding.split(" ")[1])).toEqual(["members-differ"]);
 });
 
-test("servers of one host with one folder for their data", async () => {
+test("servers on one host must not share a data folder", async () => {
   const local = (id: number, folder: string) =>
     `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=${folder}\nclientPort=218${id}\n${[1, 2, 3].map((sid) => `server.${sid}=localhost:${2887 + sid}:${3887 + sid}`).join("\n")}\n`;
   const files = (folder: (id: number) => string) =>
@@ -171,17 +171,17 @@ test("servers of one host with one folder for their data", async () => {
   expect((await findingsOf(copies)).map((one) => one.split(" ")[1])).toEqual(["port-collision", "shared-folder"]);
 });
 
-test("servers with one address are one mistake", async () => {
+test("two servers with the same address give one finding", async () => {
   const text = cfg([1, 2, 3]).replace("server.3=zk3", "server.3=zk2");
   expect((await findingsOf({ "zoo.cfg": text })).map((one) => one.split(" ")[1])).toEqual(["port-collision"]);
 });
 
-test("a tickTime in seconds", async () => {
+test("a tickTime that is given in seconds is reported", async () => {
   const text = cfg([1, 2, 3]).replace("tickTime=2000", "tickTime=2");
   expect(await findingsOf({ "zoo.cfg": text })).toEqual(["error short-ticks [] zoo.cfg:1"]);
 });
 
-test("servers that have localhost in their own line alone", async () => {
+test("localhost in each server's own line does not put the servers on one host", async () => {
   const own = (id: number) => cfg([1, 2, 3]).replace(`server.${id}=zk${id}`, `server.${id}=localhost`);
   const files = { "zoo-1.cfg": own(1), "zoo-2.cfg": own(2), "zoo-3.cfg": own(3) };
   expect(await findingsOf(files)).toContain("error loopback [1,2,3] zoo-1.cfg:6 zoo-2.cfg:7 zoo-3.cfg:8");
@@ -193,7 +193,7 @@ test("servers that have localhost in their own line alone", async () => {
   expect((await findingsOf(open)).join()).not.toContain("loopback");
 });
 
-test("lines of a zoo.cfg that are quoted need not be all", async () => {
+test("an excerpt of a zoo.cfg may leave settings out", async () => {
   const lines = "dataDir=/data\nclientPort=2181\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
   expect(await findingsOf({ "post.txt": lines })).toEqual([]);
   expect((await findingsOf({ "zoo.cfg": lines })).join()).toContain("setting-missing");
@@ -206,13 +206,13 @@ test("lines of a zoo.cfg that are quoted need not be all", async () => {
   expect((await findingsOf({ "post.txt": `tickTime=2000\n${lines}` })).join()).toContain("setting-missing");
 });
 
-test("servers that the others do not list look for a leader in vain, and that is told with the lists", async () => {
+test("servers that the others do not list are reported together with the differing lists", async () => {
   const looks = logOf(4, [0, "LOOKING"], heard(1, 5), [170, "Notification time out: 60000 ms"]);
   const files = { "zoo-1.cfg": cfg([1, 2, 3]), "zoo-4.cfg": cfg([1, 2, 3, 4, 5]), "zk4.log": looks };
   expect((await findingsOf(files)).map((finding) => finding.split(" ")[1])).toEqual(["members-differ"]);
 });
 
-test("what a server's log and its configuration both show is told once, with both lines", async () => {
+test("a fault that both a log and a configuration show is reported once, with both lines", async () => {
   const said =
     "Peer type from servers list (PARTICIPANT) doesn't match peerType (OBSERVER). Defaulting to servers list.";
   const { findings } = await diagnosed({

@@ -23,7 +23,7 @@ test.each([
   expect(findings[0]).toMatchObject({ kind, read, severity: "error" });
 });
 
-test("one mistake in several lines is one finding, and another one is told beside it", async () => {
+test("the same mistake in several lines is one finding, and a different mistake is another", async () => {
   const kinds = async (text: string) =>
     (await diagnosed({ "zoo.cfg": text })).findings.map((one) => [one.kind, "keys" in one ? one.keys : []]);
   const remarked = cfg([1, 2, 2]).replace(/^(?:dataDir|initLimit|server).*$/gm, "$&  # mine");
@@ -41,12 +41,12 @@ test("one mistake in several lines is one finding, and another one is told besid
   ]);
 });
 
-test("what Java takes for blank, and comments on lines of their own, are as a person reads them", async () => {
+test("whitespace that Java ignores, and comments on their own lines, are not reported", async () => {
   const text = `  # a comment\n\t! another\n${three.replace("tickTime=2000", " tickTime = 2000 ")}`;
   expect(await findingsOf({ "zoo.cfg": text })).toEqual([]);
 });
 
-test("limits that are as large as if they were in ms", async () => {
+test("limits that are given in milliseconds are reported", async () => {
   const long = three.replace(/(?<=Limit=)\d+/g, "2000");
   expect((await diagnosed({ "zoo.cfg": long })).findings).toMatchObject([
     { kind: "long-limit", keys: ["initLimit", "syncLimit"], ms: 4_000_000, severity: "warning" },
@@ -55,18 +55,18 @@ test("limits that are as large as if they were in ms", async () => {
   expect(await findingsOf({ "zoo.cfg": three.replace("initLimit=10", "initLimit=300") })).toEqual([]);
 });
 
-test("server lines beside a dynamic file", async () => {
+test("server lines in the same file as dynamicConfigFile are reported", async () => {
   const text = `${three}dynamicConfigFile=/data/zoo.cfg.dynamic\n`;
   expect((await findingsOf({ "zoo.cfg": text }))[0]).toBe("error misplaced-line [] zoo.cfg:6 zoo.cfg:7 zoo.cfg:8");
 });
 
-test("sslQuorum on one server alone, unless ports take both", async () => {
+test("sslQuorum on only one server is reported, unless port unification is on", async () => {
   const files = (more: string) => ({ "zk1/zoo.cfg": three, "zk2/zoo.cfg": `${three}sslQuorum=true\n${more}` });
   expect(await findingsOf(files(""))).toEqual(["error tls-differs [2] zk2/zoo.cfg:9"]);
   expect(await findingsOf(files("portUnification=true\n"))).toEqual([]);
 });
 
-test("an epoch in force that was never accepted", async () => {
+test("a currentEpoch above acceptedEpoch is reported", async () => {
   const files = { "data/version-2/currentEpoch": "5\n", "data/version-2/acceptedEpoch": "4\n", "data/myid": "3\n" };
   expect((await diagnosed(files)).findings).toMatchObject([{ kind: "database", problem: "accepted-epoch", sids: [3] }]);
 });
@@ -76,7 +76,7 @@ describe("docker-compose files", () => {
   const service = (id: number, ...environment: string[]) =>
     `  zoo${id}:\n    image: zookeeper:3.8\n    environment:\n${environment.map((line) => `      ${line}\n`).join("")}`;
 
-  test("with commas between the servers of the official image, which wants blanks", async () => {
+  test("the official image does not split its server list at commas", async () => {
     const text = `services:\n${service(1, `ZOO_SERVERS: ${lines.replaceAll(" ", ",")}`)}`;
     const [{ settings = [] } = {}] = await readCompose(text);
     expect(settings.filter(({ key }) => key.startsWith("server."))).toMatchObject([{ key: "server.1" }]);
@@ -84,7 +84,7 @@ describe("docker-compose files", () => {
     expect(bitnami?.settings.filter(({ key }) => key.startsWith("server."))).toHaveLength(3);
   });
 
-  test("of the official image: ids that are missing are 1", async () => {
+  test("the official image defaults a missing id to 1", async () => {
     const text = `services:\n${service(1, `ZOO_SERVERS: ${lines}`)}${service(2, `- ZOO_MY_ID=2`, `- ZOO_SERVERS=${lines}`)}`;
     const servers = await readCompose(text);
     expect(servers.map(({ name, myid }) => ({ name, myid }))).toEqual([
@@ -98,7 +98,7 @@ describe("docker-compose files", () => {
     ]);
   });
 
-  test("of others: addresses in order, or with their ids", async () => {
+  test("other images number their addresses in order, unless the list has ids", async () => {
     const text = `services:\n  a:\n    image: bitnami/zookeeper:3.9\n    environment:\n      ZOO_SERVER_ID: 2\n      ZOO_SERVERS: a:2888:3888::2,b:2888:3888::1\n`;
     const [server] = await readCompose(text);
     const settings = Object.fromEntries((server?.settings ?? []).map(({ key, value }) => [key, value]));
@@ -114,7 +114,7 @@ describe("logs of two ensembles", () => {
       [1, 2, 3].map((sid) => [`${folder}/zk${sid}.log`, logOf(sid, start(at, sid), [at + 9, "FOLLOWING"])]),
     );
 
-  test("are not judged together", async () => {
+  test("are diagnosed separately", async () => {
     const { findings, verdict } = await diagnosed({ ...logs("prod", 0), ...logs("test", 1) });
     const groups = ["prod", "test"].map((folder) => [1, 2, 3].map((sid) => `${folder}/zk${sid}.log`));
     expect({ findings, verdict }).toEqual({
@@ -127,7 +127,7 @@ describe("logs of two ensembles", () => {
     const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
     return (JSON.parse(out) as { ensembles?: { files: string[] }[] }).ensembles?.map((one) => one.files.length);
   };
-  test("of which none names a server of the other are told apart, with their configurations", async () => {
+  test("are separated, with their configurations, if neither names a server of the other", async () => {
     const all = [
       [1, 2, 3],
       [4, 5, 6],
@@ -155,16 +155,16 @@ describe("logs of two ensembles", () => {
     );
   };
 
-  test("are two where each server has a name of its own", async () => {
+  test("are separated if each server has its own name", async () => {
     expect(await found({ ...named("prod", 0, [1, 2, 3]), ...named("test", 1, [1, 2, 3]) })).toEqual([3, 3]);
   });
 
-  test("are two where the addresses are the same, and members and times are not", async () => {
+  test("are separated if they share addresses, but differ in members and time", async () => {
     expect(await found({ ...named("a/zk", 0, [1, 2, 3]), ...named("b/zk", 7200, [1, 2, 3, 4, 5]) })).toEqual([3, 5]);
     expect(await found({ ...named("a/zk", 0, [1, 2, 3]), ...named("b/zk", 7200, [1, 2, 3]) })).toBeUndefined();
   });
 
-  test("but one id that comes twice is a wrong id", async () => {
+  test("are not assumed if only one id occurs twice", async () => {
     const { findings } = await diagnosed({ ...logs("prod", 0), "other/zk.log": logOf(2, start(1, 2), [9, "LOOKING"]) });
     expect(findings[0]).toMatchObject({ kind: "duplicate-sid", sids: [2] });
   });
