@@ -1,119 +1,127 @@
-/** What a diagnosis comes to: its findings, what was looked at, who serves. */
+/** The result of a diagnosis: its findings, the input that was checked, and the leader. */
 
 import type { Unevaluated } from "../../deployment/image-entrypoints.ts";
 import type { Finding } from "./finding.ts";
 import type { Supervisor } from "./findings/processes.ts";
 
-/** Everything found, and what was looked at. */
+/** The findings, and a summary of the input that was checked. */
 export interface Diagnosis {
   readonly looked: {
     readonly logs: number;
     readonly configs: number;
     readonly myids: number;
-    /** Saved answers to srvr, stat and mntr. */
+    /** Number of saved status outputs, such as responses to srvr, stat and mntr. */
     readonly answers: number;
-    /** Epoch files, snapshots and transaction logs of data directories. */
+    /** Number of epoch files, snapshots and transaction logs. */
     readonly dataFiles: number;
-    /** The servers that the logs are of. */
+    /** The ids of the servers that wrote the logs. */
     readonly servers: readonly number[];
     readonly elections: number;
   };
   readonly verdict: Verdict;
-  /** What people call servers of which nothing but their names says the ids. */
+  /** The names of the servers whose ids were derived only from those names. The report uses these names. */
   readonly names: readonly ServerName[];
-  /** Present where an image writes zoo.cfg: by its settings, the variables that it makes them from. */
+  /** Maps each zoo.cfg setting to its container variable. Present if an image generates zoo.cfg. */
   readonly variables?: Readonly<Record<string, string>>;
   /** Present if a deployment depends on something that was not evaluated. Findings that depend on it are left out. */
   readonly unchecked?: readonly Unevaluated[];
-  /** Who leads at the end and who follows, where that is shown; `unlogged` are members without a log. */
+  /** The leader and its followers at the end of the logs. */
   readonly service: Leadership;
-  /** The cause first, then by severity, and in time. */
+  /** Ordered with the cause first, then by severity, then by time. */
   readonly findings: readonly Finding[];
-  /** What only follows from these: not told to people, since another cure would not help. */
+  /**
+   * Findings that are only symptoms of those in `findings`. The text report omits them, because they need no separate
+   * fix.
+   */
   readonly explained: readonly Finding[];
   readonly changes: readonly LeaderChange[];
-  /** Where the logs are of several ensembles, each by itself: all else is then what they have together. */
+  /**
+   * One diagnosis per ensemble, if the logs are from several ensembles. The other fields then combine these diagnoses.
+   */
   readonly ensembles?: readonly EnsembleDiagnosis[];
 }
 
 export interface EnsembleDiagnosis extends Omit<Diagnosis, "ensembles"> {
-  /** Its folder, a pattern that fits its logs alone, or their names. */
+  /** The ensemble's folder, a pattern that matches only its logs, or the names of its logs. */
   readonly name: string;
-  /** Its logs. */
+  /** The ensemble's log files. */
   readonly files: readonly string[];
 }
 
-/** What it comes to. */
+/** The overall result: healthy, with problems, or inconclusive (`undecided`). */
 export type Verdict = { readonly kind: "healthy" | "problems" } | { readonly kind: "undecided"; readonly doubt: Doubt };
 
-/** Why it cannot be said whether all is well. */
+/** The reason why a diagnosis is inconclusive. */
 export type Doubt =
-  /** All there is are a few lines from the middle of each log: `lines` of them where each has as many. */
+  /** The input has only a few lines of each log. `lines` is their number if it is the same for all logs. */
   | { readonly why: "few-lines"; readonly lines: number | null }
-  /** Lines are left out between others. */
+  /** The logs are excerpts with omitted lines. */
   | { readonly why: "excerpt" }
-  /** One server's log of several: it leads, or follows; `leader` is who leads by that. */
+  /** The logs cover too few servers to show a quorum. `leader` is the leader according to those logs. */
   | { readonly why: "one-view"; readonly leader: number | null }
-  /** An election goes on as the logs end. */
+  /** An election is in progress at the end of the logs. */
   | { readonly why: "election" }
-  /** The server has no configuration for its log, and writes none. */
+  /** The server has no logging configuration, and writes no log. */
   | { readonly why: "no-log" }
   /** The log ends before the server has started. */
   | { readonly why: "starting" }
-  /** Only warnings and errors are logged, or nothing about elections. */
+  /** The logs have only warnings and errors, or nothing about elections. */
   | { readonly why: "no-states" }
-  /** Logs of servers that have no time in common. */
+  /** The logs of the servers do not overlap in time. */
   | { readonly why: "times" }
-  /** Logs of clients alone. */
+  /** The input has only client logs. */
   | { readonly why: "client" }
-  /** Answers to srvr or mntr, and no logs. */
+  /** The input has responses to srvr or mntr, but no logs. */
   | { readonly why: "answers" }
-  /** A leader serves, and these still look for it. */
+  /** There is a leader, but the servers in `sids` are still LOOKING. */
   | { readonly why: "joining"; readonly sids: readonly number[] }
-  /** The logs were cut off right after the start, when these could not be reached yet. */
+  /** The logs end soon after startup, when the servers in `sids` could not be reached yet. */
   | { readonly why: "awaited"; readonly sids: readonly number[] }
-  /** A client got a session from a server, which says nothing itself. */
+  /** A client established a session, but there is no output from the server itself. */
   | { readonly why: "served" }
-  /** Ports, processes or firewalls of machines, and nothing that a server says; `leader`: the one host with a quorum port. */
+  /** The input shows only ports, processes or firewalls. `leader` is the only host that listens on the quorum port. */
   | { readonly why: "machines"; readonly leader: string | null }
-  /** The log of who starts the server, and not its own. */
+  /** The input is the log of a supervisor program, not of the server. */
   | { readonly why: "supervisor"; readonly by: Supervisor; readonly serves: boolean }
-  /** Files of a data directory, and nothing that a server says. */
+  /** The input has only files from a data directory. */
   | { readonly why: "data" }
-  /** Nothing is wrong in configurations, and these files beside them were not understood. */
+  /** The configurations show no problem, but these other files were not recognized. */
   | { readonly why: "unread"; readonly files: readonly string[] }
-  /** Logs of several ensembles, in these groups of files. */
+  /** The logs are from several ensembles. `groups` lists the files of each. */
   | { readonly why: "mixed"; readonly groups: readonly (readonly string[])[] };
 
-/** Who serves as the logs end. */
+/** The roles of the servers at the end of the logs. */
 export interface Leadership {
-  /** null where nobody is shown to lead with a quorum. */
+  /** Null if the input shows no leader with a quorum. */
   readonly leader: number | null;
-  /** Where nobody is: who says that it was elected, while nobody looks for another leader. */
+  /** If `leader` is null: the server that logged that it was elected, provided that no server is LOOKING. */
   readonly elected: number | null;
-  /** Whether a quorum is shown to follow it to the end, by its own log or by others. */
+  /** Whether the logs show that a quorum follows the leader until they end. */
   readonly isSeen: boolean;
   readonly following: readonly number[];
   /** The servers in `following` that are observers. Present only if there are any. */
   readonly observing?: readonly number[];
-  /** Members that do neither by their own logs, or by those of the others. */
+  /** Members that neither lead nor follow, according to their own logs or those of other servers. */
   readonly missing: readonly number[];
-  /** Since when the first of them is gone, where the others' logs show it of all. */
+  /** When the first missing server disappeared. Null unless the logs show a time for every missing server. */
   readonly missingSince: string | null;
-  /** Members of which nothing was given. */
+  /** Members for which no log was given. */
   readonly unlogged: readonly number[];
 }
 
-/** A change of leader: from the loss to the moment when a quorum was synchronised again, after several elections maybe. */
+/**
+ * A leader change, from the loss of the old leader until a quorum was synchronized again. It may span several
+ * elections.
+ */
 export interface LeaderChange {
-  /** The last of the elections. */
+  /** The number of the last election of this change. */
   readonly election: number;
   /** When service was lost. */
   readonly at: string;
   readonly leader: number;
-  /** Who led before; null where nobody did. */
+  /** The previous leader, or null if there was none. */
   readonly before: number | null;
-  /** null where the logs do not show when service was back. */
+  /** The length of the outage in ms, or null if the logs do not show when service resumed. */
   readonly recoveryMs: number | null;
 }
 
@@ -123,7 +131,7 @@ export interface ServerName {
   readonly name: string;
 }
 
-/** Lines that were taken for those of a server by a name alone; `name` is "" where it was only a number. */
+/** A file whose lines were attributed to a server only by a name. `name` is "" if the name was just a number. */
 export interface Assumed extends ServerName {
   readonly file: string;
 }

@@ -2,27 +2,31 @@ import type { Scaled } from "../../../deployment/compose.ts";
 import type { VariableProblem } from "../../../deployment/image-entrypoints.ts";
 import type { QuorumState } from "./quorum-state.ts";
 
-/** Configurations. */
+/** Findings about zoo.cfg and container configurations. */
 export type ConfigFinding =
-  /** `keys`: all that are wrong in that way; `key` and `value` are the first. */
+  /** A server line is invalid. `keys` lists all such lines; `key` and `value` are from the first. */
   | {
       readonly kind: "bad-server-line";
       readonly key: string;
       readonly value: string;
       readonly keys: readonly string[];
-      /** Whether an IPv6 address stands there without brackets. */
+      /** Whether the line has an IPv6 address without brackets. */
       readonly bare: boolean;
     }
-  /** Another key to the server than to a person: as it `read` the first; `keys`: all that are wrong in that way. */
+  /**
+   * The server reads a key differently from how it looks. `keys` lists all such keys; `read` is how it reads the first.
+   */
   | { readonly kind: "misread-key"; readonly key: string; readonly keys: readonly string[]; readonly read: string }
-  /** Values that the server cannot use, or uses as they stand there: as it `read` the first. */
+  /**
+   * The server cannot use a value, or uses it with unintended characters. `read` is how it reads the first such value.
+   */
   | {
       readonly kind: "misread-value";
       readonly key: string;
       readonly keys: readonly string[];
       readonly read: string;
       readonly want: "number" | "switch" | "path" | "text" | "port";
-      /** Whether it is what stands behind them to explain them. */
+      /** Whether the cause is a comment after the value. */
       readonly comment: boolean;
       /** Present if the server's version reads the value as false, instead of rejecting it. */
       readonly readAsFalse?: true;
@@ -49,98 +53,121 @@ export type ConfigFinding =
       /** The addresses that the server list is meant to have. Empty if they are not clear. */
       readonly addresses: readonly string[];
     }
-  /** Lines that end as on Windows, which zkServer.sh does not take. */
+  /** The file has Windows line endings, which zkServer.sh does not handle. */
   | { readonly kind: "line-ends" }
-  /** Server lines beside dynamicConfigFile, where none may be. */
+  /** zoo.cfg has both server lines and dynamicConfigFile, which is not allowed. */
   | { readonly kind: "misplaced-line"; readonly key: string; readonly keys: readonly string[] }
-  /** `alone`: there is no other id, so that each server takes itself for the only one. */
+  /**
+   * Several server lines have the same id. `alone`: there is no other id, so each server assumes that it is the only
+   * one.
+   */
   | {
       readonly kind: "id-twice";
       readonly id: number;
       readonly times: number;
       readonly alone: boolean;
-      /** The id that is missing among the others, where there is one: one of the lines is meant to have it. */
+      /** An id that is missing from the sequence, and that one of the lines is probably meant to have. */
       readonly free?: number;
     }
-  /** Server lines: `self`, they name whoever reads them; else, of containers, none of those that are `known`. */
+  /**
+   * Server lines name the wrong hosts. If `self` is true, they name whichever host reads them. Otherwise they name none
+   * of the `known` containers.
+   */
   | {
       readonly kind: "no-such-host";
       readonly ids: readonly number[];
       readonly hosts: readonly string[];
       readonly self: boolean;
-      /** Whether containers read them. */
+      /** Whether the servers run in containers. */
       readonly contained: boolean;
       readonly known: readonly string[];
       /** Present if these containers, whose ids are `ids`, share no network with `hosts`. */
       readonly isolated?: readonly string[];
     }
   /**
-   * Pods of a StatefulSet that have no names, of which server lines have `hosts`: the Service that gives them selects others, or
-   * has an address of its own, or server lines name another one than the set does.
+   * The pods of a StatefulSet do not get the DNS names in `hosts`. The Service selects other pods (`selector`), the
+   * Service is not headless (`address`), or the server lines name another Service than the StatefulSet does
+   * (`service`).
    */
   | {
       readonly kind: "pods-unnamed";
       readonly why: "selector" | "address" | "service";
       readonly set: string;
       readonly service: string;
-      /** What the Service selects, or which Service server lines name; and what the pods have. */
+      /**
+       * The Service's selector, or the Service that the server lines name. `has` is the corresponding value of the
+       * pods.
+       */
       readonly wanted: string;
       readonly has: string;
       readonly ids: readonly number[];
       readonly hosts: readonly string[];
     }
-  /** Containers that are to be an ensemble, and have no list of servers; the variables of their image, "" where it reads none. */
+  /**
+   * Containers are meant to form an ensemble, but have no server list. `id` and `list` are the image's variables, or ""
+   * if it has none.
+   */
   | {
       readonly kind: "no-server-list";
       readonly hosts: readonly string[];
       readonly id: string;
       readonly list: string;
-      /** Present where they are several of one description. */
+      /** Present if the containers are replicas of one definition. */
       readonly scaled?: Scaled;
     }
-  /** Clients in containers call others at ports of the host; these listen at `port`. */
+  /**
+   * Clients in containers connect to other containers on ports that are published on the host. The servers listen on
+   * `port`.
+   */
   | { readonly kind: "host-port"; readonly addresses: readonly string[]; readonly port: number }
-  /** A variable of a container that its image does not read: it is another one's, and this wants `wanted`. */
+  /** A container sets a variable that belongs to another image. Its own image reads `wanted` instead. */
   | {
       readonly kind: "ignored-variable";
       readonly name: string;
       readonly wanted: string;
       /** Present if the container exits without the wanted variable. */
       readonly isRequired?: true;
-      /** Present where each server has a variable of its own: these, `zk1:2888:3888` of each, and the variable for ids. */
+      /**
+       * Present if each server has its own variable: the variable names, their values (`zk1:2888:3888`), and the
+       * image's variable for the id.
+       */
       readonly servers?: { readonly names: readonly string[]; readonly places: readonly string[]; readonly id: string };
     }
   | {
       readonly kind: "members-differ";
       readonly id: number;
-      /** All of which it holds; `id` is the first. */
+      /** All ids whose entries differ. `id` is the first. */
       readonly ids: readonly number[];
-      /** `id`: the same servers have other ids. */
+      /** How the lists differ. `id` means that the same servers have different ids. */
       readonly how: "missing" | "role" | "address" | "id";
       readonly files: readonly string[];
-      /** Present where of the addresses only the ports are others. */
+      /** Present if the addresses differ only in their ports. */
       readonly ports?: true;
-      /** Of the same servers under other ids: that in these files, and that in the others. */
+      /** For a server with different ids: its `id` in these files, and its id in the `other` files. */
       readonly renamed?: readonly { readonly host: string; readonly id: number; readonly other: number }[];
-      /** What these should have, where that is clear: one line, as the others have it. */
+      /** The line that these files should have, as in the other files. Present only if that is clear. */
       readonly right?: string;
-      /** Present where logs show who is left out for it. */
+      /** Present if the logs show which servers are excluded as a result. */
       readonly standing?: QuorumState;
     }
-  /** An Istio sidecar, and no quorumListenOnAllIPs. */
+  /** The pods have an Istio sidecar, but quorumListenOnAllIPs is not set. */
   | { readonly kind: "sidecar" }
   /**
-   * Servers call `strangers`, which no configuration names: by an older list of members.
-   * `unread`: they have not been started since it was changed; `handed-on`: they were told by the others, `dynamic` as they should be.
+   * Servers use an old member list, and connect to `strangers`, which are in no configuration. `unread`: the servers
+   * have not been restarted since the change. `handed-on`: they received the list from other servers. `dynamic`: they
+   * received it by dynamic reconfiguration, as intended.
    */
   | {
       readonly kind: "old-list";
       readonly how: "unread" | "handed-on" | "dynamic";
       readonly strangers: readonly number[];
-      /** Whether there is a leader all the same. */
+      /** Whether there is a leader anyway. */
       readonly isLed: boolean;
     }
-  /** `lines`: ids of server lines that name the port twice, each by itself. */
+  /**
+   * A port is used twice on one host. `lines` has the ids of the server lines that name the same port twice within the
+   * line.
+   */
   | {
       readonly kind: "port-collision";
       readonly host: string;
@@ -149,14 +176,19 @@ export type ConfigFinding =
       readonly lines?: readonly number[];
     }
   | { readonly kind: "tiny-ensemble" | "even-ensemble"; readonly participants: number }
-  /** `peerType=observer` without `:observer`, so it votes; or `:observer` alone, which suffices. */
+  /**
+   * `observer-votes`: the server has `peerType=observer` but no `:observer`, so it votes. `observer-untold`: it has
+   * only `:observer`, which is enough.
+   */
   | { readonly kind: "observer-votes" | "observer-untold" }
   /** Voting servers that are in no group. `weightsOnly`: the file has weights, but no group at all. */
   | { readonly kind: "groupless"; readonly ids: readonly number[]; readonly weightsOnly?: true }
   | { readonly kind: "weightless-group"; readonly group: number; readonly ids: readonly number[] }
-  /** A tickTime so short that leader and followers part after `ms` without a word. */
+  /** tickTime is so short that followers disconnect after only `ms` without a message. */
   | { readonly kind: "short-ticks"; readonly tickMs: number; readonly ms: number }
-  /** Limits in ticks that are as large as if they were in ms: `ms` is how long the first one is. */
+  /**
+   * Limits that count ticks are so large that they were probably meant as ms. `ms` is the actual length of the first.
+   */
   | {
       readonly kind: "long-limit";
       readonly key: string;
@@ -164,13 +196,13 @@ export type ConfigFinding =
       readonly ticks: number;
       readonly ms: number;
     }
-  /** Several servers of one host have this dataDir. */
+  /** Several servers on one host use this dataDir. */
   | { readonly kind: "shared-folder"; readonly folder: string }
-  /** `key` is the first of `keys`. */
+  /** Required settings are missing. `key` is the first of `keys`. */
   | { readonly kind: "setting-missing"; readonly key: string; readonly keys: readonly string[] }
   | { readonly kind: "commands-closed"; readonly allowed: readonly string[] };
 
-/** What a port is for; `id` is null where it is not known whose it is. */
+/** The purpose of a port. `id` is null if the server is unknown. */
 export interface PortUse {
   readonly id: number | null;
   readonly what: "client" | "quorum" | "election";
