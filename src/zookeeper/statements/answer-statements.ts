@@ -57,12 +57,25 @@ export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatem
   const { events } = answer;
   const claims = answer.kind === "none" ? describeNoLeader(answer, timeline) : describeLeader(answer, timeline);
   const statements = claims.map((claim) => ({ events, ...claim }));
-  const { overlaps } = timeline;
-  const longest = [...overlaps].sort((a, b) => b.ms - a.ms)[0];
-  const overlap = overlaps.find(({ ended }) => !ended) ?? longest;
-  if (!overlap) return statements;
-  const twoLeaders = { ...describeOverlap(overlap), events: overlap.events };
-  return overlap.ended ? [...statements, twoLeaders] : [twoLeaders, ...statements];
+  const open = timeline.overlaps.find(({ ended }) => !ended);
+  if (open) return [{ ...describeOverlap(open), events: open.events }, ...statements];
+  return [...statements, ...summarizeEndedOverlaps(timeline)];
+}
+
+/** Adds up the overlaps of each set of servers, and returns a statement for the set with the longest total, if any. */
+function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
+  const totals = new Map<string, TwoLeadersClaim & Proven>();
+  for (const overlap of overlaps) {
+    const key = overlap.sids.join();
+    const earlier = totals.get(key);
+    totals.set(key, {
+      ...describeOverlap(overlap),
+      ms: (earlier?.ms ?? 0) + overlap.ms,
+      isTotal: earlier !== undefined,
+      events: sortUnique([...(earlier?.events ?? []), ...overlap.events]),
+    });
+  }
+  return [...totals.values()].sort((a, b) => b.ms - a.ms).slice(0, 1);
 }
 
 /** Returns the decision by which the final leader was elected. */

@@ -93,6 +93,8 @@ export interface TwoLeadersClaim {
   readonly kind: "two-leaders";
   readonly sids: readonly number[];
   readonly ms: number;
+  /** Whether `ms` is the sum of several separate periods. */
+  readonly isTotal?: boolean;
   readonly isOver: boolean;
 }
 

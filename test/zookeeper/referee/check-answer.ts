@@ -17,6 +17,19 @@ export function checkAnswer(statements: readonly AnswerStatement[], raw: RawTrac
   return isOmitted ? [...each, "omitted from the answer: two servers were LEADING together"] : each;
 }
 
+/** The answer gives the total of all periods in which the same servers were LEADING together. */
+function checkOverlapTotal(
+  { sids, ms, isTotal = false }: Extract<AnswerStatement, { kind: "two-leaders" }>,
+  raw: RawTrace,
+): Conditions {
+  const periods = raw.overlaps().filter((one) => String(one.sids) === String(sids));
+  return {
+    "they were LEADING together for this long in total": periods.reduce((sum, one) => sum + one.ms, 0) === ms,
+    "a sum is called a total": isTotal === periods.length > 1,
+    "every period has ended": periods.every(({ to }) => to < raw.lastLine),
+  };
+}
+
 function checkClaim(statement: AnswerStatement, raw: RawTrace): Conditions {
   const end = raw.lastLine;
   const inState = (...states: string[]) => raw.sids.filter((sid) => states.includes(raw.stateAt(sid, end)));
@@ -50,7 +63,7 @@ function checkClaim(statement: AnswerStatement, raw: RawTrace): Conditions {
       };
     }
     case "two-leaders":
-      return checkTwoLeaders(statement, raw);
+      return statement.isOver ? checkOverlapTotal(statement, raw) : checkTwoLeaders(statement, raw);
     case "leader-unknown":
       return { "the trace names no leader": raw.isLog && raw.result.leader === null };
     case "no-leader":

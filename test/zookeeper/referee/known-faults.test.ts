@@ -47,6 +47,15 @@ test("the referee catches this fault: two LEADING servers are not reported", asy
   expect(faults).toContain("omitted: 2,3 are LEADING together");
 });
 
+test("the answer gives the total time with two leaders, and the referee rejects a single period", async () => {
+  const { out } = await run(argumentsOf("zk-elect explain --servers 3 --latency 1-600 --seed 53"));
+  expect(out.replace(/\s+/g, " ")).toContain("For 19.6 s in total, S2 and S3 were LEADING at the same time.");
+  const faults = judge(await slow(53), ({ answer, raw }) => ({
+    answer: answer.map((one) => (one.kind === "two-leaders" ? { ...one, ms: raw.overlaps()[0]?.ms ?? 0 } : one)),
+  }));
+  expect(faults).toContain("not true that they were LEADING together for this long in total");
+});
+
 test("the referee catches this fault: an elected server is said to wait for itself", async () => {
   const faults = judge(await slow(53), ({ steps }) => ({
     steps: steps.map((one) => {

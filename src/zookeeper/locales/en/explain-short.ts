@@ -152,9 +152,9 @@ export const en = {
       unseen: `S${leader} leads. The trace does not show how it was elected.`,
     }[how];
   },
-  twoLeadersAnswer: ({ sids, ms, isOver }: Claim<"two-leaders">) =>
+  twoLeadersAnswer: ({ sids, ms, isTotal, isOver }: Claim<"two-leaders">) =>
     isOver
-      ? `For ${duration(ms)}, ${shortServers(sids)} were LEADING at the same time.`
+      ? `For ${duration(ms)}${isTotal ? " in total" : ""}, ${shortServers(sids)} were LEADING at the same time.`
       : `${shortServers(sids)} are LEADING at the same time when the trace ends.`,
   leaderUnknown: {
     cut: "No server leads where the trace is cut off.",

@@ -133,9 +133,9 @@ export const zhCN: ShortExplanationMessages = {
       unseen: `S${leader} 是 Leader；trace 中没有它当选的经过。`,
     }[how];
   },
-  twoLeadersAnswer: ({ sids, ms, isOver }) =>
+  twoLeadersAnswer: ({ sids, ms, isTotal, isOver }) =>
     isOver
-      ? `${servers(sids)} 曾同时处于 LEADING，持续 ${duration(ms)}。`
+      ? `${servers(sids)} 曾同时处于 LEADING，${isTotal ? "累计" : "持续"} ${duration(ms)}。`
       : `trace 结束时 ${servers(sids)} 同时处于 LEADING。`,
   leaderUnknown: {
     cut: "trace 中断时还没有 Leader。",
