@@ -50,21 +50,21 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "all servers being down",
     [...leader3, "steps: [{ fail: [1, 2, 3] }]"],
-    "Nobody leads: no server that may vote is up.",
+    "There is no leader: no voting server is up.",
     "没有 Leader：有投票权的服务器都不在线。",
     "沒有 Leader：有投票權的伺服器都不在線。",
   ],
   [
     "a leader that nobody can hear",
     [...leader3, "steps: [{ partition: [[1, 2], [3]] }]"],
-    "S3  not heard: the network kept its vote from the others; heard, it would have won (zxid 9 > 8)",
+    "S3  not heard: a network partition blocked its vote; its vote would have won (zxid 9 > 8)",
     "S3  没有收到它的选票：网络分区把它隔开了（如果收到，它会胜出，zxid 9 > 8）",
     "S3  沒有收到它的選票：網路分割把它隔開了（如果收到，它會勝出，zxid 9 > 8）",
   ],
   [
     "the winner of those that could be heard",
     [...leader3, "steps: [{ partition: [[1, 2], [3]] }]"],
-    "Of those that came to vote for it, both with equal epochs and zxids, it had the larger sid.",
+    "Among the servers that voted for it, epochs and zxids were equal, and it had the larger sid.",
     "投它的服务器中，epoch、zxid 都相同，它的 sid 更大。",
     "投它的伺服器中，epoch、zxid 都相同，它的 sid 較大。",
   ],
@@ -78,9 +78,9 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "a better vote during the wait",
     [...starts3, "steps: [{ start: [1, 2], for: 100 }, { start: [3] }]"],
-    "S1 had a quorum for (2, 8), but 100 ms into the wait (3, 9) came and was better: that is what the wait is for.",
-    "先前 S1 统计到 (2, 8) 已过半，等到 100 ms 时却来了更优的 (3, 9)：等待正是为此。",
-    "先前 S1 統計到 (2, 8) 已過半，等到 100 ms 時卻來了更優的 (3, 9)：等待正是為此。",
+    "S1 had a quorum for (2, 8), but the better vote (3, 9) arrived 100 ms into the wait. The wait exists for this case.",
+    "先前 S1 统计到 (2, 8) 已过半，等到 100 ms 时却收到了更优的 (3, 9)：等待就是为了应对这种情况。",
+    "先前 S1 統計到 (2, 8) 已過半，等到 100 ms 時卻收到了更優的 (3, 9)：等待就是為了應對這種情況。",
   ],
   [
     "a quorum that has not waited long enough",
@@ -92,7 +92,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "groups without a quorum",
     groups,
-    "Nobody leads: the servers up (S1 and S2) make 1 of 3 groups, and 2 are needed (group 1 has weight 1 of 1, 1 needed; group 2 has weight 1 of 2, 2 needed; group 3 has weight 0 of 1, 1 needed).",
+    "There is no leader: the running servers (S1 and S2) make up 1 of 3 groups, and 2 are needed (group 1 has weight 1 of 1, 1 needed; group 2 has weight 1 of 2, 2 needed; group 3 has weight 0 of 1, 1 needed).",
     "没有 Leader：在线的服务器（S1、S2）只能凑成 1/3 组，需要 2 组（组 1 的权重为 1/1，需要 1；组 2 的权重为 1/2，需要 2；组 3 的权重为 0/1，需要 1）。",
     "沒有 Leader：在線的伺服器（S1、S2）只能湊成 1/3 組，需要 2 組（組 1 的權重為 1/1，需要 1；組 2 的權重為 1/2，需要 2；組 3 的權重為 0/1，需要 1）。",
   ],

@@ -26,7 +26,7 @@ test("a page is one small file with an animation in every language", async () =>
 test("an animation ends by naming the expected leader if another server leads", async () => {
   const files = { "expected.yaml": "servers: 3\nexpect: { leader: 1 }\n" };
   const { out } = await run(["simulate", "expected.yaml", "-f", "html"], { files });
-  expect(out).toContain("Expected was S1.");
+  expect(out).toContain("The expected leader was S1.");
 });
 
 test("the compared votes match the votes in the cells", async () => {

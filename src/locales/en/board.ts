@@ -112,7 +112,7 @@ interface VainChoice {
 function vainText({ sids, leader, reason, isCutOff }: VainChoice): string {
   const who = shortServers(sids);
   if (leader === undefined) return `${who} ${pluralForm(sids, "looks", "look")} for a leader again`;
-  if (sids.includes(leader)) return `${who} ${pluralForm(sids, "is", "are")} elected, but too few come to follow`;
+  if (sids.includes(leader)) return `${who} ${pluralForm(sids, "is", "are")} elected, but too few servers follow`;
   const begins = `${pluralForm(sids, "begins", "begin")} again`;
   if (reason !== "leader-unreachable") {
     return `${who} ${pluralForm(sids, "follows", "follow")} S${leader}, ${pluralForm(sids, "loses", "lose")} it, and ${begins}`;
@@ -251,7 +251,7 @@ export const en = {
   noLeaderOutcome: {
     none: "there is no leader",
     deserted: "no leader has a majority",
-    open: "the logs end before anybody is elected",
+    open: "the logs end before a leader is elected",
     unknown: "the logs do not show who the leader is",
   },
   /** The members after a reconfiguration. */
@@ -281,7 +281,7 @@ export const en = {
     ].join("");
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
-      return `${who} in ${plural(of, "group")} (${which})${aside}: the votes of ${pluralForm(need, "this group", `${need} groups`)} are needed, ${need === 1 ? "" : "each "}by more than half of its weight.`;
+      return `${who} in ${plural(of, "group")} (${which})${aside}: the votes of ${pluralForm(need, "this group", `${need} groups`)} are needed, ${need === 1 ? "" : "each "}with more than half of its weight.`;
     }
     return `${who}${aside}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`;
   },
@@ -370,7 +370,7 @@ export const en = {
   },
   /** A TRUNC leaves writes in the data tree (ZOOKEEPER-1549). */
   staysInTree: (what: Written, sids: readonly number[]) =>
-    `${shortServers(sids)} ${pluralForm(sids, "cuts", "cut")} ${write(what)} off ${pluralForm(sids, "its log", "their logs")}, but not out of the data: the last snapshot has ${them(what.count)} (ZOOKEEPER-1549). Clients that read from ${shortServers(sids)} keep seeing ${them(what.count)}.`,
+    `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(what)} from ${pluralForm(sids, "its log", "their logs")}, but not from the data: the last snapshot has ${them(what.count)} (ZOOKEEPER-1549). Clients that read from ${shortServers(sids)} keep seeing ${them(what.count)}.`,
   /** QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: its last write is ${zxid}, and its epoch (the file currentEpoch) is older than that. It exits at once and does not vote.`,
@@ -395,7 +395,8 @@ export const en = {
     `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost, though clients were told that ${pluralForm(what.count, "it", "they")} succeeded: ${shortServers(wiped)} had ${them(what.count)}, and got ${pluralForm(wiped, "an empty disk", "empty disks")}.`,
   kept: "Every write that a majority had is kept.",
   ends: (text: string) => `${capitalize(text)}.`,
-  expected: (leader: number | null) => `Expected was ${leader === null ? "no leader" : `S${leader}`}.`,
+  expected: (leader: number | null) =>
+    leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,
   noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
   /** Ends a board that shows a single step. */
   noServiceNow: "Clients cannot write now.",

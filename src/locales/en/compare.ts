@@ -6,7 +6,7 @@ import { splitWriteOutcomes } from "../shared/write-outcomes.ts";
 import { list, plural } from "./grammar.ts";
 
 /** One message function per kind of difference. The type ensures that every language covers every kind. */
-type Told = {
+type DifferenceMessages = {
   readonly [K in NarratedDifference["kind"]]: (difference: Extract<NarratedDifference, { kind: K }>) => string;
 };
 
@@ -27,7 +27,7 @@ function shortText({ unit, have, need, of }: Support): string {
   return `${have} of ${of} ${what}, and ${need} are needed`;
 }
 
-const difference: Told = {
+const difference: DifferenceMessages = {
   nobody: ({ without, short, split, elsewhere }) => {
     const why = short ? shortText(short) : split && "no side of the split network has a majority";
     const text = `No leader under ${list(without)}${why ? `: ${why}` : ""}.`;

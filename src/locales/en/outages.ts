@@ -21,7 +21,7 @@ const parts: OutagePhaseMessages = {
 function timeText(outages: readonly Outage[]): string {
   const { ms, times, isEach, isMore } = sumOutages(outages);
   const time = `for ${isMore ? "at least " : ""}${ms} ms`;
-  return `${time}${times === 1 ? "" : isEach ? `, ${times} times` : ` in all, in ${times} interruptions`}`;
+  return `${time}${times === 1 ? "" : isEach ? `, ${times} times` : ` in total, in ${times} interruptions`}`;
 }
 
 function revivedText({ sids, isServers, ms, times, isEach }: RevivedOutages): string {

@@ -15,7 +15,7 @@ describe("votes", () => {
   test("are counted in full, and servers that stopped counting early are named", async () => {
     const text = await told(["explain", "late-joiner", "--full"]);
     expect(text).toMatch(/^S4 leads: S1 to S4 vote for it, 4 of 5; 3 were enough\./);
-    expect(text).toContain("S1, S2 and S4 stop counting at the votes of S1, S2 and S4, S3 at S1, S3 and S4.");
+    expect(text).toContain("S1, S2 and S4 stop counting after the votes of S1, S2 and S4; S3 after those of S1, S3 and S4.");
     const table = await told(["simulate", "late-joiner", "--messages"]);
     expect(table).toContain("S4 leads: 4 of 5 vote for it, 3 were enough");
     expect(table).toContain(
@@ -32,8 +32,8 @@ describe("votes", () => {
 
   test("in an even split are a tie, and votes that never arrived are not compared", async () => {
     const text = await told(full, "servers: 4\nleader: 4\nsteps: [{ partition: [[1, 2], [3, 4]] }]\n");
-    expect(text).toMatch(/^Nobody leads: \(2, 0\) and \(4, 0\) each have 2 of 4 votes, and 3 are needed\./);
-    expect(text).toContain("S2 not heard: the network kept its vote from the others");
+    expect(text).toMatch(/^There is no leader: \(2, 0\) and \(4, 0\) each have 2 of 4 votes, and 3 are needed\./);
+    expect(text).toContain("S2 not heard: a network partition blocked its vote");
     expect(text).not.toContain("smaller sid (2 < 4)");
   });
 
@@ -72,7 +72,7 @@ steps: [{ partition: [[1, 3], [2, 3]] }, { start: [1, 2, 3], for: 1 }, { partiti
 
   test("that failed and restarted are not called down", async () => {
     const text = await told(full, "servers: 3\nleader: 3\nsteps: [{ fail: [3] }, { restart: [3] }]\n");
-    expect(text).toContain("S3 down at the election; it has restarted since");
+    expect(text).toContain("S3 down during the election; it restarted later");
   });
 
   test("that have not started are not called crashed", async () => {
@@ -108,7 +108,7 @@ describe("explanations agree with ZooKeeper's source", () => {
     for (const name of ["three-server-first-pair", "observer", "no-quorum"]) {
       expect(await told(["explain", name, "--full"])).not.toContain("sends its vote again");
     }
-    expect(await told(["explain", "no-quorum", "--full"])).toContain("try again to reach the others");
+    expect(await told(["explain", "no-quorum", "--full"])).toContain("try to reach the others again");
   });
 
   test("a TRUNC may go back across epochs, and is not sent once the leader has written in a later one", async () => {
@@ -117,15 +117,15 @@ epoch: 1
 leader: 3
 steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [] } }, { fail: [2] }, { restart: [2] }]
 `;
-    expect(await told(full, back)).toMatch(/2:1, which leader S3 never had, and cuts its log back to 1:10 \(TRUNC\)/);
+    expect(await told(full, back)).toMatch(/2:1, which leader S3 never had, and truncates its log to 1:10 \(TRUNC\)/);
     const late = await told(["explain", "deposed-leader-late", "--full"]);
-    expect(late).toContain("has already written in a later epoch, and then sends no TRUNC");
+    expect(late).toContain("has already written in a later epoch and cannot use TRUNC");
     expect(late).not.toContain("across epochs");
   });
 
   test("a server that joins a newer election sends its vote to all", async () => {
     const text = await told(["explain", "higher-clock-loses", "--full", "--source"]);
-    expect(text).toContain("and sends its vote to all again");
+    expect(text).toContain("and resends its vote to all servers");
     expect(text).toMatch(/updateProposal, sendNotifications/);
   });
 
@@ -136,7 +136,7 @@ steps: [{ write: 2 }, { fail: [3] }, { restart: [3] }, { write: { n: 1, reach: [
     const failed = await told(["explain", "five-server-restart", "--source"]);
     expect(failed).toContain("Learner: readPacket; Follower: followLeader; QuorumPeer: run");
     expect(failed).toContain("QuorumMaj: containsQuorum");
-    expect(failed).toContain("puts a server's message to itself straight into recvQueue");
+    expect(failed).toContain("a message that a server sends to itself goes directly into recvQueue");
     expect(failed).toContain("lastMessageSent");
     expect(await told(["explain", "hierarchical-groups", "--source"])).toContain("QuorumHierarchical: containsQuorum");
     const joined = await told(["explain", "late-joiner", "--source"]);

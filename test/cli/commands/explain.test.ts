@@ -276,7 +276,7 @@ test.each([
 
 test("a server that cannot be elected is not considered for the best vote", async () => {
   const { out } = await run(["explain", "observer", "--brief"]);
-  expect(out).toContain("Of the servers that were up and can be elected, S1 and S2 had the highest zxid, 8,");
+  expect(out).toContain("Among the servers that were up and could be elected, S1 and S2 had the highest zxid, 8,");
 });
 
 test("overlapping elections are explained one after another", async () => {
@@ -296,7 +296,7 @@ describe("the explain command", () => {
     const { out: trace } = await run(["simulate", "no-quorum", "--json"]);
     const { code, out, err } = await run(["explain", "--full"], { stdin: trace });
     expect({ code, err }).toEqual({ code: 0, err: "" });
-    expect(out).toMatch(/^Nobody leads: only 2 of 5 voting servers are up \(S1 and S2\), and 3 are needed\.\n/);
+    expect(out).toMatch(/^There is no leader: only 2 of 5 voting servers are up \(S1 and S2\), and 3 are needed\.\n/);
     const failed = await run(["explain", "-", "--full"], { stdin: "servers: 3\nexpect: { leader: 1 }\n" });
     expect(failed).toMatchObject({ code: 1, err: "" });
     expect(failed.out).toContain("Expected leader S1, found S3.");

@@ -336,7 +336,7 @@ describe("a part of a log, which may not name all servers", () => {
     for (const options of [[], ["--full"], ["--brief"]]) {
       const { out } = await run(["explain", ...options], { stdin });
       expect(out).toMatch(answer);
-      expect(out).not.toMatch(/\d of \d|, a quorum|: a quorum|majority|nobody else could/i);
+      expect(out).not.toMatch(/\d of \d|, a quorum|: a quorum|majority|no other candidate/i);
     }
     const { out: table } = await run(["trace", "--format", "table"], { stdin });
     expect(table).toContain("The logs name ");

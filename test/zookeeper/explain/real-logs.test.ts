@@ -39,7 +39,7 @@ describe("if the new leader's log is missing", async () => {
 test("a server that is elected in the trace is not described as the initial leader", async () => {
   expect(await told(await traceOf("id-not-in-list", []))).toContain("S3 leads: S2 and S3 vote for it.");
   const trace = await traceOf("leader-port-blocked", [], "--election", "2");
-  expect(await told(trace)).not.toContain("nobody was elected since");
+  expect(await told(trace)).not.toContain("no new leader was elected");
 });
 
 test("overlapping elections are described in chronological order, and an epoch only after its decision", async () => {
@@ -49,11 +49,11 @@ test("overlapping elections are described in chronological order, and an epoch o
   expect(text).not.toContain("then again");
   const gaveUp = text.indexOf("S1 cannot connect to leader S3");
   expect(gaveUp).toBeGreaterThan(text.indexOf("S1 decides on S3, which is LOOKING"));
-  expect(text.indexOf("did not get a quorum of followers")).toBeGreaterThan(gaveUp);
+  expect(text.indexOf("gets no quorum of followers")).toBeGreaterThan(gaveUp);
 });
 
 test.each([
-  ["en", "The same 5 times more, until 2026-11-22 17:14:59,932."],
+  ["en", "This repeats 5 times, until 2026-11-22 17:14:59,932."],
   ["zh-CN", "同样的经过又重复了5次，直到2026-11-2217:14:59,932。"],
   ["zh-TW", "同樣的經過又重複了5次，直到2026-11-2217:14:59,932。"],
 ])("repeated parts are summarized: %s", async (language, words) => {
@@ -61,7 +61,7 @@ test.each([
 });
 
 test.each([
-  ["en", "by the members known here it is none"],
+  ["en", "but that is not a quorum of the known members"],
   ["zh-CN", "按这里已知的成员，尚未过半"],
   ["zh-TW", "按這裡已知的成員，尚未過半"],
 ])("a decision whose supporters are not a quorum of the known members is flagged: %s", async (language, words) => {
@@ -104,7 +104,7 @@ describe("a server that starts when there is already a leader", () => {
 
   test("is compared with the vote that the other servers report", async () => {
     const log = begins("0x100000005", "0x1") + joins;
-    expect(await explained(log, "--why-not", "3")).toContain("its vote beats the one that won (zxid 1:5 > 1:3)");
+    expect(await explained(log, "--why-not", "3")).toContain("its vote beats the winning vote (zxid 1:5 > 1:3)");
     // What it had is not known.
     expect(await explained(log, "--why-not", "1")).not.toContain("S1 began with");
   });
@@ -137,7 +137,7 @@ describe("a log without votes shows its server's state, and describes no server 
     expect(out.replace(/\s+/g, " ")).toContain(expected);
     expect(out).not.toMatch(/down|There is no leader/);
     const full = await run(["explain", "a.log", "--full"], { files: { "a.log": log } });
-    expect(full.out).not.toContain("no server that may vote is up");
+    expect(full.out).not.toContain("no voting server is up");
   });
 });
 

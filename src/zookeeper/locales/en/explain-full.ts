@@ -87,8 +87,10 @@ function judged({ vote, by, sign, to }: ComparedVote): string {
 function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
   const { sids, highestEpoch, highestZxid, everybody } = field;
   const up =
-    field.unable.length === 0 ? "of the servers that were up" : "of the servers that were up and can be elected";
-  const scope = everybody ? up : "of those that came to vote for it";
+    field.unable.length === 0
+      ? "among the servers that were up"
+      : "among the servers that were up and could be elected";
+  const scope = everybody ? up : "among the servers that voted for it";
   const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} had the highest epoch, ${epoch}` : "";
   const largest = highestZxid.length === 2 ? "the larger sid" : "the largest sid";
   switch (by) {
@@ -97,10 +99,9 @@ function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" 
     case "zxid":
       return `${scope}, ${epochs ? `${epochs}; of these, S${leader}` : "it"} had the highest zxid, ${zxid}`;
     case "sid":
-      if (highestZxid.length === sids.length)
-        return `${scope}, ${sids.length === 2 ? "both" : "all"} with equal epochs and zxids, it had ${largest}`;
+      if (highestZxid.length === sids.length) return `${scope}, epochs and zxids were equal, and it had ${largest}`;
       if (highestZxid.length === highestEpoch.length)
-        return `${scope}, ${epochs}, and equal zxids, and S${leader} had ${largest}`;
+        return `${scope}, ${epochs}; their zxids were equal, and S${leader} had ${largest}`;
       return `${scope}, ${epochs ? `${epochs}; of these, ` : ""}${servers(highestZxid)} had the highest zxid, ${zxid}, and S${leader} had ${largest}`;
   }
 }
@@ -125,26 +126,26 @@ const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost
     `${servers(sids)} ${pluralForm(sids, "hears", "hear")} nothing from ${lost === null ? "the leader" : `leader S${lost}`} for syncLimit ticks`,
   "leader-unreachable": (sids, lost) =>
     `${servers(sids)} cannot connect to ${lost === null ? "the leader" : `leader S${lost}`}`,
-  "quorum-lost": (sids) =>
-    `${servers(sids)}, leading, no longer ${pluralForm(sids, "has", "have")} a quorum of followers`,
-  "quorum-never": (sids) => `${servers(sids)}, elected, did not get a quorum of followers within initLimit ticks`,
+  "quorum-lost": (sids) => `${servers(sids)} ${pluralForm(sids, "loses its", "lose their")} quorum of followers`,
+  "quorum-never": (sids) =>
+    `${servers(sids)} ${pluralForm(sids, "was elected but gets", "were elected but get")} no quorum of followers within initLimit ticks`,
   "sync-timeout": (sids) =>
-    `${servers(sids)} ${pluralForm(sids, "is", "are")} not up to date with ${pluralForm(sids, "its", "their")} leader in time`,
+    `${servers(sids)} cannot synchronize with ${pluralForm(sids, "its", "their")} leader in time`,
   "leader-behind": (sids, lost) =>
     `${servers(sids)} cannot follow ${lost === null ? "the leader" : `leader S${lost}`}, which is behind ${pluralForm(sids, "it", "them")},`,
   "zxid-rollover": (sids) =>
-    `${servers(sids)}, leading, ${pluralForm(sids, "has", "have")} no counter left for a zxid of this epoch`,
+    `${servers(sids)} ${pluralForm(sids, "uses", "use")} up the zxid counter of this epoch as leader`,
   left: (sids) => `${servers(sids)} ${pluralForm(sids, "gives", "give")} up`,
   heard: (sids) =>
-    `${servers(sids)}, whose ${pluralForm(sids, "log is", "logs are")} not here, ${pluralForm(sids, "is", "are")} heard,`,
+    `${servers(sids)}, whose ${pluralForm(sids, "log is", "logs are")} missing, ${pluralForm(sids, "appears", "appear")} in another server's log`,
 };
 
 const cutOff: Record<NonNullable<Loss["how"]>, string> = {
-  partition: "the network kept its vote from the others",
+  partition: "a network partition blocked its vote",
   link: "its messages to the leader did not arrive",
   pause: "it was paused",
   loss: "its vote was lost on the way",
-  away: "it was not looking for a leader then, and was out of reach",
+  away: "it was not LOOKING at that time, and was unreachable",
 };
 
 function lossText({ loss, sign, ahead: number, votes: best, since, better }: LossNumbers): string {
@@ -155,23 +156,23 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
         ? "down"
         : since === "unstarted"
           ? "not started"
-          : "down at the election; it has restarted since",
-    member: () => "no member: it has no vote and cannot lead",
+          : "down during the election; it restarted later",
+    member: () => "not a member: it has no vote and cannot lead",
     observer: () => "an observer: it has no vote and cannot lead",
-    weight: () => "weight 0: it cannot lead, whatever its numbers",
+    weight: () => "weight 0: it cannot lead, regardless of its epoch, zxid and sid",
     peerEpoch: () => `lower epoch (${sign})${aside}`,
     zxid: () => `lower zxid (${sign})${aside}`,
     sid: () => `same epoch, same zxid, smaller sid (${sign})`,
     late: () =>
       !better
-        ? "too late: the leader was decided when it began to look"
+        ? "too late: the leader was already elected when it went LOOKING"
         : loss.leaderBegan === undefined
-          ? `too late: its vote beats the one that won (${sign}), but ${lateText(loss)}`
-          : `too early: its vote beats the one that won (${sign}), but when it sent it, at ${loss.began} ms, the others still had a leader and counted no votes; it sends it again only after a wait`,
+          ? `too late: its vote beats the winning vote (${sign}), but ${lateText(loss)}`
+          : `too early: its vote beats the winning vote (${sign}), but was sent at ${loss.began} ms, when the others still had a leader and did not count votes; a vote is resent only after a timeout`,
     "cut-off": () =>
-      `not heard: ${loss.how ? cutOff[loss.how] : "cut off"}${sign ? `; heard, it would have ${better ? "won" : "lost"} (${sign})` : ""}`,
-    short: () => (best ? shortText(best) : "nobody votes for it"),
-    "no-election": () => "nobody was elected: the leader of the start still leads",
+      `not heard: ${loss.how ? cutOff[loss.how] : "cut off"}${sign ? `; its vote would have ${better ? "won" : "lost"} (${sign})` : ""}`,
+    short: () => (best ? shortText(best) : "no server votes for it"),
+    "no-election": () => "no new leader was elected: the initial leader still leads",
     unknown: () =>
       loss.own ? "the trace does not show how the leader was elected" : "the trace does not show its first vote",
   };
@@ -186,21 +187,21 @@ function shortText(best: Support): string {
 }
 
 function lateText({ began = 0, decided, latency }: Loss): string {
-  if (decided === undefined) return "when it began to look, the leader had decided";
+  if (decided === undefined) return "the leader had already decided when this server went LOOKING";
   if (latency && began < decided) {
-    return `it took ${formatSpan(latency, " to ")} ms to the leader, which had decided by then, at ${decided} ms`;
+    return `it took ${formatSpan(latency, " to ")} ms to reach the leader, which had already decided at ${decided} ms`;
   }
   return began >= decided
-    ? `when it began to look, at ${began} ms, the leader had decided`
-    : `it began to look only at ${began} ms, and before its vote came the leader had decided, at ${decided} ms`;
+    ? `the leader had already decided when this server went LOOKING at ${began} ms`
+    : `this server went LOOKING only at ${began} ms, and the leader decided at ${decided} ms, before the vote arrived`;
 }
 
 /** Describes a decision in logs whose supporters are not a quorum of the known members. */
 function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
-  const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} for ${vote}`;
+  const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${vote}`;
   if (supporters.length === 0) return `${decides}; the trace does not show whose votes made a quorum.`;
-  const takes = `${servers(sids)} ${pluralForm(sids, "takes", "take")} ${votes(support)} for ${vote}, ${pluralForm(supporters, "that", "those")} of ${servers(supporters)}, for a quorum`;
-  return support.guessed ? `${takes}.` : `${takes}; by the members known here it is none.`;
+  const treats = `${servers(sids)} ${pluralForm(sids, "treats", "treat")} ${votes(support)} for ${vote}, from ${servers(supporters)}, as a quorum`;
+  return support.guessed ? `${treats}.` : `${treats}, but that is not a quorum of the known members.`;
 }
 
 /** The messages of the full explanation, in English. */
@@ -213,9 +214,9 @@ export const en = {
     joining: "Joining",
     result: "Result",
     whyNot: frame.whyNot,
-    whyNobody: "Why nobody",
+    whyNobody: "Why there is no leader",
     unknown: frame.unknown,
-    way: "The way of one notification",
+    way: "The path of one notification",
   },
 
   paragraph: frame.sentences,
@@ -226,56 +227,54 @@ export const en = {
     if (winner.supporters.length === 0) return `${who}; the trace does not show who voted for it.`;
     const count = `${who}: ${votedText(winner)}`;
     if (winner.support.guessed && (by === null || by === "only")) return `${count}, as far as the logs show.`;
-    if (winner.support.have < winner.support.need) return `${count}, which by the members known here are no quorum.`;
+    if (winner.support.have < winner.support.need) return `${count}, but that is not a quorum of the known members.`;
     if (by === null) return `${count}; the trace does not show all their votes.`;
-    return by === "only"
-      ? `${count}; nobody else could be voted for.`
-      : `${count}. ${capitalize(whyBest(winner, by))}.`;
+    return by === "only" ? `${count}; there was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
   },
   leadsAgain: (leader: number, told: readonly number[]) =>
     `S${leader} leads: it restarted, and ${servers(told)} still ${pluralForm(told, "follows", "follow")} it.`,
   /** @param ofLog whether the trace is from logs, which do not show what happened before them */
   inOffice: (leader: number, ofLog: boolean) =>
     ofLog
-      ? `S${leader} is LEADING since before this trace begins; nobody is elected in it.`
-      : `S${leader} leads: it was the leader at the start, and nobody was elected since.`,
+      ? `S${leader} was already LEADING when this trace begins, and no server is elected in it.`
+      : `S${leader} leads: it was the leader at the start, and no new leader was elected.`,
   noElection: "These logs do not show which server leads.",
   unseen: (leader: number) => `S${leader} leads; the trace does not show how it was elected.`,
   tookOver: (leader: number) => `S${leader} leads: it took over when the members changed, without an election.`,
-  nobodyAtCut: "Nobody leads when the trace breaks off.",
+  nobodyAtCut: "There is no leader at the point where the trace is cut off.",
   open: "The logs end before a leader is elected.",
-  nobodyUp: "Nobody leads: no server that may vote is up.",
+  nobodyUp: "There is no leader: no voting server is up.",
   tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
     support.unit === "votes"
-      ? `Nobody leads: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
-      : `Nobody leads: the servers up (${servers(up)}) make ${formatSupport(support)}, and ${support.need} are needed${groupsText(groups)}.`,
+      ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
+      : `There is no leader: the running servers (${servers(up)}) make up ${formatSupport(support)}, and ${support.need} are needed${groupsText(groups)}.`,
   /** @param tied all votes that have this much support, as far as they are known */
   nobodyShort: (tied: readonly string[], support: Support) =>
-    `Nobody leads: ${list(tied)} ${pluralForm(tied, "has", "each have")} ${votes(support)}, and ${support.need} are needed.`,
+    `There is no leader: ${list(tied)} ${pluralForm(tied, "has", "each have")} ${votes(support)}, and ${support.need} are needed.`,
   /** The answer for logs that do not show the size of the ensemble. */
   nobodyKnown: (votesFor: readonly string[], support: Support) =>
-    `Nobody leads: ${list(votesFor)} ${pluralForm(votesFor, "has", "each have")} ${votes(support)}; how many are needed the logs do not say.`,
+    `There is no leader: ${list(votesFor)} ${pluralForm(votesFor, "has", "each have")} ${votes(support)}; the logs do not show how many are needed.`,
   nobodyYet: (vote: string, support: Support) =>
-    `Nobody leads yet: ${vote} has ${votes(support)}, a quorum, but the wait for a better vote is not over.`,
+    `There is no leader yet: ${vote} has ${votes(support)}, a quorum, but the wait for a better vote is not over.`,
   nobody: (looking: readonly number[]) =>
     looking.length === 0
-      ? "Nobody leads, and no server is looking."
-      : `Nobody leads: ${servers(looking)} ${pluralForm(looking, "is", "are")} LOOKING.`,
+      ? "There is no leader, and no server is LOOKING."
+      : `There is no leader: ${servers(looking)} ${pluralForm(looking, "is", "are")} LOOKING.`,
 
   crashed: (leader: number | undefined, others: readonly number[]) => {
     if (leader === undefined) return `${servers(others)} ${pluralForm(others, "fails", "fail")}.`;
     return others.length === 0
       ? `Leader S${leader} fails.`
-      : `Leader S${leader} fails, and ${servers(others)} with it.`;
+      : `Leader S${leader} fails, and so ${pluralForm(others, "does", "do")} ${servers(others)}.`;
   },
   /** States that servers fail the epoch check in QuorumPeer.loadDataBase, so they cannot start. */
   unable: (sids: readonly number[]) =>
-    `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid, and a server that finds that ends at once.`,
+    `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid. A server in this state exits immediately.`,
   crashedLater: (sids: readonly number[], afterMs: Span) =>
     `${servers(sids)} ${pluralForm(sids, "fails", "fail")} ${span(afterMs)} ms after the decision.`,
   /** Summarizes the parts of a log that repeat the previous part. */
   repeated: (times: number, until: string) =>
-    times === 1 ? `The same once more, at ${until}.` : `The same ${times} times more, until ${until}.`,
+    times === 1 ? `This repeats once, at ${until}.` : `This repeats ${times} times, until ${until}.`,
   /**
    * Used if the heading already gives the reason. `epoch` is a text such as "election epoch 2", with its other names on
    * first mention.
@@ -297,11 +296,12 @@ export const en = {
       : `${why} and ${goes}: ${epoch}.${detail && ` The log says: ${detail}.`}`;
   },
   stillLooking: (sids: readonly number[], vote: string | undefined, epoch: number) =>
-    `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, for ${vote}`}.`,
+    `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, voting for ${vote}`}.`,
   /** @param paused the number of paused servers, which are not included in `up` */
   needed: ({ need, of, unit, guessed }: Support, up: number, paused: number) => {
     if (guessed) return explainUnknownQuorum(of, guessed);
-    if (unit === "groups") return `A quorum is ${need} of ${of} groups, each by more than half of its weight.`;
+    if (unit === "groups")
+      return `A quorum is ${need} of ${of} groups, and a group needs more than half of its weight.`;
     const there = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
     return `${of} ${pluralForm(of, "server votes", "servers vote")}, so a quorum (more than half) is ${need}; ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}.`;
   },
@@ -309,7 +309,7 @@ export const en = {
     unit === "groups" || guessed
       ? ""
       : `${up} of ${of} ${pluralForm(up, "is", "are")} up${pausedText(paused)}; ${need} ${pluralForm(need, "is", "are")} needed.`,
-  epochNow: (epoch: number) => `Their votes now carry epoch ${epoch}, the one of the last leader.`,
+  epochNow: (epoch: number) => `Their votes now carry epoch ${epoch}, the epoch of the previous leader.`,
 
   ownVoteEach: (sids: readonly number[]) =>
     `${servers(sids)} each ${pluralForm(sids, "votes", "vote")} for ${pluralForm(sids, "itself", "themselves")}.`,
@@ -320,7 +320,7 @@ export const en = {
   changes: (sids: readonly number[], steps: readonly ComparedVote[], behind: "zxid" | "sid" | undefined) => {
     const [first, ...rest] = steps;
     if (!first) return "";
-    const verb = first.sign ? `${pluralForm(sids, "changes", "change")} to` : pluralForm(sids, "takes", "take");
+    const verb = first.sign ? `${pluralForm(sids, "changes", "change")} to` : pluralForm(sids, "adopts", "adopt");
     const who = `${servers(sids)} ${verb}`;
     const aside = behind
       ? ` ${pluralForm(sids, "Its", "Their")} own ${behind === "zxid" ? "higher zxid" : "larger sid"} does not matter.`
@@ -346,16 +346,16 @@ export const en = {
   ) => {
     const own = pluralForm(sids, "its own", "their own");
     const sign = received.sign ? `, ${received.sign}` : "";
-    const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} S${from}'s election epoch ${epoch}, newer than ${own}: ${pluralForm(sids, "it forgets what it has", "they forget what they have")} counted, and ${pluralForm(sids, "sends its", "send their")} vote to all again.`;
+    const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} S${from}'s election epoch ${epoch}, which is newer than ${own}. ${pluralForm(sids, "It discards the votes it has", "They discard the votes they have")} counted and ${pluralForm(sids, "resends its vote", "resend their votes")} to all servers.`;
     if (received.by === "equal")
       return `${joins} ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}, as before.`;
-    const held = `Held against ${own} first ${pluralForm(sids, "vote", "votes")}, ${received.vote}`;
+    const compared = `Compared with ${own} first ${pluralForm(sids, "vote", "votes")}, ${received.vote}`;
     return wins
-      ? `${joins} ${held} wins${sign}.`
-      : `${joins} ${held} loses${sign}: ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}.`;
+      ? `${joins} ${compared} wins${sign}.`
+      : `${joins} ${compared} loses${sign}: ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}.`;
   },
   olderElection: (sids: readonly number[], from: readonly number[], epoch: number, answered: boolean) =>
-    `${servers(sids)} ${pluralForm(sids, "does", "do")} not count ${servers(from)}, still in election epoch ${epoch}${answered ? `, but ${pluralForm(sids, "answers with its own vote", "answer with their own votes")}` : ""}.`,
+    `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} of ${servers(from)} from the older election epoch ${epoch}${answered ? `, but ${pluralForm(sids, "answers with its own vote", "answer with their own votes")}` : ""}.`,
   notCounted: (
     sids: readonly number[],
     from: readonly number[],
@@ -364,10 +364,10 @@ export const en = {
   ) => {
     const why = {
       observer: pluralForm(from, "an observer", "observers"),
-      member: "not between voting members",
-      "zxid-unknown": "with an unknown zxid",
+      member: "the sender or the receiver is not a voting member",
+      "zxid-unknown": "a zxid is unknown",
     };
-    return `${servers(sids)} ${pluralForm(sids, "does", "do")} not count ${servers(from)}, ${why[reason]}${answered ? `, but ${pluralForm(sids, "answers", "answer")}` : ""}.`;
+    return `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} of ${servers(from)} (${why[reason]})${answered ? `, but ${pluralForm(sids, "answers", "answer")}` : ""}.`;
   },
   reported: (
     sids: readonly number[],
@@ -381,34 +381,33 @@ export const en = {
       states.map(({ from, state, leader }) =>
         state === "LEADING"
           ? `${servers(from)} is LEADING`
-          : `${servers(from)} ${pluralForm(from, "is", "are")} ${state} ${leader === null ? "nobody" : `S${leader}`}`,
+          : `${servers(from)} ${pluralForm(from, "is", "are")} ${state} ${leader === null ? "without a leader" : `S${leader}`}`,
       ),
     )}.`,
   notYet: (reason: ReportedFact["reason"]): string => {
-    if (reason === "quorum") return "That is no quorum yet.";
-    return reason === "leader" ? "The leader itself has not said so." : "";
+    if (reason === "quorum") return "That is not a quorum yet.";
+    return reason === "leader" ? "The leader itself has not reported LEADING." : "";
   },
   reached: (sids: readonly number[], vote: string, support: Support) =>
     `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}${support.guessed ? "" : ": a quorum"}.`,
   waitBroken: (sids: readonly number[], vote: string, better: string, waited: number) =>
-    `${servers(sids)} had a quorum for ${vote}, but ${waited} ms into the wait ${better} came and was better: that is what the wait is for.`,
+    `${servers(sids)} had a quorum for ${vote}, but the better vote ${better} arrived ${waited} ms into the wait. The wait exists for this case.`,
 
   waited: (sids: readonly number[], waits: readonly number[]) => {
     const [first = 0, ...rest] = waits;
     const doubled = rest.every((ms, at) => ms === 2 * (waits[at] ?? 0));
     const longest = Math.max(first, maxOf(rest));
     const twice = rest.length === 1 ? `then for ${longest} ms` : `then twice as long each time, up to ${longest} ms`;
-    const more = doubled ? twice : `then ${rest.length} times more, up to ${longest} ms`;
+    const more = doubled ? twice : `then ${rest.length} more times, up to ${longest} ms`;
     const wait = rest.length === 0 ? `for ${first} ms` : `for ${first} ms, ${more}`;
-    return `${servers(sids)} ${pluralForm(sids, "hears", "hear")} nothing new ${wait}, and each time ${pluralForm(sids, "tries", "try")} again to reach the others.`;
+    return `${servers(sids)} ${pluralForm(sids, "hears", "hear")} nothing new ${wait}, and ${pluralForm(sids, "tries", "try")} to reach the others again${rest.length === 0 ? "" : " after each timeout"}.`;
   },
   counted: (sids: readonly number[], vote: string, support: Support, supporters: readonly number[]) => {
     if (support.have < support.need || support.guessed) return countedShort(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     if (same)
       return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}: ${formatSupport(support)}, a quorum.`;
-    const whose = support.unit === "groups" ? "by the votes" : pluralForm(supporters, "that", "those");
-    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, ${whose} of ${servers(supporters)}: a quorum.`;
+    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, from ${servers(supporters)}: a quorum.`;
   },
   /** Lists all voters, if there are more than any one server has counted. */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
@@ -417,25 +416,24 @@ export const en = {
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
     const [first, ...rest] = counts.map(({ sids, supporters }) => ({ sids, at: servers(supporters) }));
     if (!first) return "";
-    const others = rest.map(({ sids, at }) => `, ${servers(sids)} at ${at}`);
-    return `${servers(first.sids)} ${pluralForm(first.sids, "stops", "stop")} counting at the votes of ${first.at}${others.join("")}.`;
+    const others = rest.map(({ sids, at }) => `; ${servers(sids)} after those of ${at}`);
+    return `${servers(first.sids)} ${pluralForm(first.sids, "stops", "stop")} counting after the votes of ${first.at}${others.join("")}.`;
   },
   countedEach: (sids: readonly number[], vote: string, least: Support) =>
     `${servers(sids)} each count at least ${votes(least)} for ${vote}: a quorum.`,
   /** A note that follows the votes that an observer has counted. */
-  toldObserver:
-    "An observer is answered with the current vote, not with the one that a server proposes while it looks.",
+  toldObserver: "A server answers an observer with its current vote, not with the vote that it proposes while LOOKING.",
   /** Prefixes a text with its election epoch, for a part that has several elections. */
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
   waitsOut: (sids: readonly number[], ms: Span) =>
-    `${pluralForm(sids, "It", "Each")} waits ${span(ms)} ms in case a better vote is still on its way; none comes.`,
+    `${pluralForm(sids, "It", "Each")} waits ${span(ms)} ms in case a better vote is still on its way; none arrives.`,
   joins: (sids: readonly number[], leader: number, told: readonly number[], isQuorum: boolean) => {
     const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}`;
     if (told.length === 0) return `${joins}; the trace does not show who reported it.`;
     if (!isQuorum)
-      return `${joins}, as ${servers(told)} ${pluralForm(told, "reports", "report")} it; by the members known here that is no quorum.`;
-    const among = told.includes(leader) ? " and the leader itself among them" : "";
-    return `${joins}: ${servers(told)} ${pluralForm(told, "reports", "report")} it, a quorum${among}; there is no new election.`;
+      return `${joins} because ${servers(told)} ${pluralForm(told, "reports", "report")} it as the leader, but that is not a quorum of the known members.`;
+    const among = told.includes(leader) ? " that includes the leader itself" : "";
+    return `${joins}: ${servers(told)} ${pluralForm(told, "reports", "report")} it as the leader. That is a quorum${among}, so there is no new election.`;
   },
   wouldHaveWon: (sid: number, vote: string, leader: number, elected: string) =>
     `S${sid}'s own vote ${vote} beats ${elected}, which elected S${leader}, but was not counted in time.`,
@@ -443,12 +441,12 @@ export const en = {
     `${vote} has ${votes(support)}${groupsText(groups)}, ${missing(support)}: ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
   pending: (vote: string, support: Support) =>
     support.guessed
-      ? `${vote} has ${votes(support)}; how many are needed the logs do not say.`
+      ? `${vote} has ${votes(support)}; the logs do not show how many are needed.`
       : `${vote} has ${votes(support)}, a quorum; the wait for a better vote is not over.`,
   tooFew: ({ have, need, unit }: Support) =>
     unit === "votes"
-      ? `With ${have} voting ${pluralForm(have, "server", "servers")} up no vote can get ${need}.`
-      : `The servers that are up can carry ${have} ${pluralForm(have, "group", "groups")}, and ${need} are needed.`,
+      ? `With ${have} voting ${pluralForm(have, "server", "servers")} up, no candidate can get ${need} votes.`
+      : `The servers that are up have a majority in ${have} ${pluralForm(have, "group", "groups")}, and ${need} are needed.`,
 
   loss: lossText,
   zab,
@@ -458,7 +456,8 @@ export const en = {
     silent: (sids: readonly number[]) =>
       `The logs show no events of ${servers(sids)}, only what other servers received.`,
     "no-sends": "The logs do not show sent votes, so lost votes cannot be seen.",
-    condensed: (servers: number) => `With ${servers} servers, single notifications are left out. Use --json for all.`,
+    condensed: (servers: number) =>
+      `With ${servers} servers, individual notifications are left out. Use --json to see them all.`,
   },
 
   /** The stages that a notification passes from sender to receiver, each with its untranslated Java name. */
@@ -466,19 +465,22 @@ export const en = {
     ["FastLeaderElection.sendNotifications", "puts a ToSend for each voting member into sendqueue"],
     [
       "Messenger.WorkerSender",
-      "takes it and hands it to QuorumCnxManager.toSend, which puts a server's message to itself straight into recvQueue",
+      "passes it to QuorumCnxManager.toSend; a message that a server sends to itself goes directly into recvQueue",
     ],
     ["queueSendMap", "keeps one unsent message for each server; a newer one replaces it"],
     [
       "QuorumCnxManager.SendWorker",
-      "writes it to the socket; the larger sid has opened the connection. On a new connection, where none is waiting, it sends the last one again (lastMessageSent)",
+      "writes it to the socket; the server with the larger sid opened the connection. On a new connection with an empty queue, it resends the last message (lastMessageSent)",
     ],
     ["QuorumCnxManager.RecvWorker", "reads it on the other side into recvQueue"],
     [
       "Messenger.WorkerReceiver",
-      "while LOOKING, puts it into recvqueue, and answers an older election; once decided, answers who is LOOKING; to an observer it only answers",
+      "while LOOKING, puts it into recvqueue and replies if it is from an older election; after the decision, replies to LOOKING senders; a message from an observer only gets a reply",
     ],
-    ["FastLeaderElection.lookForLeader", "takes it and compares: totalOrderPredicate, then the quorum verifier"],
+    [
+      "FastLeaderElection.lookForLeader",
+      "compares it with totalOrderPredicate, then checks for a quorum with the quorum verifier",
+    ],
   ] as readonly (readonly [string, string])[],
 };
 

@@ -54,19 +54,19 @@ export interface Electors {
 export const zab = {
   /** Used only if the highest accepted epoch is higher than the epoch in the winning vote. */
   epochSkipped: (epoch: number, highest: readonly number[], most: number) =>
-    `The new epoch is ${epoch}: ${servers(highest)} had accepted epoch ${most} already, and no epoch is proposed twice.`,
+    `The new epoch is ${epoch}: ${servers(highest)} had already accepted epoch ${most}, and no epoch is proposed twice.`,
   epochRaised: (epoch: number, heard: readonly number[], most: number) =>
     `The highest epoch that ${servers(heard)} had accepted was ${most}, so the new one is ${epoch}.`,
   proposesEpoch: (leader: number, epoch: number, heard: readonly number[], most: number, accepted: readonly number[]) =>
-    `S${leader} proposes epoch ${epoch}, as the highest that ${servers(heard)} had accepted was ${most}. ${
+    `S${leader} proposes epoch ${epoch}, because the highest epoch that ${servers(heard)} had accepted was ${most}. ${
       accepted.length === 0
-        ? "Nobody else has accepted it yet."
-        : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} it, but S${leader} has not heard so from a quorum yet.`
+        ? "No other server has accepted it yet."
+        : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} it, but S${leader} has no acknowledgement from a quorum yet.`
     }`,
   refused: (leader: number, from: number, ahead: readonly [string, string] | undefined) =>
-    `S${leader} turns S${from} away, which is ahead of it${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}: who leads must have all that its followers have.`,
+    `S${leader} rejects S${from}, because S${from} is ahead of it${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}: a leader must have everything that its followers have.`,
   acceptedAhead: (sids: readonly number[], leader: number) =>
-    `${servers(sids)} ${pluralForm(sids, "has", "have")} accepted a higher epoch (acceptedEpoch) than that of leader S${leader}, so ${pluralForm(sids, "it is", "they are")} turned away again and again, as long as S${leader} leads.`,
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} accepted a higher epoch (acceptedEpoch) than that of leader S${leader}, so ${pluralForm(sids, "it is", "they are")} rejected repeatedly for as long as S${leader} leads.`,
   epochSign: (epoch: number) => `epoch ${epoch}`,
   zxidSign: (zxid: string) => `zxid ${zxid}`,
 
@@ -77,72 +77,69 @@ export const zab = {
       : "",
   /** Describes a TRUNC, and the transactions that are sent after it, if any. */
   truncated: ({ sids, leader, discarded, inTree, received, to }: SyncDescription) => {
-    const end = to === undefined ? "" : ` back to ${to}`;
-    const cuts = `${pluralForm(sids, "cuts its log", "cut their logs")}${end} (TRUNC)`;
+    const end = to === undefined ? "" : ` to ${to}`;
+    const cuts = `${pluralForm(sids, "truncates its log", "truncate their logs")}${end} (TRUNC)`;
     const gets = received ? `, and ${pluralForm(sids, "gets", "get")} ${transactions(received)} instead` : "";
     const keeps = inTree
-      ? ` But ${pluralForm(sids, "it keeps", "they keep")} ${transactions(inTree)} in ${pluralForm(sids, "its tree", "their trees")}, for good: a TRUNC cuts the log alone, then the last snapshot is read again, and that has ${it(inTree)} (ZOOKEEPER-1549).`
+      ? ` But ${pluralForm(sids, "it keeps", "they keep")} ${transactions(inTree)} in ${pluralForm(sids, "its data tree", "their data trees")} permanently. A TRUNC truncates only the log and then reloads the last snapshot, which contains ${it(inTree)} (ZOOKEEPER-1549).`
       : "";
     return discarded
       ? `${servers(sids)} ${pluralForm(sids, "has", "have")} ${transactions(discarded)}, which leader S${leader} never had, and ${cuts}${gets}.${keeps}`
-      : `${servers(sids)} ${cuts}${gets}, to where leader S${leader} agrees.${keeps}`;
+      : `${servers(sids)} ${cuts}${gets}, to match leader S${leader}.${keeps}`;
   },
   /** Describes a SNAP, and why a DIFF or TRUNC was not possible. */
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
-    const ends = from === undefined ? "" : ` with zxid ${from}`;
+    const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : `, ${from},`}`;
     const reasons: Record<string, string> = {
-      "too-far": `${servers(sids)} ${pluralForm(sids, "ends", "end")}${ends}, before everything that leader S${leader} still keeps as single transactions`,
-      "other-epoch": `${servers(sids)} ${pluralForm(sids, "ends", "end")}${ends}, which leader S${leader} does not have; S${leader} has already written in a later epoch, and then sends no TRUNC`,
-      unknown: `${servers(sids)} ${pluralForm(sids, "ends", "end")}${ends}, from where leader S${leader} knows no way on`,
+      "too-far": `${last} is older than the transactions that leader S${leader} can still send one by one`,
+      "other-epoch": `${last} is not in the log of leader S${leader}. S${leader} has already written in a later epoch and cannot use TRUNC`,
+      unknown: `${last} is not a point from which leader S${leader} can continue`,
     };
     const reason = why === undefined ? undefined : reasons[why];
-    const takes = `${pluralForm(sids, "takes", "take")} leader S${leader}'s snapshot${to === undefined ? "" : `, up to ${to}`} (SNAP)`;
-    const drops = discarded
-      ? ` With that ${pluralForm(sids, "it drops", "they drop")} ${transactions(discarded)}, which S${leader} never had.`
-      : "";
+    const receives = `${pluralForm(sids, "receives", "receive")} leader S${leader}'s snapshot${to === undefined ? "" : `, up to ${to}`} (SNAP)`;
+    const drops = discarded ? ` This discards ${transactions(discarded)}, which S${leader} never had.` : "";
     const comes = inTree
-      ? ` With that ${pluralForm(inTree.count, "comes", "come")} ${transactions(inTree)}, which S${leader} once cut off its log and kept in its tree.`
+      ? ` The snapshot contains ${transactions(inTree)}, which S${leader} once truncated from its log but kept in its data tree.`
       : "";
     return reason === undefined
-      ? `${servers(sids)} ${takes}.${drops}${comes}`
-      : `${reason}: ${servers(sids)} ${takes}.${drops}${comes}`;
+      ? `${servers(sids)} ${receives}.${drops}${comes}`
+      : `${reason}, so ${servers(sids)} ${receives}.${drops}${comes}`;
   },
   snapshotZxid: (sids: readonly number[], zxid: string, epoch: number) =>
-    `${zxid} is the beginning of epoch ${epoch}, no transaction; ${pluralForm(sids, "it", "they")} will vote with that.`,
-  notWritten: (sids: readonly number[]) => `${pluralForm(sids, "It has", "They have")} not written that yet.`,
+    `${zxid} marks the start of epoch ${epoch} and is not a transaction; ${servers(sids)} will vote with this zxid.`,
+  notWritten: (sids: readonly number[]) => `${pluralForm(sids, "It has", "They have")} not written this to disk yet.`,
 
   notEstablished: (leader: number, epoch: number, sids: readonly number[], support: Support) =>
     support.have >= support.need
-      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} (${quorum(support)}), but S${leader} has not heard so from a quorum yet: the epoch does not begin.`
-      : `Only ${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} (${quorum(support)}): the epoch does not begin.`,
+      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} (${quorum(support)}), but S${leader} has no acknowledgement from a quorum yet, so the epoch does not begin.`
+      : `Only ${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} (${quorum(support)}), so the epoch does not begin.`,
   establishedLater: (leader: number, epoch: number) => `A quorum has answered S${leader}: epoch ${epoch} begins.`,
 
   logged: (what: ZxidListText, leader: number, sids: readonly number[], support: Support) => {
     const verb = what.count === 1 ? "is" : "are";
-    const on = sids.length === 1 ? `${servers(sids)} alone` : servers(sids);
     const enough = support.have >= support.need;
     return enough
-      ? `${Transactions(what)} ${verb} logged on ${on}: ${quorum(support)}; but leader S${leader} has not heard so, and has not committed ${it(what)}.`
-      : `${Transactions(what)} ${verb} only logged, on ${on}: ${quorum(support)}. Nothing is committed.`;
+      ? `${Transactions(what)} ${verb} logged on ${servers(sids)}: ${quorum(support)}. But leader S${leader} does not know that and has not committed ${it(what)}.`
+      : `${Transactions(what)} ${verb} logged only on ${servers(sids)}: ${quorum(support)}. Nothing is committed.`;
   },
   survived: (what: ZxidListText, { leader, sids, voters, both }: Electors) =>
-    `${Transactions(what)} ${was(what)} not committed, but ${servers(sids)} had ${it(what)}, and of those who elected S${leader} (${servers(voters)}) ${servers(both)} did. The highest zxid wins, so S${leader} has ${it(what)} too, and commits ${it(what)} as it begins to serve.`,
+    `${Transactions(what)} ${was(what)} not committed, but ${servers(sids)} had ${it(what)}. Among the servers that elected S${leader} (${servers(voters)}), ${servers(both)} had ${it(what)}. The highest zxid wins, so S${leader} has ${it(what)} too, and commits ${it(what)} when it starts to serve.`,
   /** @param doubt whether the transactions may have been committed before the first event */
   lost: (what: ZxidListText, { leader, sids, voters, both }: Electors, doubt: boolean) =>
     both.length === 0
-      ? `${Transactions(what)} ${was(what)} on ${servers(sids)} alone, and not on any of those who elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(what.count, "It", "They")} may have been committed all the same, before the trace begins.` : `${pluralForm(what.count, "It was", "They were")} not committed: nothing that was is lost.`}`
-      : `${Transactions(what)} ${was(what)} on ${servers(sids)}, but the votes of ${servers(both)} lost all the same: the epoch decides before the zxid. S${leader} begins without ${it(what)}.`,
+      ? `${Transactions(what)} ${was(what)} only on ${servers(sids)}, not on any server that elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(what.count, "It", "They")} may still have been committed before the trace begins.` : `${pluralForm(what.count, "It was", "They were")} not committed, so no committed transaction is lost.`}`
+      : `${Transactions(what)} ${was(what)} on ${servers(sids)}, but the votes of ${servers(both)} still lost, because the epoch is compared before the zxid. S${leader} begins without ${it(what)}.`,
   /** @param wiped the servers that had the transactions on a disk that was replaced by an empty one */
   committedLost: (what: ZxidListText, leader: number, wiped: readonly number[]) =>
-    `${Transactions(what)} ${was(what)} committed, and ${pluralForm(what.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(what)}, were replaced by empty ones, and S${leader} begins without ${it(what)}. What is committed lasts as long as a majority keeps its disks.`,
+    `${Transactions(what)} ${was(what)} committed, and ${pluralForm(what.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(what)}, were replaced by empty ones, and S${leader} begins without ${it(what)}. Committed transactions are safe only as long as a majority keeps its disks.`,
   kept: (zxid: string, { leader, sids, voters, both }: Electors) =>
-    `Nothing committed is lost: a quorum, ${servers(sids)}, had logged all up to ${zxid}, and any other quorum shares a server with it. ${both.length === voters.length ? `All who elected S${leader} had it` : `Of those who elected S${leader} (${servers(voters)}), ${servers(both)} had it`}; a vote of the same epoch without it has a lower zxid and cannot win.`,
+    `Nothing committed is lost: a quorum, ${servers(sids)}, had logged everything up to ${zxid}, and any other quorum shares a server with it. ${both.length === voters.length ? `All servers that elected S${leader} had these transactions` : `Among the servers that elected S${leader} (${servers(voters)}), ${servers(both)} had these transactions`}. A server of the same epoch that lacks them has a lower zxid and cannot win.`,
   undone: (what: ZxidListText, { leader, sids, voters, both }: Electors) =>
-    `${Transactions(what)} ${was(what)} committed, logged by ${servers(sids)}, and ${pluralForm(what.count, "is", "are")} lost all the same: S${leader} has a newer epoch, which decides before the zxid, and does not have ${it(what)}${both.length === 0 ? "" : `; of its voters (${servers(voters)}) ${servers(both)} did`}. A server that crashes after writing its currentEpoch and before the transactions of that epoch's leader claims more than it has. ZooKeeper up to 3.8.4 and 3.9.1 writes in that order, later releases write the transactions first (ZOOKEEPER-4643).`,
+    `${Transactions(what)} ${was(what)} logged by ${servers(sids)} and committed, but ${pluralForm(what.count, "is", "are")} lost. S${leader} does not have ${it(what)}, but has a newer epoch, which is compared before the zxid.${both.length === 0 ? "" : ` Among its voters (${servers(voters)}), ${servers(both)} had ${it(what)}.`} If a server crashes after writing its currentEpoch but before writing the leader's transactions, it appears more up to date than it is. ZooKeeper up to 3.8.4 and 3.9.1 writes in that order; later releases write the transactions first (ZOOKEEPER-4643).`,
   keptAgain: (zxid: string, { leader, both }: Electors) =>
-    `Everything committed, up to ${zxid}, was on ${servers(both)} of those who elected S${leader}, and is kept.`,
+    `Everything committed, up to ${zxid}, is kept: it was on ${servers(both)}, which voted for S${leader}.`,
   snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>
-    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with ${zxid} because ${pluralForm(sids, "it", "they")} took a snapshot of leader S${leader}: that is where epoch ${epoch} begins, and no transaction. Who was brought up to date by DIFF kept the zxid of its last transaction.`,
+    `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with ${zxid} because ${pluralForm(sids, "it", "they")} received a snapshot from leader S${leader}. This zxid marks the start of epoch ${epoch} and is not a transaction. A server that was synchronized by DIFF kept the zxid of its last transaction.`,
 
   fates: {
     lost: (
@@ -158,7 +155,7 @@ export const zab = {
       const is = what.count === 1 ? "is" : "are";
       const only = `${Transactions(what)}, which only ${servers(sids)} had logged, ${is} ${doubt ? "lost, and may have been committed before" : "never committed"}`;
       if (inTree.length > 0)
-        return `${only}: ${servers(inTree)} ${pluralForm(inTree, "has", "have")} cut ${it(what)} off the log, but ${pluralForm(inTree, "keeps", "keep")} ${it(what)} in the tree.`;
+        return `${only}: ${servers(inTree)} ${pluralForm(inTree, "has", "have")} truncated ${it(what)} from the log, but ${pluralForm(inTree, "keeps", "keep")} ${it(what)} in the data tree.`;
       if (left.length > 0 && dropped.length === 0) return `${only}: leader S${leader} began without ${it(what)}.`;
       if (left.length > 0)
         return `${only}: ${servers(dropped)} ${pluralForm(dropped, "has", "have")} dropped ${it(what)}, ${servers(left)} still ${pluralForm(left, "has", "have")} ${it(what)}.`;
@@ -168,14 +165,14 @@ export const zab = {
     survived: (what: ZxidListText, leader: number, sids: readonly number[]) =>
       `${Transactions(what)}, logged by ${servers(sids)} but not committed, ${pluralForm(what.count, "survives", "survive")}: leader S${leader} had ${it(what)} and commits ${it(what)}.`,
     undone: (what: ZxidListText, leader: number, sids: readonly number[]) =>
-      `${Transactions(what)}, committed on ${servers(sids)}, ${pluralForm(what.count, "is", "are")} lost: leader S${leader} began without ${it(what)}, by a newer epoch.`,
+      `${Transactions(what)}, committed on ${servers(sids)}, ${pluralForm(what.count, "is", "are")} lost: leader S${leader} won with a newer epoch and began without ${it(what)}.`,
     open: (what: ZxidListText, sids: readonly number[], support: Support) =>
-      `${Transactions(what)} ${pluralForm(what.count, "is", "are")} only logged, on ${servers(sids)}: ${quorum(support)}${support.have >= support.need ? ", but not committed yet" : ""}.`,
+      `${Transactions(what)} ${pluralForm(what.count, "is", "are")} logged only on ${servers(sids)}: ${quorum(support)}${support.have >= support.need ? ", but not committed yet" : ""}.`,
     committedLost: (what: ZxidListText, wiped: readonly number[]) =>
       `${Transactions(what)} ${was(what)} committed, and ${pluralForm(what.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(what)}, were replaced by empty ones.`,
     kept: (zxid: string) => `Everything that was committed, up to ${zxid}, is kept.`,
     snapshot: (sids: readonly number[], zxid: string) =>
-      `No transaction has zxid ${zxid}: ${servers(sids)} ${pluralForm(sids, "has", "have")} it from a snapshot that ${pluralForm(sids, "it", "each")} took to join.`,
+      `No transaction has zxid ${zxid}: ${servers(sids)} got it with a snapshot when ${pluralForm(sids, "it", "they")} joined.`,
   },
 };
 

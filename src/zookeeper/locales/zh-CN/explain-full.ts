@@ -255,7 +255,7 @@ export const zhCN: ExplainMessages = {
     const senders = servers(from);
     const why = {
       observer: `${senders} 是观察者`,
-      member: `${senders} 的通知不在投票成员之间`,
+      member: `${senders} 的通知的发送方或接收方不是投票成员`,
       "zxid-unknown": `与 ${senders} 比较时 zxid 未知`,
     };
     return `${why[reason]}，${servers(sids)} 不计入${answered ? "，但予以回复" : ""}。`;
@@ -274,7 +274,7 @@ export const zhCN: ExplainMessages = {
   reached: (sids, vote, support) =>
     `${servers(sids)} 统计到 ${vote} 获得 ${votes(support)}${support.guessed ? "" : "，过半"}。`,
   waitBroken: (sids, vote, better, waited) =>
-    `先前 ${servers(sids)} 统计到 ${vote} 已过半，等到 ${waited} ms 时却来了更优的 ${better}：等待正是为此。`,
+    `先前 ${servers(sids)} 统计到 ${vote} 已过半，等到 ${waited} ms 时却收到了更优的 ${better}：等待就是为了应对这种情况。`,
 
   waited: (sids, waits) => {
     const [first = 0, second, ...rest] = waits;
@@ -300,7 +300,7 @@ export const zhCN: ExplainMessages = {
   stopped: (counts) =>
     `${counts.map(({ sids, supporters }) => `${servers(sids)} 计到 ${servers(supporters)} 的选票`).join("，")}，就不再计票。`,
   countedEach: (sids, vote, least) => `${servers(sids)} 各自统计到 ${vote} 至少获得 ${votes(least)}，过半。`,
-  toldObserver: "对观察者，服务器答复的是当前的选票，而不是在 LOOKING 中提议的。",
+  toldObserver: "服务器回复观察者时，用的是当前的选票，而不是 LOOKING 期间提议的选票。",
   inElection: (epoch, text) => `选举轮次 ${epoch}：${text}`,
   waitsOut: (sids, ms) =>
     `${sids.length === 1 ? "再等" : "各等"} ${formatSpan(ms, " 至 ")} ms，以防更优的选票还在路上；没有收到更优的选票。`,
@@ -341,10 +341,10 @@ export const zhCN: ExplainMessages = {
       "QuorumCnxManager.SendWorker",
       "写入 socket；连接由 sid 较大的一方建立。新建连接时，如果没有待发的消息，就重发最后一条（lastMessageSent）",
     ],
-    ["QuorumCnxManager.RecvWorker", "在对方读出，放入 recvQueue"],
+    ["QuorumCnxManager.RecvWorker", "在接收方读出，放入 recvQueue"],
     [
       "Messenger.WorkerReceiver",
-      "LOOKING 时放入 recvqueue，较旧的选举还会回复；已选定的只回复 LOOKING 的一方；观察者一律只回复",
+      "LOOKING 时放入 recvqueue，如果来自较旧的选举轮次，还会回复；选定之后只回复处于 LOOKING 的发送方；对观察者的通知只回复，不入队",
     ],
     ["FastLeaderElection.lookForLeader", "取出来，先由 totalOrderPredicate 比较，再由 quorum verifier 判断是否过半"],
   ],

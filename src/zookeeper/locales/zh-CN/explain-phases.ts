@@ -31,7 +31,7 @@ export const zab: ExplainPhasesMessages = {
         : `${servers(accepted)} 已接受，但 S${leader} 还没有收到过半的回应。`
     }`,
   refused: (leader, from, ahead) =>
-    `S${leader} 拒绝 S${from}，因为 S${from} 比它新${ahead ? `（${ahead[0]} > ${ahead[1]}）` : ""}：Leader 必须拥有跟随者的一切。`,
+    `S${leader} 拒绝 S${from}，因为 S${from} 比它新${ahead ? `（${ahead[0]} > ${ahead[1]}）` : ""}：Leader 必须拥有跟随者的全部数据。`,
   acceptedAhead: (sids, leader) =>
     `${servers(sids)} 接受过的 epoch（acceptedEpoch）比 Leader S${leader} 的大，所以只要 S${leader} 还是 Leader，就会一再被拒绝。`,
   epochSign: (epoch) => `epoch ${epoch}`,
@@ -46,7 +46,7 @@ export const zab: ExplainPhasesMessages = {
       ? `但${spaced(inTree)}一直留在它的数据树里：TRUNC 只截断日志，随后重新读取最近的快照，而快照里有${it(inTree)}（ZOOKEEPER-1549）。`
       : "";
     return discarded
-      ? `${servers(sids)} 有${transactions(discarded)}，Leader S${leader} 从来没有，于是${cuts}${gets}。${keeps}`
+      ? `${servers(sids)} 有${transactions(discarded)}，而 Leader S${leader} 从未有过，于是${cuts}${gets}。${keeps}`
       : `${servers(sids)} ${cuts}${gets}，与 Leader S${leader} 一致。${keeps}`;
   },
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why) => {
@@ -54,7 +54,7 @@ export const zab: ExplainPhasesMessages = {
     const reasons: Record<string, string> = {
       "too-far": `${servers(sids)} 的最后一个 zxid${ends}，早于 Leader S${leader} 能逐个补发的最早事务`,
       "other-epoch": `${servers(sids)} 的最后一个 zxid${ends}，Leader S${leader} 没有，而且已在较新的 epoch 中写入，这时不发 TRUNC`,
-      unknown: `${servers(sids)} 的最后一个 zxid${ends}，Leader S${leader} 无从接续`,
+      unknown: `${servers(sids)} 的最后一个 zxid${ends}，Leader S${leader} 无法从这里开始补发`,
     };
     const reason = why === undefined ? undefined : reasons[why];
     const takes = `取得 Leader S${leader} 的快照${to === undefined ? "" : `，到 ${to} 为止`}（SNAP）`;
@@ -67,7 +67,7 @@ export const zab: ExplainPhasesMessages = {
       : `${reason}，因此不逐个补发，而是${takes}。${drops}${comes}`;
   },
   snapshotZxid: (sids, zxid, epoch) => `${zxid} 是 epoch ${epoch} 的起点，不是事务；${servers(sids)} 以后会用它投票。`,
-  notWritten: (sids) => `${servers(sids)} 还没有写入。`,
+  notWritten: (sids) => `${servers(sids)} 还没有写入磁盘。`,
 
   notEstablished: (leader, epoch, sids, support) =>
     support.have >= support.need
@@ -95,7 +95,7 @@ export const zab: ExplainPhasesMessages = {
   keptAgain: (zxid, { leader, both }) =>
     `已提交的事务（到 ${zxid} 为止）在选出 S${leader} 的 ${servers(both)} 上，全部保留。`,
   snapshotVotes: (sids, zxid, leader, epoch) =>
-    `${servers(sids)} 以 ${zxid} 投票，因为取得过 Leader S${leader} 的快照：它是 epoch ${epoch} 的起点，不是事务。以 DIFF 同步的服务器，zxid 仍是最后一个事务的。`,
+    `${servers(sids)} 以 ${zxid} 投票，因为取得过 Leader S${leader} 的快照：它是 epoch ${epoch} 的起点，不是事务。以 DIFF 同步的服务器，仍使用最后一个事务的 zxid。`,
 
   fates: {
     lost: (what, leader, sids, dropped, left, inTree, doubt) => {
