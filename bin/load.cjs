@@ -16,9 +16,10 @@ const flagsTag = () => require("node:v8").cachedDataVersionTag();
 /** The tag before the program changed any flag. It is read late, because loading node:v8 takes time. */
 let initialTag;
 
-function requireBuiltin(name) {
+/** The `require` of the bundles. A relative path starts at dist/cli, not at this file. */
+function requireExternal(name) {
   if (name === "node:v8") initialTag ??= flagsTag();
-  return require(name);
+  return require(name.startsWith(".") ? path.join(folder, name) : name);
 }
 
 function compile(name) {
@@ -36,7 +37,7 @@ function run() {
   function loadChunk(name, index) {
     if (!bundles.has(name)) bundles.set(name, compile(name));
     const chunk = bundles.get(name).chunks[index];
-    if (!loaded.has(chunk)) loaded.set(chunk, chunk(requireBuiltin, loadChunk));
+    if (!loaded.has(chunk)) loaded.set(chunk, chunk(requireExternal, loadChunk));
     return loaded.get(chunk);
   }
   loadChunk("quick", 0);

@@ -42,6 +42,8 @@ try {
 
   const golden = readFileSync(join(root, "fixtures/golden/no-quorum.txt"), "utf8");
   assert.equal(run("npx", ["--no", "zk-elect", "simulate", "no-quorum"]), golden);
+  // The schemas are a file next to the bundles, which only the built program reads.
+  assert.match(JSON.parse(run("npx", ["--no", "zk-elect", "schema", "lesson"])).$schema, /json-schema\.org/);
 
   const prefix = join(project, "global");
   run("npm", [...install, "--global", "--install-links", "--prefix", prefix]);

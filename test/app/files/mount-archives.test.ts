@@ -101,7 +101,7 @@ describe("an archive is read like a directory", () => {
       const { code, out, err } = await runIn(cwd, ["diagnose", name]);
       expect({ code, err }).toEqual({ code: 0, err: "" });
       expect(out).toContain("in 5 logs of 5 servers");
-      expect((await runIn(cwd, ["diagnose", `${name}/all/zk4.zip`])).out).toContain("at 1 log of 1 server");
+      expect((await runIn(cwd, ["diagnose", `${name}/all/zk4.zip`])).out).toContain("Checked 1 log of 1 server");
     }
   });
 

@@ -166,7 +166,7 @@ describe("FAQ answers agree with simulations", () => {
   const card = (term: string) => told(["rules", term]);
 
   test("the best vote in the first majority wins, whichever server completes that majority", async () => {
-    expect(await told(["simulate", "--servers", "3", "--start", "3,1,2"])).toMatch(/^S3 becomes the leader/);
+    expect(await told(["simulate", "--servers", "3", "--start", "3,1,2"])).toMatch(/^S3 becomes and stays the leader/);
     expect(await card("leader")).toContain("Once a majority is up, the server in it with the newest write leads");
   });
 
