@@ -177,13 +177,13 @@ describe("an archive is read like a directory", () => {
     const { out, err } = await runIn(cwd, ["diagnose", "."]);
     expect(err).toContain(`zk-elect: ./backup-2025.tgz: note: ${note}; pass the archive by name to read it\n`);
     expect(out).toContain("1 log of 1 server and 1 configuration");
-    expect((await runIn(cwd, ["diagnose", ".", "backup-2025.tgz"])).out).toContain("have other addresses in");
+    expect((await runIn(cwd, ["diagnose", ".", "backup-2025.tgz"])).out).toContain("server.1=old-host-1");
     for (const others of [
       { "zk2-conf.tgz": backup },
       { "b.tgz": gzipSync(tarOf({ "etc/zoo.cfg": config("old-host-"), "zoo.log": `${looking(2)}` })) },
     ]) {
       const all = placed({ "zk1.log": looking(1), "conf/zoo.cfg": config("zk"), ...others });
-      expect((await runIn(all, ["diagnose", "."])).out).toContain("have other addresses in");
+      expect((await runIn(all, ["diagnose", "."])).out).toContain("server.1=old-host-1");
     }
   });
 
@@ -280,7 +280,7 @@ describe("damaged or unsupported archives", () => {
     const serves = said(2, "LOOKING", 10) + said(2, "FOLLOWING", 11) + said(2, "Peer state changed: following", 40);
     const whole = tarOf({ "zk2.log": serves, "zk1.log": starts });
     const cwd = placed({ "whole.tar": whole, "cut.tar": whole.subarray(0, whole.length - 1500) });
-    const unfinished = "its log ends before it looks for a leader";
+    const unfinished = "S1 probably did not finish starting";
     expect((await runIn(cwd, ["diagnose", "whole.tar"])).out.replace(/\s+/g, " ")).toContain(unfinished);
     const { code, out, err } = await runIn(cwd, ["diagnose", "cut.tar"]);
     expect(code).toBe(4);

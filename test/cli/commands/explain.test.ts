@@ -296,7 +296,7 @@ describe("the explain command", () => {
     const { out: trace } = await run(["simulate", "no-quorum", "--json"]);
     const { code, out, err } = await run(["explain", "--full"], { stdin: trace });
     expect({ code, err }).toEqual({ code: 0, err: "" });
-    expect(out).toMatch(/^There is no leader: only 2 of 5 voting servers are up \(S1 and S2\), and 3 are needed\.\n/);
+    expect(out).toMatch(/^There is no leader: only 2 of 5 voting servers are up \(S1 and S2\), and 3 are\sneeded\.\n/);
     const failed = await run(["explain", "-", "--full"], { stdin: "servers: 3\nexpect: { leader: 1 }\n" });
     expect(failed).toMatchObject({ code: 1, err: "" });
     expect(failed.out).toContain("Expected leader S1, found S3.");

@@ -43,7 +43,7 @@ describe("a removed server", () => {
 
   test("a removed server is explained as not leading because it is not a member", async () => {
     const { out } = await run(["explain", ...Object.keys(logs), "--why-not", "3"], { files: logs });
-    expect(out).toContain("No member: it has no vote and cannot lead.");
+    expect(out).toContain("Not a member: it has no vote and cannot lead.");
   });
 
   test.each([

@@ -71,7 +71,7 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   addresses:
     "每个 server 行只留一个地址，或为所有服务器加上 JVM 选项 -Dzookeeper.multiAddress.enabled=true（都要是 3.6 及以后的版本）。",
   class: "把含有这个类的 jar 放进 lib（完整的发行包里有），或从 zoo.cfg 中去掉这项设置。",
-  folder: `要挂载的文件在宿主机上不存在时，Docker 会建一个同名目录。${numberSteps(["在宿主机上删除这个空目录（rmdir）。", "在同一路径写好配置文件。", "重新创建容器。"])}`,
+  folder: `要挂载的文件在宿主机上不存在时，Docker 会建一个同名目录。${numberSteps(["在宿主机上删除这个空目录（rmdir）。", "在同一路径写好配置文件。", "再次创建容器。"])}`,
   unreadable: "让运行 ZooKeeper 的用户能读取该文件（chown、chmod；使用 SELinux 时在卷后面加 :z）。",
   "service-link":
     "Kubernetes 会为每个 Service 设置这样的环境变量，这里正好与一项设置同名：为 Pod 设置 enableServiceLinks: false，或给 Service 改名。",
