@@ -15,7 +15,9 @@ describe("votes", () => {
   test("are counted in full, and servers that stopped counting early are named", async () => {
     const text = await told(["explain", "late-joiner", "--full"]);
     expect(text).toMatch(/^S4 leads: S1 to S4 vote for it, 4 of 5; 3 were enough\./);
-    expect(text).toContain("S1, S2 and S4 stop counting after the votes of S1, S2 and S4; S3 after those of S1, S3 and S4.");
+    expect(text).toContain(
+      "S1, S2 and S4 stop counting after the votes of S1, S2 and S4; S3 after those of S1, S3 and S4.",
+    );
     const table = await told(["simulate", "late-joiner", "--messages"]);
     expect(table).toContain("S4 leads: 4 of 5 vote for it, 3 were enough");
     expect(table).toContain(
