@@ -54,7 +54,7 @@ const engine: Engine = {
   },
 };
 
-function run(description: unknown, emit: (event: AnyEvent) => void) {
+function run(description: unknown, emit: (event: TraceEvent) => void) {
   const cluster = normalize({ data: description, faults: [], place: pathToLocation }, {});
   const result = simulate(cluster, emit);
   return { header: traceHeader(cluster), result };
