@@ -131,8 +131,10 @@ export async function buildProgram(common) {
   const calls = new Map(
     assigned.flatMap(([bundle, chunks]) => chunks.map((chunk, index) => [chunk, `loadChunk("${bundle}",${index})`])),
   );
+  // A JSON file is imported as a module whose default export is the data.
+  const requireCall = (path) => (path.endsWith(".json") ? `({default:require("${path}")})` : `require("${path}")`);
   const loaderOf = ({ path, external }) =>
-    external ? [path, `require("${path}")`] : [`./${basename(path)}`, calls.get(path)];
+    external ? [path, requireCall(path)] : [`./${basename(path)}`, calls.get(path)];
   const filesOf = (chunk) =>
     Object.entries(outputs[chunk].inputs).flatMap(([file, { bytesInOutput }]) => (bytesInOutput > 0 ? [file] : []));
 
