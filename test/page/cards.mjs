@@ -32,6 +32,9 @@ export function cardAt(lines, sid, until) {
     else if (line.type === "decide") server.leader = line.leader;
     else if (line.type === "phase" && line.phase === "broadcast") server.serves = true;
   }
+  // The row "nobody is elected" shows each server's state instead of its vote.
+  const last = lines[until - 1];
+  if (last?.type === "settled" && last.leader === null) server.vote = undefined;
   const leads = server.state === "LEADING" && !server.isPaused;
   return { leads, text: protocol === "zookeeper" ? textOf(server, role) : undefined };
 }
