@@ -32,11 +32,13 @@ export function cardAt(lines, sid, until) {
     else if (line.type === "decide") server.leader = line.leader;
     else if (line.type === "phase" && line.phase === "broadcast") server.serves = true;
   }
-  // The row "nobody is elected" shows each server's state instead of its vote.
-  const last = lines[until - 1];
-  if (last?.type === "settled" && last.leader === null) server.vote = undefined;
   const leads = server.state === "LEADING" && !server.isPaused;
-  return { leads, text: protocol === "zookeeper" ? textOf(server, role) : undefined };
+  if (protocol !== "zookeeper") return { leads, text: undefined };
+  const text = textOf(server, role);
+  // If a step settles without a leader, the last round shows the vote and the row "nobody is elected" shows the state.
+  const last = lines[until - 1];
+  const mayShowState = server.state === "LOOKING" && last?.type === "settled" && last.leader === null;
+  return { leads, text: mayShowState ? new RegExp(`${text.source}|^LOOKING$`) : text };
 }
 
 function stateAtFirst({ leader }, sid, role) {
