@@ -14,8 +14,8 @@ const source = `
 `;
 
 /** Returns the grep pattern for `trace` and the one for `diagnose`. */
-export async function soughtTexts() {
-  const resolveDir = new URL("../src/logs", import.meta.url).pathname;
+export async function grepPatterns() {
+  const resolveDir = new URL("../../../src/logs", import.meta.url).pathname;
   const { outputFiles } = await build({
     stdin: { contents: source, resolveDir, loader: "ts" },
     bundle: true,

@@ -1,0 +1,15 @@
+// Measures the performance figures in the docs. `npm run bench -- NAME…` runs only the named groups.
+// A group is a file in groups/ that exports `bench()`. It needs no registration.
+import { readdirSync } from "node:fs";
+
+const groups = readdirSync(new URL("groups/", import.meta.url)).map((file) => file.replace(/\.mjs$/, ""));
+const requested = process.argv.slice(2);
+const unknown = requested.filter((name) => !groups.includes(name));
+if (unknown.length > 0) {
+  process.stderr.write(`Unknown benchmark group: ${unknown.join(", ")}. The groups are: ${groups.join(", ")}.\n`);
+  process.exit(2);
+}
+for (const name of requested.length > 0 ? requested : groups) {
+  const { bench } = await import(`./groups/${name}.mjs`);
+  await bench();
+}
