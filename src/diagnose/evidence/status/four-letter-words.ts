@@ -2,6 +2,7 @@
 
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import { parseServerMode, parseStatusFields, type StatusFields } from "../../../parsers/server-status.ts";
 import { splitLines } from "../../../text/lines.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -17,20 +18,10 @@ import { isStatusListLine, readStatusList, type Status } from "./solr-exhibitor.
 import { emptyStatusDetails, type StatusMode, type StatusResponse } from "./status-response.ts";
 
 const responseStart = /^(?:Zookeeper version: |zk_version\s|\s*\{)/;
-const roles = "(leader|follower|observer|standalone|read-only)";
-const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
 
-/** The patterns that show the mode of a server. For "role", the matched group is the mode. */
-const modes: readonly (readonly [StatusMode | "role", RegExp])[] = [
-  [
-    "not-serving",
-    /This ZooKeeper instance is not currently serving requests|^Error contacting service\. ?It is probably not running/,
-  ],
-  ["role", new RegExp(`^(?:Mode ?: ?|zk_server_state\\s+)${roles}\\b|"server_state" ?: ?"${roles}"`)],
-  ["leader", /"is_leader" ?: ?true/],
-  ["follower", /"is_leader" ?: ?false/],
-  ["refused", refused],
-  ["alive", /^\s*imok\s*$|"command" ?: ?"ruok"/],
+/** The messages of other tools that show the mode of a server. */
+const toolMessages: readonly (readonly [StatusMode, RegExp])[] = [
+  ["not-serving", /^Error contacting service\. ?It is probably not running/],
   [
     "unreachable",
     /^(?:Ncat|nc|telnet|\(UNKNOWN\)|[\w.-]+ \[[\d.]+\] \d+ ).*(?:Connection refused|timed out|No route to host)/i,
@@ -47,11 +38,7 @@ const isPlain = /^[\t -~]*$/;
 function parseMode(line: string): StatusMode | undefined {
   // A retyped response may have full-width punctuation.
   const normalized = (isPlain.test(line) ? line : translateOsMessages(line.normalize("NFKC"))).trimStart();
-  for (const [mode, pattern] of modes) {
-    const match = pattern.exec(normalized);
-    if (match) return mode === "role" ? ((match[1] ?? match[2]) as StatusMode) : mode;
-  }
-  return undefined;
+  return parseServerMode(normalized) ?? toolMessages.find(([, pattern]) => pattern.test(normalized))?.[0];
 }
 
 /** Matches a host before a response, followed by a colon or an arrow. A space is enough if the host has a digit or a dot. */
@@ -168,12 +155,8 @@ class ResponseBuilder {
   #since = 1;
   readonly #asked: CommandTarget;
   #evidence: Evidence | undefined;
-  #zxid: bigint | undefined;
   #nodes: StatusResponse["nodes"] = null;
-  #synced: number | undefined;
-  #voters: number | undefined;
-  #leader: number | undefined;
-  #command: string | undefined;
+  readonly #fields: StatusFields = {};
 
   constructor(asked: CommandTarget) {
     this.#asked = asked;
@@ -181,34 +164,27 @@ class ResponseBuilder {
 
   add(line: string, mode: StatusMode | undefined, port: number | undefined, since: number, evidence: Evidence): void {
     if (mode) [this.mode, this.#port, this.#since, this.#evidence] = [mode, port, since, evidence];
-    const zxid = /^Zxid: (0x[0-9a-f]+)|"last_processed_zxid" ?: ?(\d{1,20})/.exec(line);
-    if (zxid) this.#zxid = BigInt((zxid[1] ?? zxid[2]) as string);
-    const nodes = /^Node count: (\d+)|^zk_znode_count\s+(\d+)|"(?:node|znode)_count" ?: ?(\d+)/.exec(line);
-    if (nodes) this.#nodes = { count: Number(nodes[1] ?? nodes[2] ?? nodes[3]), evidence };
-    const synced = /^zk_synced_followers\s+(\d+)|"synced_followers" ?: ?(\d+)/.exec(line);
-    if (synced) this.#synced = Number(synced[1] ?? synced[2]);
-    const voters = /^zk_quorum_size\s+(\d+)|"quorum_size" ?: ?(\d+)/.exec(line);
-    if (voters) this.#voters = Number(voters[1] ?? voters[2]);
-    const leader = /"leader_id" ?: ?(\d{1,15})/.exec(line)?.[1];
-    if (leader) this.#leader = Number(leader);
-    this.#command ??= refused.exec(line)?.[1];
+    const fields = parseStatusFields(line);
+    if (fields.nodes !== undefined) this.#nodes = { count: fields.nodes, evidence };
+    Object.assign(this.#fields, fields);
   }
 
   get answer(): StatusResponse | undefined {
     const { host, isPod } = this.#asked;
     if (!this.mode || !this.#evidence) return undefined;
+    const { zxid, synced, voters, leader, refusedCommand } = this.#fields;
     return {
       sid: host === "" ? undefined : sidFromName(host, isPod),
       host,
       port: this.#port ?? null,
       config: this.config,
       mode: this.mode,
-      zxid: this.#zxid === undefined ? null : hexZxid(this.#zxid),
+      zxid: zxid === undefined ? null : hexZxid(zxid),
       nodes: this.#nodes,
-      synced: this.#synced ?? null,
-      voters: this.#voters ?? null,
-      leader: this.#leader ?? null,
-      command: this.#command ?? null,
+      synced: synced ?? null,
+      voters: voters ?? null,
+      leader: leader ?? null,
+      command: refusedCommand ?? null,
       evidence: this.#evidence,
       since: this.#since,
     };

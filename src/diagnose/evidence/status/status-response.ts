@@ -1,13 +1,12 @@
 /** The response of a server to a status request. */
+import type { ServerMode } from "../../../parsers/server-status.ts";
 import type { Evidence } from "../../model/finding.ts";
 
 /**
- * "refused": the command is not whitelisted. "alive": the server runs, but its role is not shown. "unreachable": there
- * was no response. "running" and "unready" come from a list of pods, containers or services, not from the server.
+ * "unreachable": there was no response. "running" and "unready" come from a list of pods, containers or services, not
+ * from the server.
  */
-export type StatusMode =
-  | ("leader" | "follower" | "observer" | "standalone" | "read-only")
-  | ("not-serving" | "refused" | "alive" | "unreachable" | "running" | "unready");
+export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 
 /** One response of one server. */
 export interface StatusResponse {

@@ -1,0 +1,68 @@
+/** Parses the lines that a ZooKeeper server sends in response to a four-letter word or an AdminServer command. */
+
+export type ServerRole = "leader" | "follower" | "observer" | "standalone" | "read-only";
+
+/** "refused": the command is not whitelisted. "alive": the server runs, but its role is not shown. */
+export type ServerMode = ServerRole | "not-serving" | "refused" | "alive";
+
+const roles = "(leader|follower|observer|standalone|read-only)";
+const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
+
+/** The patterns that show the mode of a server. For "role", the matched group is the mode. */
+const modes: readonly (readonly [ServerMode | "role", RegExp])[] = [
+  ["not-serving", /This ZooKeeper instance is not currently serving requests/],
+  ["role", new RegExp(`^(?:Mode ?: ?|zk_server_state\\s+)${roles}\\b|"server_state" ?: ?"${roles}"`)],
+  ["leader", /"is_leader" ?: ?true/],
+  ["follower", /"is_leader" ?: ?false/],
+  ["refused", refused],
+  ["alive", /^\s*imok\s*$|"command" ?: ?"ruok"/],
+];
+
+/** Returns the mode that a line of a response shows, or undefined if it shows none. */
+export function parseServerMode(line: string): ServerMode | undefined {
+  for (const [mode, pattern] of modes) {
+    const match = pattern.exec(line);
+    if (match) return mode === "role" ? ((match[1] ?? match[2]) as ServerRole) : mode;
+  }
+  return undefined;
+}
+
+/** The values in a response. A value that the response does not contain is absent. */
+export interface StatusFields {
+  /** The last zxid that the server has processed. It may have logged later ones. */
+  zxid?: bigint;
+  /** The number of znodes. */
+  nodes?: number;
+  /** The number of synchronized followers, from a leader's response to mntr. */
+  synced?: number;
+  /** The number of voting servers, from the response to mntr. */
+  voters?: number;
+  /** The sid of the leader. */
+  leader?: number;
+  /** The number of requests that the server has received and not yet completed. */
+  outstanding?: number;
+  /** The four-letter word that the server refused. */
+  refusedCommand?: string;
+}
+
+const counts = [
+  ["nodes", /^Node count: (\d+)|^zk_znode_count\s+(\d+)|"(?:node|znode)_count" ?: ?(\d+)/],
+  ["synced", /^zk_synced_followers\s+(\d+)|"synced_followers" ?: ?(\d+)/],
+  ["voters", /^zk_quorum_size\s+(\d+)|"quorum_size" ?: ?(\d+)/],
+  ["leader", /"leader_id" ?: ?(\d{1,15})/],
+  ["outstanding", /^Outstanding: (\d+)|"outstanding_requests" ?: ?(\d+)/],
+] as const;
+
+/** Returns the values in one line of a response. */
+export function parseStatusFields(line: string): StatusFields {
+  const fields: StatusFields = {};
+  const zxid = /^Zxid: (0x[0-9a-f]+)|"last_processed_zxid" ?: ?(\d{1,20})/.exec(line);
+  if (zxid) fields.zxid = BigInt((zxid[1] ?? zxid[2]) as string);
+  for (const [name, pattern] of counts) {
+    const match = pattern.exec(line);
+    if (match) fields[name] = Number(match[1] ?? match[2] ?? match[3]);
+  }
+  const command = refused.exec(line)?.[1];
+  if (command) fields.refusedCommand = command;
+  return fields;
+}
