@@ -18,6 +18,7 @@ export {
   type TableOptions,
   table,
 } from "./library/explain.ts";
+export type { Files } from "./library/in-memory-files.ts";
 export { type DiagnoseOptions, diagnose, type TraceLogsOptions, traceLogs } from "./library/logs.ts";
 export type { Settings, TextOptions } from "./library/options.ts";
 export type {
@@ -30,12 +31,11 @@ export type {
   ZxidText,
 } from "./library/scenario.ts";
 export { type Run, run, simulate, simulateProtocol } from "./library/simulate.ts";
-export type { Files } from "./library/sources.ts";
 export { readTrace, traceText } from "./library/trace.ts";
 export type { Language } from "./locales/languages.ts";
-export { builtinScenarios } from "./scenario/importers/builtins.ts";
+export { builtinScenarios } from "./scenario/importers/builtin-scenarios.ts";
 export type { Action, Cluster, LocalizedText, Network, Server, Step, Timing } from "./scenario/model/cluster.ts";
-export { traceHeader } from "./simulation/header.ts";
+export { traceHeader } from "./simulation/trace-header.ts";
 export { encodeLine, encodeLine as encodeProtocolLine } from "./trace/format/encode.ts";
 export type * from "./trace/format/events.ts";
 export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./trace/format/protocol-events.ts";

@@ -217,7 +217,7 @@ test("every entry of the table matches some file", () => {
 
 test("the table forbids what it does not name", () => {
   const rules = "protocols/raft/rules/log.ts";
-  expect(mayImport(rules, "compare/row.ts")).toBe(false);
+  expect(mayImport(rules, "compare/protocol-results.ts")).toBe(false);
   expect(mayImport(rules, "protocols/raft/explain/facts.ts")).toBe(false);
   expect(mayImport(rules, "protocols/elasticsearch/rules/state.ts")).toBe(false);
   expect(mayImport(rules, "valibot")).toBe(false);

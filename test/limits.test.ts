@@ -10,9 +10,9 @@ import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxTasks } from "../src/deployment/compose-project.ts";
 import { maxConfig, maxHeadLines } from "../src/diagnose/input/file-head.ts";
 import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";
-import { maxWriters } from "../src/logs/identity/writers.ts";
-import { maxRun } from "../src/logs/model/long-runs.ts";
-import { maxReversed } from "../src/logs/repair/detect.ts";
+import { maxWriters } from "../src/logs/identity/server-of-line.ts";
+import { maxRun } from "../src/logs/model/shorten-repeated-characters.ts";
+import { maxReversed } from "../src/logs/repair/repair-log.ts";
 import { maxLineBytes } from "../src/logs/scan/line-scanner.ts";
 import { windowOfAll, windowOfOne } from "../src/logs/timeline/timeline.ts";
 import { maxAliases } from "../src/parsers/yaml.ts";
@@ -28,7 +28,7 @@ import { maxReportedErrors } from "../src/scenario/normalize/normalize.ts";
 import { maxInputs, maxKeptWaitLines } from "../src/simulation/actors/actor-simulation.ts";
 import { maxDepth } from "../src/text/json-depth.ts";
 import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/processes.ts";
-import { maxRuns as maxTrials } from "../src/zookeeper/what-if/trials.ts";
+import { maxRuns as maxTrials } from "../src/zookeeper/what-if/trial-runs.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
 
 /** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */

@@ -2,7 +2,7 @@
 
 import { BrokenArchiveError } from "./byte-source.ts";
 import { decompress } from "./decompress.ts";
-import { type ArchiveKind, detectCompression, documentOf, hex, isCompressed } from "./sniff.ts";
+import { type ArchiveKind, detectCompression, documentOf, hex, isCompressed } from "./detect-format.ts";
 import { looksLikeTar } from "./tar-headers.ts";
 
 /** Detects a supported archive format from a file's first bytes. Returns undefined for any other file. */

@@ -2,11 +2,11 @@
 
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
-import { escapeControlCharacters } from "../errors/quote.ts";
+import { escapeControlCharacters } from "../errors/quote-value.ts";
 import { decodeBytes, detectChineseEncoding, withMinFirstChunk } from "../text/encoding.ts";
 import { BrokenArchiveError } from "./byte-source.ts";
+import { detectCompression } from "./detect-format.ts";
 import { decompressWithLimit } from "./size-limit.ts";
-import { detectCompression } from "./sniff.ts";
 
 /** A file in an archive. */
 export interface ArchiveEntry {

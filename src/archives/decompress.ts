@@ -1,7 +1,7 @@
 import type { createGunzip } from "node:zlib";
 import { withMinFirstChunk } from "../text/encoding.ts";
 import { BrokenArchiveError } from "./byte-source.ts";
-import { looksLikeGzip } from "./sniff.ts";
+import { looksLikeGzip } from "./detect-format.ts";
 
 /** Decompresses a stream if it starts with the gzip signature, and otherwise passes it through. */
 export async function* decompress(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -3,7 +3,7 @@ import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
 import { BrokenArchiveError } from "./byte-source.ts";
 import { decompress } from "./decompress.ts";
-import { formatUnpackCommand, looksLikeGzip } from "./sniff.ts";
+import { formatUnpackCommand, looksLikeGzip } from "./detect-format.ts";
 import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./unpack-limit.ts";
 
 /** The first bytes are never held back, because many callers need only the start of a file. */

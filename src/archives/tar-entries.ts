@@ -4,9 +4,9 @@ import { looksLikeText } from "../text/encoding.ts";
 import { type ArchiveEntry, type ArchiveListing, headLengthFor } from "./archive.ts";
 import { RestartableReader, SequentialReader } from "./byte-reader.ts";
 import type { ByteSource } from "./byte-source.ts";
+import { looksLikeGzip } from "./detect-format.ts";
 import { type MemoryBudget, maxMegabytes } from "./memory-budget.ts";
 import { decompressWithLimit } from "./size-limit.ts";
-import { looksLikeGzip } from "./sniff.ts";
 import { readTarMembers } from "./tar-headers.ts";
 import { exceedsSizeLimit } from "./unpack-limit.ts";
 

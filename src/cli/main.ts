@@ -7,7 +7,7 @@ import { completionCommand } from "./commands/completion.ts";
 import { helpCommand } from "./commands/help.ts";
 import { inferFormatFromFileName } from "./options/format.ts";
 import { languageFromArgv } from "./options/language.ts";
-import { createContext } from "./terminal/context.ts";
+import { createContext } from "./terminal/command-context.ts";
 import { protectInputs } from "./terminal/protect-inputs.ts";
 import { reportError } from "./terminal/report-error.ts";
 import { createHelpConfiguration } from "./usage/help-format.ts";

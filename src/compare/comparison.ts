@@ -1,6 +1,6 @@
 import type { Header } from "../trace/format/events.ts";
-import type { Difference } from "./difference.ts";
-import type { Row } from "./row.ts";
+import type { Difference } from "./difference-types.ts";
+import type { Row } from "./protocol-results.ts";
 
 /** The results of running one scenario under several protocols. */
 export interface Comparison {

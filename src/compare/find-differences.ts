@@ -1,7 +1,7 @@
 import { supportOf } from "../trace/cluster/quorum.ts";
 import type { StepAction, TraceCluster } from "../trace/format/events.ts";
-import { type Difference, groupRows, type Span, type Two } from "./difference.ts";
-import type { Row } from "./row.ts";
+import { type Difference, groupRows, type Span, type Two } from "./difference-types.ts";
+import type { Row } from "./protocol-results.ts";
 
 const maxDifferences = 6;
 

@@ -1,5 +1,5 @@
 import type { TwoLeadersUntil } from "./leadership-times.ts";
-import type { Bucket, Numbers, Run, Runs } from "./row.ts";
+import type { Bucket, Numbers, Run, Runs } from "./protocol-results.ts";
 
 /**
  * Returns the median. For an even count it is the mean of the two middle values, which is infinite if either one is.

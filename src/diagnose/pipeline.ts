@@ -4,18 +4,23 @@
  */
 
 import { classifyStackTraces } from "./analysis/process-exits.ts";
-import { type LinkedFindings, separateCausesFromEffects } from "./engine/causes.ts";
+import {
+  markByClosingStatus,
+  markByLaterStatus,
+  markRestarted,
+  markServingAtEnd,
+} from "./engine/mark-recovered-faults.ts";
 import {
   mergeByRule,
   mergeLogsWithFiles,
   mergeRepeats,
   mergeServerTraits,
   quoteStartupComplaint,
-} from "./engine/merge.ts";
-import { putObservedCausesFirst, registryOrder, reportOrder } from "./engine/order.ts";
+} from "./engine/merge-findings.ts";
 import { addQuorumImpact } from "./engine/quorum-impact.ts";
-import { markByClosingStatus, markByLaterStatus, markRestarted, markServingAtEnd } from "./engine/recovery.ts";
 import type { AnyRule } from "./engine/rule-set.ts";
+import { type LinkedFindings, separateCausesFromEffects } from "./engine/separate-causes-from-effects.ts";
+import { putObservedCausesFirst, registryOrder, reportOrder } from "./engine/sort-findings.ts";
 import type { Facts } from "./facts/facts.ts";
 import { determineLeadership } from "./facts/leadership.ts";
 import type { Finding } from "./model/finding.ts";

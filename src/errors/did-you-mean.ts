@@ -1,6 +1,6 @@
 /** Suggests corrections for mistyped names. */
 import type { ErrorCode, UnknownNameKind } from "./error-codes.ts";
-import { quote } from "./quote.ts";
+import { quote } from "./quote-value.ts";
 
 /**
  * Returns the known word closest to `word` if it is close enough to be a typo: at most one edit per three letters,

@@ -1,7 +1,7 @@
 import { defaultErrorMessage } from "./default-messages.ts";
 import type { ErrorCode } from "./error-codes.ts";
 import { maskFault } from "./mask-errors.ts";
-import { escapeControlCharacters } from "./quote.ts";
+import { escapeControlCharacters } from "./quote-value.ts";
 
 /** A position in the user's input. */
 export interface InputLocation {

@@ -1,6 +1,6 @@
 /** Masks secrets in the parts of the input that errors quote. */
 import { createExcerptMasker, maskSecrets, maskSecretsIn } from "../text/mask-secrets.ts";
-import { escapeControlCharacters } from "./quote.ts";
+import { escapeControlCharacters } from "./quote-value.ts";
 
 /** Returns a copy of an error code or a located error with its secrets masked. */
 export function maskFault<T>(fault: T): T {

@@ -7,12 +7,12 @@ import {
   maxRuns,
 } from "../app/run/compare.ts";
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
+import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
-import { pathToLocation } from "../errors/path.ts";
 import { serializeCluster } from "../scenario/normalize/serialize.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
+import { createStyle } from "./output-style.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
-import { createStyle } from "./style.ts";
 
 const formats = ["text", "markdown", "csv", "json"] as const;
 

@@ -3,9 +3,9 @@ import { loadProtocol } from "../app/protocols/load-protocol.ts";
 import type { Source } from "../app/run/explain.ts";
 import { createTables, explain as explainSource } from "../app/run/explain.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
+import { createStyle } from "./output-style.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 import { type Run, run } from "./simulate.ts";
-import { createStyle } from "./style.ts";
 
 const tableFormats = ["text", "markdown", "csv", "svg", "mermaid"] as const;
 const explainFormats = ["text", "markdown", "json", "document"] as const;

@@ -1,13 +1,13 @@
 import { diagnose as diagnoseFiles, formatDiagnosis } from "../app/diagnose/diagnose.ts";
-import { checkElectionsFound, createElectionFilter, traceElections } from "../app/logs/elections.ts";
 import { openLogs } from "../app/logs/open-logs.ts";
+import { checkElectionsFound, createElectionFilter, traceElections } from "../app/logs/read-elections.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Zone } from "../logs/time/zone.ts";
 import type { TraceEvent, TraceLine } from "../trace/format/events.ts";
+import { type Files, isStream, openFile } from "./in-memory-files.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
+import { createStyle } from "./output-style.ts";
 import type { Run } from "./simulate.ts";
-import { type Files, isStream, openFile } from "./sources.ts";
-import { createStyle } from "./style.ts";
 
 /** The options of `zk-elect trace`. */
 export interface TraceLogsOptions {

@@ -1,10 +1,10 @@
 /** The ways in which a library caller can specify a scenario. */
 import { applyProtocolOptions, normalize, unknownScenarioErrorCode } from "../app/protocols/scenarios.ts";
+import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
-import { pathToLocation } from "../errors/path.ts";
 import { isMapping } from "../parsers/plain-data.ts";
 import { canonicalize } from "../scenario/importers/aliases/canonicalize.ts";
-import { builtinDescription } from "../scenario/importers/builtins.ts";
+import { builtinDescription } from "../scenario/importers/builtin-scenarios.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
 import type { Description } from "../scenario/model/description.ts";
 import { serializeCluster } from "../scenario/normalize/serialize.ts";

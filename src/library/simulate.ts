@@ -2,7 +2,7 @@ import { loadProtocol } from "../app/protocols/load-protocol.ts";
 import type { RunEvent } from "../app/protocols/run-event.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { switchProtocol } from "../scenario/normalize/protocol-options.ts";
-import { traceHeader } from "../simulation/header.ts";
+import { traceHeader } from "../simulation/trace-header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
 import type { AnyEvent, AnyResult, OwnEvent, ProtocolEvent, ProtocolResult } from "../trace/format/protocol-events.ts";
 import { simulate as simulateZooKeeper } from "../zookeeper/simulation/simulate.ts";

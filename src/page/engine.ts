@@ -1,7 +1,7 @@
 /** The in-browser simulator: a small bundle of ZooKeeper's election and the animation builder. */
 
 import { setErrorFormatter } from "../errors/default-messages.ts";
-import { pathToLocation } from "../errors/path.ts";
+import { pathToLocation } from "../errors/field-path.ts";
 import { en as board } from "../locales/en/board.ts";
 import { formatErrorCode } from "../locales/format-error.ts";
 import { zhCN as traditionalBoard } from "../locales/zh-CN/board.ts" with { script: "traditional" };
@@ -10,7 +10,7 @@ import type { Engine } from "../render/film/page-data.ts";
 import { titleOf } from "../render/headings.ts";
 import { symbolsFor } from "../render/style.ts";
 import { normalize } from "../scenario/normalize/normalize.ts";
-import { traceHeader } from "../simulation/header.ts";
+import { traceHeader } from "../simulation/trace-header.ts";
 import { encodeLine } from "../trace/format/encode.ts";
 import type { TraceEvent } from "../trace/format/events.ts";
 import { TraceView } from "../trace/view/trace-view.ts";

@@ -4,9 +4,9 @@
  */
 
 import type { ErrorCode } from "../errors/error-codes.ts";
+import type { Path } from "../errors/field-path.ts";
 import type { MessagePart } from "../errors/message-parts.ts";
-import type { Path } from "../errors/path.ts";
-import { quote } from "../errors/quote.ts";
+import { quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/json-depth.ts";
 
 /** The offsets of all values, in text order. Parallel arrays use much less memory than one object per value. */

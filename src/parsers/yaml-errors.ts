@@ -1,7 +1,7 @@
 /** Turns YAML mistakes into clear errors. The parser's own messages use grammar terms, often several for one typo. */
 import type { YAMLError } from "yaml";
 import type { ErrorCode } from "../errors/error-codes.ts";
-import { escapeControlCharacters, quote } from "../errors/quote.ts";
+import { escapeControlCharacters, quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/json-depth.ts";
 
 /** An error in a YAML text, with its offset. */

@@ -1,7 +1,7 @@
 /** Parses YAML and records the offset of every value. The yaml package is slow to load, so it is imported on demand. */
 import type { Document } from "yaml";
-import type { Path } from "../errors/path.ts";
-import { quote } from "../errors/quote.ts";
+import type { Path } from "../errors/field-path.ts";
+import { quote } from "../errors/quote-value.ts";
 import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";
 import { translateYamlError, unknownAliasProblem, type YamlProblem } from "./yaml-errors.ts";
 

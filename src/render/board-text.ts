@@ -1,4 +1,4 @@
-import { maxOf } from "../trace/cluster/extremes.ts";
+import { maxOf } from "../trace/cluster/min-max.ts";
 import type { Board, BoardCell, BoardRow } from "./board/board.ts";
 import {
   dropShortOnlyRows,
@@ -8,7 +8,7 @@ import {
   sliceColumns,
 } from "./board/columns.ts";
 import type { Style } from "./style.ts";
-import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./width.ts";
+import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./text-width.ts";
 
 type TextStyle = Pick<Style, "chalk" | "width">;
 

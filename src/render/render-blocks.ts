@@ -1,7 +1,7 @@
 import type { Block } from "./blocks.ts";
+import { blocksToText } from "./blocks-to-text.ts";
 import { blocksToMarkdown } from "./markdown.ts";
 import type { Style } from "./style.ts";
-import { blocksToText } from "./text.ts";
 
 /** Renders blocks as Markdown, which ignores the style, or as terminal text. Some commands call the text format "table". */
 export function renderBlocks(blocks: readonly Block[], format: string, style: Style): string {

@@ -1,7 +1,7 @@
 import { compareMessagesOf } from "../locales/index.ts";
 import type { ProtocolService } from "../protocols/api/protocol-service.ts";
 import { createMeasuredRuns } from "./service/measured-runs.ts";
-import { createTracePrinter } from "./service/tables.ts";
+import { createTracePrinter } from "./service/trace-printer.ts";
 import { simulate } from "./simulation/simulate.ts";
 
 /**

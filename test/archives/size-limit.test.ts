@@ -3,7 +3,7 @@ import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { BrokenArchiveError } from "../../src/archives/byte-source.ts";
 import { MemoryBudget } from "../../src/archives/memory-budget.ts";
-import { openArchive } from "../../src/archives/open.ts";
+import { openArchive } from "../../src/archives/open-archive.ts";
 import { gunzipBounded } from "../../src/archives/size-limit.ts";
 import { zipOf } from "./build-archive.ts";
 

@@ -6,7 +6,7 @@ import { comparableProtocolNames } from "../../src/app/protocols/protocol-names.
 import { builtin } from "../../src/app/protocols/scenarios.ts";
 import { type ComparedProtocol, loadComparedProtocols } from "../../src/app/run/compare.ts";
 import { InputError } from "../../src/errors/input-error.ts";
-import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import type { Description } from "../../src/scenario/model/description.ts";
 import { property, runs } from "../property-runs.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import type { Difference } from "../../src/compare/difference.ts";
+import type { Difference } from "../../src/compare/difference-types.ts";
 import { findDifferences } from "../../src/compare/find-differences.ts";
-import type { Row } from "../../src/compare/row.ts";
+import type { Row } from "../../src/compare/protocol-results.ts";
 import { compareMessagesOf } from "../../src/locales/index.ts";
 import { languages } from "../../src/locales/languages.ts";
 import { formatDifference } from "../../src/render/compare/blocks.ts";

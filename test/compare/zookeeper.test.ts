@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { builtin, normalize } from "../../src/app/protocols/scenarios.ts";
-import { RunMeter } from "../../src/compare/measure.ts";
+import { RunMeter } from "../../src/compare/run-meter.ts";
 import { readDescription } from "../../src/scenario/importers/read-description.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
-import { traceHeader } from "../../src/simulation/header.ts";
+import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { ZooKeeperSummary } from "../../src/zookeeper/service/compare-summary.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { InputError } from "../../src/errors/input-error.ts";
 import * as zk from "../../src/index.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run as command, runIn } from "../cli/fake-io.ts";
 
 const scenarios = builtinScenarios().map(({ name }) => name);

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { chineseTexts } from "./chinese-messages.ts";
 
 /** Six characters or more in a row: part of a sentence. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { traditional, traditionalModule } from "../../src/build/traditional.mjs";
-import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { chineseTexts } from "./chinese-messages.ts";
 
 /** Words of the mainland, in traditional characters. Taiwan has others for them. */

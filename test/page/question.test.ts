@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { pageMessagesOf } from "../../src/locales/index.ts";
 import { createSceneQuestion } from "../../src/page/question.ts";
 import type { PageData } from "../../src/render/film/page-data.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../cli/fake-io.ts";
 
 test("each quiz question is answered by the next scene, and offers a wrong choice", async () => {

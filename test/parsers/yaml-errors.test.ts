@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { problemsOf } from "../scenario/helpers.ts";
 
 /** Common YAML mistakes, each with its expected error. */

@@ -1,7 +1,7 @@
 /** The columns of a protocol's CSV are the same for every run: scripts count on their places. */
 import { describe, expect, test } from "vitest";
 import { protocols } from "../../src/app/protocols/registry.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../cli/fake-io.ts";
 
 async function headerOf(argv: readonly string[], files: Record<string, string> = {}): Promise<string[]> {

@@ -6,7 +6,7 @@ import { symbolsFor } from "../../src/render/style.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
-import { renderMessageTables } from "../../src/zookeeper/views/message-tables/sections.ts";
+import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render-message-tables.ts";
 import { storyOf, storyOfText } from "./round-fixtures.ts";
 
 test("markup in a title is escaped in Markdown", async () => {

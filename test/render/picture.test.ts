@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run as simulated } from "../../src/library/simulate.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../cli/fake-io.ts";
 
 const names = builtinScenarios().map(({ name }) => name);

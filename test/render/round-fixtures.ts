@@ -2,14 +2,17 @@ import { Chalk } from "chalk";
 import { builtin, readScenario } from "../../src/app/protocols/scenarios.ts";
 import { tableMessagesOf } from "../../src/locales/index.ts";
 import type { Language } from "../../src/locales/languages.ts";
+import { blocksToText } from "../../src/render/blocks-to-text.ts";
 import { type Style, symbolsFor } from "../../src/render/style.ts";
-import { blocksToText } from "../../src/render/text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
-import { traceHeader } from "../../src/simulation/header.ts";
-import { RoundLogBuilder } from "../../src/zookeeper/rounds/builder.ts";
-import type { RoundLog } from "../../src/zookeeper/rounds/model.ts";
+import { traceHeader } from "../../src/simulation/trace-header.ts";
+import { RoundLogBuilder } from "../../src/zookeeper/rounds/round-log-builder.ts";
+import type { RoundLog } from "../../src/zookeeper/rounds/round-log-types.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
-import { type RoundSelection, renderMessageTables } from "../../src/zookeeper/views/message-tables/sections.ts";
+import {
+  type RoundSelection,
+  renderMessageTables,
+} from "../../src/zookeeper/views/message-tables/render-message-tables.ts";
 import { zookeeperScenarios } from "../scenario/zookeeper-scenarios.ts";
 
 export function storyOf(cluster: Cluster, condenses = true): RoundLog {

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from "node:util";
 import stringWidth from "string-width";
 import { describe, expect, test } from "vitest";
-import { widthOf } from "../../src/render/width.ts";
+import { widthOf } from "../../src/render/text-width.ts";
 import { builtinStories, storyOfText, textOf } from "./round-fixtures.ts";
 
 const stories = builtinStories();

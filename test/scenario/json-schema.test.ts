@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { protocolExtensions } from "../../src/app/protocols/registry.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { serializeCluster } from "../../src/scenario/normalize/serialize.ts";
 import { clusterJsonSchema } from "../../src/scenario/schema/json-schema.ts";
 import { cluster } from "./arbitrary.ts";

@@ -7,8 +7,8 @@ import type { ProtocolExtensions } from "../../src/scenario/model/protocol-exten
 import { normalize } from "../../src/scenario/normalize/normalize.ts";
 import { resolveProtocolOptions } from "../../src/scenario/normalize/protocol-options.ts";
 import { serializeCluster } from "../../src/scenario/normalize/serialize.ts";
-import { listSchema, sid } from "../../src/scenario/schema/builders.ts";
 import { clusterJsonSchema } from "../../src/scenario/schema/json-schema.ts";
+import { listSchema, sid } from "../../src/scenario/schema/valibot-helpers.ts";
 import { findIgnoredFields } from "../../src/scenario/warnings/ignored-fields.ts";
 import { applyChanges } from "../../src/scenario/what-if/apply-changes.ts";
 import { parseChanges } from "../../src/scenario/what-if/parse-changes.ts";

@@ -2,7 +2,7 @@
 import { readScenario } from "../../src/app/protocols/scenarios.ts";
 import { TraceError } from "../../src/errors/trace-error.ts";
 import { readTrace } from "../../src/library/trace.ts";
-import { traceHeader } from "../../src/simulation/header.ts";
+import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { encodeLine } from "../../src/trace/format/encode.ts";
 import type { TraceLine } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { protocols } from "../../src/app/protocols/registry.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { TraceLine } from "../../src/trace/format/events.ts";
 import { GapFinder } from "../../src/trace/read/missing-lines.ts";
 import { run } from "../cli/fake-io.ts";

@@ -1,7 +1,7 @@
 /** What is written is read again, however it is cut into chunks and lines. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { traceHeader } from "../../src/simulation/header.ts";
+import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { toJson } from "../../src/trace/format/encode.ts";
 import type { TraceLine } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";

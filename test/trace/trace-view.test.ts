@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { simulateProtocol } from "../../src/library/simulate.ts";
-import { traceHeader } from "../../src/simulation/header.ts";
+import { traceHeader } from "../../src/simulation/trace-header.ts";
 import type { Header, ServerState } from "../../src/trace/format/events.ts";
 import type { AnyEvent, RoleEvent } from "../../src/trace/format/protocol-events.ts";
 import type { Span } from "../../src/trace/view/leaderships.ts";

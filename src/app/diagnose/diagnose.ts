@@ -1,7 +1,7 @@
 import { isServerLog, keepClientLines, readClientLog } from "../../diagnose/evidence/clients/client-log.ts";
 import { addInput } from "../../diagnose/input/add-input.ts";
 import { classifyFiles, unrelatedFileErrorCode } from "../../diagnose/input/classify-files.ts";
-import { Collector } from "../../diagnose/input/collector.ts";
+import { Collector } from "../../diagnose/input/evidence-collector.ts";
 import {
   type ConfiguredEnsemble,
   findEnsembleOfLogs,
@@ -22,9 +22,9 @@ import type { LogSource } from "../../logs/read/read-log.ts";
 import { isBefore, type TimeArgument } from "../../logs/time/time-argument.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
-import { ReplayTally } from "../../zookeeper/replay/tally.ts";
-import { readElections } from "../logs/elections.ts";
+import { ReplayTally } from "../../zookeeper/replay/replay-counters.ts";
 import { openEnsembles } from "../logs/open-logs.ts";
+import { readElections } from "../logs/read-elections.ts";
 
 export { formatDiagnosis } from "../../diagnose/report/format.ts";
 

@@ -2,10 +2,10 @@
 
 import { archiveKindOf } from "../../archives/archive-kind.ts";
 import type { ByteSource } from "../../archives/byte-source.ts";
+import { type ArchiveKind, isCompressed } from "../../archives/detect-format.ts";
 import { isArchiveName, parseSplitArchiveName } from "../../archives/file-names.ts";
+import { detectTtyChanges, undoTtyChanges } from "../../archives/repair-tty-damage.ts";
 import { gunzipBounded } from "../../archives/size-limit.ts";
-import { type ArchiveKind, isCompressed } from "../../archives/sniff.ts";
-import { detectTtyChanges, undoTtyChanges } from "../../archives/undo-tty.ts";
 import { decodeStream, withMinFirstChunk } from "../../text/encoding.ts";
 import { guardAgainstBinary } from "./binary-stream-guard.ts";
 import { findFilesRecursively, findMatchingFiles, toForwardSlashes } from "./find-logs.ts";

@@ -1,11 +1,11 @@
 /** Expands command-line arguments to log files, and opens them. */
 
 import { BrokenArchiveError } from "../../archives/byte-source.ts";
+import { rejectUnreadableFormats } from "../../archives/detect-format.ts";
 import { unpackCommandForName } from "../../archives/file-names.ts";
-import { rejectUnreadableFormats } from "../../archives/sniff.ts";
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { fileError } from "./file-errors.ts";

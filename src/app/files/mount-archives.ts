@@ -45,7 +45,7 @@ export async function mountArchives(names: readonly string[], given: Io, warn: W
       const begin = await sniffArchive(file, io);
       io = begin.io;
       if (begin.kind) {
-        const { openArchive } = await import("../../archives/open.ts");
+        const { openArchive } = await import("../../archives/open-archive.ts");
         const { contents, isBroken } = await openArchive(file, begin.raw, begin.kind, room);
         if (!names.includes(file) && isDistribution(contents)) continue;
         if (isBroken) handleBrokenArchive(file, contents, warn);
@@ -76,7 +76,7 @@ async function mountNestedArchives(
   room: MemoryBudget,
   warn: Warn,
 ): Promise<void> {
-  const { openArchive } = await import("../../archives/open.ts");
+  const { openArchive } = await import("../../archives/open-archive.ts");
   for (const path of outside.paths.filter(isArchiveName)) {
     const file = `${outer}/${path}`;
     const kind = await archiveKindOf(outside.head(path));

@@ -1,6 +1,6 @@
 import type { Description } from "../../scenario/model/description.ts";
 import { findIgnoredFields, findProtocolSettings } from "../protocols/scenarios.ts";
-import type { Notice } from "./context.ts";
+import type { Notice } from "./use-case-context.ts";
 /** Returns notices about the scenario fields and `--set` options that the protocols ignore. Protocols that ignore the same fields share a notice. */
 export function findIgnoredFieldNotices(
   { data, implied = [] }: Description,

@@ -1,10 +1,10 @@
-import { rejectUnreadableFormats } from "../../archives/sniff.ts";
+import { rejectUnreadableFormats } from "../../archives/detect-format.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
-import { builtinDescription } from "../../scenario/importers/builtins.ts";
+import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
 import { readDescription } from "../../scenario/importers/read-description.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
@@ -18,8 +18,8 @@ import type { Io } from "../files/io.ts";
 import { urlErrorCode } from "../files/reject-url.ts";
 import type { ProtocolOptions } from "../protocols/scenarios.ts";
 import { applyProtocolOptions, findScenarioName, normalize, unknownScenarioErrorCode } from "../protocols/scenarios.ts";
-import type { Context, Notify } from "./context.ts";
 import { findIgnoredFieldNotices } from "./ignored-fields.ts";
+import type { Context, Notify } from "./use-case-context.ts";
 
 /** The built-in scenario that is used if no input is given. */
 export const defaultScenario = "five-server-restart";
@@ -143,7 +143,7 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
     if (near !== undefined) throw new InputError([{ fault: ["noScenarioNear", quote(name), [near]] }]);
     const described = await readInlineScenario(name);
     if (described) return described;
-    const { isTerm } = await import("./term-names.ts");
+    const { isTerm } = await import("./glossary-term-names.ts");
     const fault: ErrorCode =
       isTerm(name) && findScenarioName(name) === undefined
         ? ["noScenarioTerm", quote(name), formatShellCommand(["rules", name])]

@@ -3,9 +3,9 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
-import { flagsFromCluster } from "../../scenario/flags/from-cluster.ts";
+import { flagsFromCluster } from "../../scenario/flags/cluster-to-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
-import { builtinScenarios } from "../../scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { serializeCluster } from "../../scenario/normalize/serialize.ts";
 import type { ProtocolOptions } from "../protocols/scenarios.ts";

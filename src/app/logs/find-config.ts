@@ -8,8 +8,8 @@ import type { ConfiguredMember } from "../../logs/membership/ensemble.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { findFilesRecursively, isSampleName } from "../files/find-logs.ts";
 import type { Io } from "../files/io.ts";
-import type { Context } from "../input/context.ts";
 import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
+import type { Context } from "../input/use-case-context.ts";
 import type { LogNotice } from "./log-listener.ts";
 import type { KnownEnsemble } from "./open-logs.ts";
 

@@ -3,7 +3,7 @@
 import type { LocatedError } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
-import type { Context } from "../input/context.ts";
+import type { Context } from "../input/use-case-context.ts";
 
 export type LogNotice =
   /** The members were taken from this configuration file. */

@@ -1,7 +1,7 @@
 /** Opens the logs that the command line names, as the logs of a single ensemble. */
 
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { summarizeErrors } from "../../errors/summarize.ts";
+import { summarizeErrors } from "../../errors/summarize-errors.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { Zone } from "../../logs/time/zone.ts";
@@ -9,7 +9,7 @@ import { sidsOf } from "../../trace/cluster/sids.ts";
 import { findLogsCollectingErrors, openLog } from "../files/find-logs.ts";
 import type { Io } from "../files/io.ts";
 import { mountArchives } from "../files/mount-archives.ts";
-import type { Context } from "../input/context.ts";
+import type { Context } from "../input/use-case-context.ts";
 import { findEnsembleConfig } from "./find-config.ts";
 import type { LogContext, LogListener } from "./log-listener.ts";
 import { type OpenLogs, openLogs } from "./open-logs.ts";

@@ -6,9 +6,9 @@ import { unknownSid } from "../../diagnose/model/server-id.ts";
 import { findClosestGroup, groupsToArguments } from "../../diagnose/parse/ensemble-names.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { areNamesZeroBased } from "../../logs/identity/id-from-name.ts";
-import { filterDepartureRecords } from "../../logs/membership/departures.ts";
 import { type ConfiguredMember, inferEnsemble } from "../../logs/membership/ensemble.ts";
 import { Members } from "../../logs/membership/members.ts";
+import { filterDepartureRecords } from "../../logs/membership/removed-servers.ts";
 import { nonMemberVotePatterns } from "../../logs/messages/connection-errors.ts";
 import { electionPatterns } from "../../logs/messages/election.ts";
 import { departurePatterns } from "../../logs/messages/replication-errors.ts";
@@ -21,8 +21,8 @@ import { addInferredStates } from "../../logs/timeline/inferred-states.ts";
 import { Timeline } from "../../logs/timeline/timeline.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { ElectionTimeouts } from "../../zookeeper/replay/server/context.ts";
-import type { EnsembleInfo } from "../../zookeeper/replay/snapshot.ts";
+import type { EnsembleInfo } from "../../zookeeper/replay/ensemble-snapshot.ts";
+import type { ElectionTimeouts } from "../../zookeeper/replay/server/replay-context.ts";
 
 /** Facts about an ensemble that come from its configuration or from options, not from its logs. */
 export interface KnownEnsemble {

@@ -2,9 +2,9 @@
 
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import * as settings from "../../scenario/flags/set-option.ts";
-import { builtinDescription, builtinScenarios } from "../../scenario/importers/builtins.ts";
+import { builtinDescription, builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../scenario/importers/read-description.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";

@@ -2,7 +2,7 @@
 
 import type { Comparison } from "../../compare/comparison.ts";
 import { findDifferences } from "../../compare/find-differences.ts";
-import type { Row } from "../../compare/row.ts";
+import type { Row } from "../../compare/protocol-results.ts";
 import { RunStatistics } from "../../compare/statistics.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
@@ -17,7 +17,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { maxSeed } from "../../scenario/model/limits.ts";
 import { switchProtocol } from "../../scenario/normalize/protocol-options.ts";
-import { traceHeader } from "../../simulation/header.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import { checkProtocolSupport } from "../protocols/scenarios.ts";
 

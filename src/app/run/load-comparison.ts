@@ -1,7 +1,6 @@
 import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { findScenarioNotices } from "../../scenario/warnings/index.ts";
-import type { Context } from "../input/context.ts";
 import { findIgnoredFieldNotices } from "../input/ignored-fields.ts";
 import {
   defaultScenario,
@@ -9,6 +8,7 @@ import {
   loadDescriptionWithFlags,
   resolveInputName,
 } from "../input/load-scenario.ts";
+import type { Context } from "../input/use-case-context.ts";
 import { comparableProtocolNames } from "../protocols/protocol-names.ts";
 import { applySettings, findProtocolSettings, normalizeForAnyProtocol } from "../protocols/scenarios.ts";
 import type { ComparedProtocol } from "./compare.ts";

@@ -1,7 +1,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
-import { builtinDescription } from "../../scenario/importers/builtins.ts";
+import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../scenario/importers/read-description.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
@@ -12,7 +12,7 @@ import { buildRerunArguments, isPipe, toInputArgument } from "../input/rerun-arg
 import type { LogContext } from "../logs/log-listener.ts";
 import type { ProtocolOptions } from "../protocols/scenarios.ts";
 import type { Source } from "./explain.ts";
-import type { NoElection } from "./logs-as-source.ts";
+import type { NoElection } from "./logs-to-trace.ts";
 
 /** The opened input of `explain` or `quiz`, and the arguments that refer to it. */
 export interface ResolvedSource {
@@ -45,7 +45,7 @@ export async function resolveSource(
   const builtin = others.length === 0 ? builtinDescription(name) : undefined;
   if (builtin && context.io.find(name) === undefined) return cluster(builtin);
   const { mountLogArchives } = await import("../logs/open-log-files.ts");
-  const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("./logs-as-source.ts");
+  const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("./logs-to-trace.ts");
   const { isLog, io } = await detectLogFile(name, await mountLogArchives([name, ...others], undefined, context));
   const inLogs = async (begun?: AsyncIterable<Uint8Array>) => {
     checkFlags(flags, options);

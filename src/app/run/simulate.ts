@@ -1,5 +1,5 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { traceHeader } from "../../simulation/header.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
 import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import type { ProtocolService } from "./explain.ts";
 /**

@@ -5,7 +5,7 @@ import type { Block } from "../../render/blocks.ts";
 import type { Style } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
-import { traceHeader } from "../../simulation/header.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
 import { lessonMessagesOf } from "../../zookeeper/locales/messages.ts";
 import { getLesson, type LessonId, type LessonQuiz, lessonIds } from "../../zookeeper/teaching/content/lessons.ts";
 import { buildMythQuestion } from "../../zookeeper/teaching/quiz/myth.ts";

@@ -6,7 +6,7 @@ import { type Language, languages } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
 import { dropShortOnlyRows } from "../../render/board/columns.ts";
 import type { PageLesson, PageQuestion } from "../../render/film/page-data.ts";
-import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtins.ts";
+import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { loadPageRenderer } from "../run/html-page.ts";
 import { plainStyle } from "../run/plain-style.ts";
 import { buildLesson, type Lesson, lessonIds, loadLessonMessages } from "./lessons.ts";

@@ -1,4 +1,4 @@
-import { omitTypeAndVersion } from "../../errors/quote.ts";
+import { omitTypeAndVersion } from "../../errors/quote-value.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";

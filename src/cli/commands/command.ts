@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { CommandContext } from "../terminal/context.ts";
+import type { CommandContext } from "../terminal/command-context.ts";
 
 /** A command parses options, calls `app/`, prints, and returns an exit code. */
 export interface CommandDefinition<Argument, Options> {

@@ -9,12 +9,12 @@ import { compareProtocols, formatComparison, maxRuns } from "../../app/run/compa
 import { loadComparison } from "../../app/run/load-comparison.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { compareMessagesOf } from "../../locales/index.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/context.ts";
+import type { CommandContext } from "../terminal/command-context.ts";
 import { ProgressLine } from "../terminal/progress.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";

@@ -4,11 +4,11 @@ import { diagnoseInputs, findDiagnosisInputs } from "../../app/diagnose/diagnose
 import { findingKinds } from "../../app/diagnose/finding-kinds.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { summarizeErrors } from "../../errors/summarize.ts";
+import { summarizeErrors } from "../../errors/summarize-errors.ts";
 import type { Zone } from "../../logs/time/zone.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
-import type { CommandContext } from "../terminal/context.ts";
+import type { CommandContext } from "../terminal/command-context.ts";
 import { LogNotices } from "../terminal/log-notices.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";

@@ -17,7 +17,7 @@ import {
 } from "../options/output-options.ts";
 import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/context.ts";
+import type { CommandContext } from "../terminal/command-context.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/log-notices.ts";
 import { printExplainHints, summarizeEnding } from "../terminal/next-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";

@@ -9,12 +9,12 @@ import {
 } from "../../app/teaching/lessons.ts";
 import { QuizFormatter, toQuestionDocuments } from "../../app/teaching/quiz-format.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/context.ts";
+import type { CommandContext } from "../terminal/command-context.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
 import {
   askQuestions,

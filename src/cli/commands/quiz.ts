@@ -1,19 +1,19 @@
 import { Command, Option } from "commander";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
 import { clusterToArguments } from "../../app/input/rerun-arguments.ts";
-import type { NoElection } from "../../app/run/logs-as-source.ts";
+import type { NoElection } from "../../app/run/logs-to-trace.ts";
 import { resolveSource } from "../../app/run/resolve-source.ts";
 import { createQuiz, generateRandomQuiz, type QuizQuestion } from "../../app/teaching/quiz.ts";
 import { QuizFormatter } from "../../app/teaching/quiz-format.ts";
 import { createWhatIfQuestion, tryChange, type WhatIfQuestion } from "../../app/teaching/what-if-question.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/context.ts";
+import type { CommandContext } from "../terminal/command-context.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/log-notices.ts";
 import {
   askQuestions,

@@ -3,15 +3,15 @@ import { builtin, findMatchingScenarios } from "../../app/protocols/scenarios.ts
 import type { ScenariosDocument } from "../../app/protocols/scenarios-document.ts";
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { localizeText } from "../../render/headings.ts";
-import { builtinScenarios, starterScenarios } from "../../scenario/importers/builtins.ts";
+import { builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { serializeCluster } from "../../scenario/normalize/serialize.ts";
 import { langOption } from "../options/language.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/context.ts";
+import type { CommandContext } from "../terminal/command-context.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";

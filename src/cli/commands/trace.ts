@@ -1,5 +1,7 @@
 import { Command, Option } from "commander";
-import type { ElectionFilter, ElectionSelection } from "../../app/logs/elections.ts";
+import { mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts";
+import type { OpenLogs } from "../../app/logs/open-logs.ts";
+import type { ElectionFilter, ElectionSelection } from "../../app/logs/read-elections.ts";
 import {
   checkElectionsFound,
   createElectionFilter,
@@ -9,9 +11,7 @@ import {
   type ReplayTally,
   tallyElections,
   traceElections,
-} from "../../app/logs/elections.ts";
-import { mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts";
-import type { OpenLogs } from "../../app/logs/open-logs.ts";
+} from "../../app/logs/read-elections.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
@@ -19,7 +19,7 @@ import type { Zone } from "../../logs/time/zone.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
 import { addTraceOutputOptions, isStdout, optionValueError, traceOutputFormats } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
-import type { CommandContext } from "../terminal/context.ts";
+import type { CommandContext } from "../terminal/command-context.ts";
 import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/log-notices.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";

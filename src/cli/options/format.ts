@@ -2,7 +2,7 @@ import type { Command } from "commander";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 
 /** The formats that a file extension can mean. `--format` accepts these extensions too. */
 const formatsByExtension: Readonly<Record<string, readonly string[]>> = {

@@ -3,7 +3,7 @@ import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { type Language, languageOfLocale, languages, parseLanguageName } from "../../locales/languages.ts";
 
 /** Informal language names that `--lang` accepts, in addition to locale names. */

@@ -4,7 +4,7 @@ import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { tableMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { pictureFormats } from "../../render/picture/picture.ts";

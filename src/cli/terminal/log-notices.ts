@@ -1,6 +1,6 @@
 import type { Io } from "../../app/files/io.ts";
 import type { LogContext, LogListener, LogNotice } from "../../app/logs/log-listener.ts";
-import type { NoElection } from "../../app/run/logs-as-source.ts";
+import type { NoElection } from "../../app/run/logs-to-trace.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
 import type { LogMessages } from "../../locales/en/logs.ts";
@@ -10,7 +10,7 @@ import type { LogWarning } from "../../logs/model/record.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";
-import type { CommandContext } from "./context.ts";
+import type { CommandContext } from "./command-context.ts";
 import { formatLocatedError } from "./notices.ts";
 import { ProgressLine } from "./progress.ts";
 

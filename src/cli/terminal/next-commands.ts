@@ -4,14 +4,14 @@ import type { Example } from "../../locales/en/help.ts";
 import type { NoticeMessages } from "../../locales/en/notices.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { flagsFromCluster } from "../../scenario/flags/from-cluster.ts";
+import { flagsFromCluster } from "../../scenario/flags/cluster-to-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyResult } from "../../trace/format/protocol-events.ts";
 import { isStdout } from "../options/output-options.ts";
 import { formatExamples } from "../usage/help-format.ts";
-import type { CommandContext } from "./context.ts";
+import type { CommandContext } from "./command-context.ts";
 
 /** The parts of an election's result that the suggestions depend on. */
 export interface ElectionEnding {

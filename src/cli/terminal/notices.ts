@@ -1,7 +1,7 @@
-import type { Notice } from "../../app/input/context.ts";
+import type { Notice } from "../../app/input/use-case-context.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { formatErrorCode } from "../../locales/format-error.ts";
 import { compareMessagesOf, errorMessagesOf, noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";

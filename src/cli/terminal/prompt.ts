@@ -2,8 +2,8 @@ import type { Io } from "../../app/files/io.ts";
 import type { QuizQuestion } from "../../app/teaching/quiz.ts";
 import type { QuizFormatter } from "../../app/teaching/quiz-format.ts";
 import type { Block } from "../../render/blocks.ts";
+import { blocksToText } from "../../render/blocks-to-text.ts";
 import type { Style } from "../../render/style.ts";
-import { blocksToText } from "../../render/text.ts";
 
 /** The terminal on which a quiz or lesson is running. */
 export interface PromptSession {

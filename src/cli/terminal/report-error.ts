@@ -3,7 +3,7 @@ import { ClosedPipeError, type Io } from "../../app/files/io.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { maskFault } from "../../errors/mask-errors.ts";
-import { summarizeErrors } from "../../errors/summarize.ts";
+import { summarizeErrors } from "../../errors/summarize-errors.ts";
 import type { Language } from "../../locales/languages.ts";
 import { translateCommanderError } from "../usage/commander-errors.ts";
 import { formatLocatedError } from "./notices.ts";

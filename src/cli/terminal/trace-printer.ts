@@ -8,7 +8,7 @@ import { encodeLine, toJson } from "../../trace/format/encode.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/protocol-events.ts";
 import { resolveStyle, type TraceOutputOptions } from "../options/output-options.ts";
-import type { CommandContext } from "./context.ts";
+import type { CommandContext } from "./command-context.ts";
 import { exitCode } from "./report-error.ts";
 
 /** Where a printer writes. */

@@ -1,11 +1,11 @@
 import type { Command, Option } from "commander";
 import { findingKinds } from "../../app/diagnose/finding-kinds.ts";
-import { termNames } from "../../app/input/term-names.ts";
+import { termNames } from "../../app/input/glossary-term-names.ts";
 import { schemaNames } from "../../app/json-schemas.ts";
 import { comparableProtocolNames } from "../../app/protocols/protocol-names.ts";
 import { protocolExtensions } from "../../app/protocols/registry.ts";
 import { lessonIds } from "../../app/teaching/lessons.ts";
-import { builtinScenarios } from "../../scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 
 /** Returns the sorted shell completions for the last, partly typed word. */
 export async function findCompletions(words: readonly string[], program: Command): Promise<string[]> {

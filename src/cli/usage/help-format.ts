@@ -2,7 +2,7 @@ import { type Command, Help, type HelpConfiguration, type Option } from "command
 import type { CommandHelp, Example, HelpMessages } from "../../locales/en/help.ts";
 import { helpMessagesOf, helpTopicsOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { widthOf, wrap } from "../../render/width.ts";
+import { widthOf, wrap } from "../../render/text-width.ts";
 
 /**
  * Configures how a command prints its help. Commander does the layout. The messages come from `locales/` and are looked

@@ -4,7 +4,7 @@
 import { CommanderError } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { resolveStyle } from "../options/output-options.ts";
 import { addSuggestion } from "./suggest-option.ts";

@@ -5,8 +5,8 @@ import { isLogName } from "../../app/files/recognize-logs.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote.ts";
-import { builtinScenarios } from "../../scenario/importers/builtins.ts";
+import { quote } from "../../errors/quote-value.ts";
+import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 
 const scenarioOptions = `servers zxid epoch observers leader down start fail restart pause resume partition heal write wipe latency loss seed`;

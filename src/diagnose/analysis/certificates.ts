@@ -3,7 +3,7 @@
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
 import { type Facts, singleOccurrence } from "../facts/facts.ts";
 import type { TlsProblem } from "../model/findings/connections.ts";
-import type { Occurrence } from "../model/occurrence.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
 import { exceptionMessageOf } from "../parse/java-errors.ts";
 import { classifyTlsError, isKeyStoreError } from "../parse/tls-errors.ts";
 

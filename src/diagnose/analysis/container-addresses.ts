@@ -3,7 +3,7 @@
 import { type ConfigFile, findConfigOwner } from "../evidence/config/zoo-cfg.ts";
 import type { Facts } from "../facts/facts.ts";
 import type { Evidence } from "../model/finding.ts";
-import { isRemoteHost } from "../parse/own-host.ts";
+import { isRemoteHost } from "../parse/local-addresses.ts";
 
 /** A container whose own server line has the address of its host. */
 export interface HostAddressBinding {

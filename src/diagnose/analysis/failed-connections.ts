@@ -3,10 +3,10 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
+import { isFragment } from "../evidence/server-log/detect-log-excerpt.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
-import { isFragment } from "../evidence/server-log/fragments.ts";
 import type { ServerLog, Unreachable } from "../evidence/server-log/server-log.ts";
-import { findingsOf } from "../facts/cache.ts";
+import { findingsOf } from "../facts/analysis-cache.ts";
 import { findChangedAddress, lastListenLine } from "../facts/changed-addresses.ts";
 import { type Facts, findingFromLogs, graceMs } from "../facts/facts.ts";
 import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";

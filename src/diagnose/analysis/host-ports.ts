@@ -13,7 +13,7 @@ import {
 } from "../facts/hosts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
-import { loopbackListener } from "../parse/own-host.ts";
+import { loopbackListener } from "../parse/local-addresses.ts";
 import { ipv4Of } from "../parse/socket-address.ts";
 
 export function checkListeningPorts(facts: Facts): Finding[] {

@@ -5,7 +5,7 @@ import { sidsOf } from "../../trace/cluster/sids.ts";
 import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
-import type { Occurrence } from "../model/occurrence.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
 import { isKnownSid } from "../model/server-id.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
 

@@ -6,8 +6,8 @@ import type { ConfigFile, ConfigLine } from "../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
-import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-text.ts";
-import { checkEachConfig, isReleaseBefore } from "./configs.ts";
+import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-properties-quirks.ts";
+import { checkEachConfig, isReleaseBefore } from "./config-checks.ts";
 
 export function findMisreadLines(facts: Facts): Finding[] {
   return checkEachConfig(facts, (config, sids) => {

@@ -9,7 +9,7 @@ import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
-import { evidenceAt } from "../model/occurrence.ts";
+import { evidenceAt } from "../model/repeated-log-message.ts";
 
 type Unnamed = FindingOf<"pods-unnamed">;
 

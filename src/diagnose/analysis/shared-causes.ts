@@ -4,7 +4,7 @@ import type { Cause, CauseContext } from "../engine/rule.ts";
 import { graceMs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/finding-helpers.ts";
-import { isSoonAfter, occurredOnce } from "./relations.ts";
+import { isSoonAfter, occurredOnce } from "./cause-conditions.ts";
 
 /** Returns whether the cause is about one of the servers on which the effect was seen. */
 export function sharesServer(effect: Finding, cause: Finding, { involves }: CauseContext): boolean {

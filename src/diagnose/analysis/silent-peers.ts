@@ -17,7 +17,7 @@ import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts
 import { determineLeadership, isServerGone, lastLogs } from "../facts/leadership.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
-import type { Occurrence } from "../model/occurrence.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
 
 /** A server only drops this many connections to a larger sid without a reply if that peer cannot connect back. */
 export const minDropped = 3;

@@ -3,7 +3,7 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { versionOf } from "../evidence/config/zoo-cfg.ts";
-import { maxFragmentLines } from "../evidence/server-log/fragments.ts";
+import { maxFragmentLines } from "../evidence/server-log/detect-log-excerpt.ts";
 import { lookingDurationMs } from "../evidence/server-log/looking-period.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
 import type { StatusResponse } from "../evidence/status/status-response.ts";
@@ -19,10 +19,10 @@ import type { Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import type { ConnectCause } from "../model/findings/connections.ts";
 import type { LeftOutCause, MissingCause } from "../model/findings/replication.ts";
-import { evidenceOf, type Occurrence } from "../model/occurrence.ts";
+import { evidenceOf, type Occurrence } from "../model/repeated-log-message.ts";
 import { isKnownSid } from "../model/server-id.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
-import { loopbackPattern } from "../parse/own-host.ts";
+import { loopbackPattern } from "../parse/local-addresses.ts";
 
 /** Returns why a server cannot be reached, according to the servers that tried. */
 function findUnreachableCause(

@@ -4,7 +4,7 @@ import { type Facts, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import type { DiskProblem } from "../model/findings/replication.ts";
-import type { Occurrence } from "../model/occurrence.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
 import { classifyDatabaseError, exceptionMessageOf } from "../parse/java-errors.ts";
 
 /** `said` is the text of all exceptions, because the outer one may say more than its cause. */

@@ -16,7 +16,7 @@ import { readEnvScriptErrors } from "./processes/env-script-errors.ts";
 import { readFailedStartCommands } from "./processes/failed-start-commands.ts";
 import { readImageMismatches } from "./processes/image-mismatch.ts";
 import { readManualKills } from "./processes/manual-kills.ts";
-import { readNeighbourFailures } from "./processes/other-containers.ts";
+import { readNeighbourFailures } from "./processes/other-container-failures.ts";
 import { readHostProcesses, readProcessList } from "./processes/process-list.ts";
 import { readServiceUnits } from "./processes/service-units.ts";
 import { readStackTraces } from "./processes/stack-traces.ts";

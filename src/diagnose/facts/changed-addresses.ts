@@ -2,7 +2,7 @@
 
 import { isWildcard } from "../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
-import { isIpv4Loopback } from "../parse/own-host.ts";
+import { isIpv4Loopback } from "../parse/local-addresses.ts";
 import { resolvedAddress } from "../parse/socket-address.ts";
 import type { Facts } from "./facts.ts";
 

@@ -10,14 +10,14 @@ import type { EpochFile } from "../evidence/data-dir/epoch-files.ts";
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
 import type { HostObservations, Observations } from "../evidence/readers.ts";
 import type { FailureCounts } from "../evidence/server-log/failure-counts.ts";
+import type { TailBuffer } from "../evidence/server-log/last-lines-summary.ts";
 import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import type { TailBuffer } from "../evidence/server-log/tail-summary.ts";
 import type { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
 import type { StatusResponse } from "../evidence/status/status-response.ts";
 import type { Assumed } from "../model/diagnosis.ts";
 import type { Common, Detail, Evidence, Severity } from "../model/finding.ts";
-import type { Occurrence } from "../model/occurrence.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
 import { isKnownSid } from "../model/server-id.ts";
 import type { Members } from "./membership.ts";
 

@@ -1,8 +1,8 @@
 /** Finds servers that are gone, from the logs of the others. */
-import { minSurvivalMs } from "../../logs/membership/departures.ts";
+import { minSurvivalMs } from "../../logs/membership/removed-servers.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
 import type { Evidence } from "../model/finding.ts";
-import type { Occurrence } from "../model/occurrence.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
 import type { Facts } from "./facts.ts";
 
 /** Threads log a few ms out of order, and clocks differ. */

@@ -1,4 +1,4 @@
-import type { Collector } from "./collector.ts";
+import type { Collector } from "./evidence-collector.ts";
 import type { Input } from "./read-input.ts";
 
 /** Adds an input from `file` to what is known about an ensemble. */

@@ -7,7 +7,7 @@ import { detectKeeperConfig } from "../../scenario/importers/config/detect-kraft
 import { hasServerLines } from "../evidence/clients/client-log.ts";
 import { detectDataDump, parseDataFileName } from "../evidence/data-dir/data-files.ts";
 import { readPodNames } from "../evidence/document/workload-names.ts";
-import { TailBuffer } from "../evidence/server-log/tail-summary.ts";
+import { TailBuffer } from "../evidence/server-log/last-lines-summary.ts";
 import { decodeAllText, readFileHead } from "./file-head.ts";
 import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } from "./read-input.ts";
 

@@ -1,7 +1,7 @@
 /** Separates the configurations of several ensembles, so that no rule compares one ensemble with another. */
 
 import { type ConfigFile, myidBelongsToConfig } from "../evidence/config/zoo-cfg.ts";
-import type { TailBuffer } from "../evidence/server-log/tail-summary.ts";
+import type { TailBuffer } from "../evidence/server-log/last-lines-summary.ts";
 import { findClosestGroup } from "../parse/ensemble-names.ts";
 import { ConfigStore } from "./config-store.ts";
 import { groupConfigsByEnsemble, listedHosts } from "./group-configs.ts";

@@ -1,4 +1,4 @@
-import { escapeJsonForTerminal } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import type { Style } from "../../render/style.ts";
 import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";

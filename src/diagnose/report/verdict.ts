@@ -3,9 +3,9 @@
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import { findLeaderByOpenPort } from "../analysis/host-ports.ts";
 import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/readers.ts";
-import { maxFragmentLines } from "../evidence/server-log/fragments.ts";
+import { maxFragmentLines } from "../evidence/server-log/detect-log-excerpt.ts";
+import type { TailBuffer } from "../evidence/server-log/last-lines-summary.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
-import type { TailBuffer } from "../evidence/server-log/tail-summary.ts";
 import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
 import { currentResponses, isServerGone, lastLogs } from "../facts/leadership.ts";
 import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";

@@ -1,8 +1,8 @@
-import type { Group, NarratedDifference } from "../../compare/difference.ts";
-import type { Row, Runs } from "../../compare/row.ts";
+import type { Group, NarratedDifference } from "../../compare/difference-types.ts";
+import type { Row, Runs } from "../../compare/protocol-results.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
-import { groupByWatchPattern } from "../shared/watch-patterns.ts";
 import { splitWriteOutcomes } from "../shared/write-outcomes.ts";
+import { groupByWatchPattern } from "../shared/znode-watch-patterns.ts";
 import { list, plural } from "./grammar.ts";
 
 /** One message function per kind of difference. The type ensures that every language covers every kind. */

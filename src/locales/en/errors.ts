@@ -1,7 +1,7 @@
 import type { SidSummary } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import { type ErrorMessages, formatByCode } from "../shared/error-catalog.ts";
-import { flagExample } from "../shared/flag-example.ts";
+import { flagExample } from "../shared/example-command.ts";
 import { list, plural, pluralForm, servers } from "./grammar.ts";
 import { phrases } from "./message-parts.ts";
 

@@ -1,4 +1,4 @@
-import { type LinkName, parseNetworkLinks, type SlowLinks } from "../shared/links.ts";
+import { type LinkName, parseNetworkLinks, type SlowLinks } from "../shared/network-links.ts";
 import { formatSpan } from "../shared/numbers.ts";
 import { capitalize, list } from "./grammar.ts";
 

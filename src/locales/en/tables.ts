@@ -1,7 +1,7 @@
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../../trace/format/events.ts";
-import { parseLinkNames } from "../shared/links.ts";
 import { formatServerRanges } from "../shared/lists.ts";
+import { parseLinkNames } from "../shared/network-links.ts";
 import type { Span } from "../shared/numbers.ts";
 import {
   type CrashPointMessages,

@@ -1,4 +1,4 @@
-import type { Difference, Group } from "../../compare/difference.ts";
+import type { Difference, Group } from "../../compare/difference-types.ts";
 
 type Fate = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
 

@@ -1,8 +1,8 @@
-import type { Group } from "../../compare/difference.ts";
+import type { Group } from "../../compare/difference-types.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { CompareMessages } from "../en/compare.ts";
-import { groupByWatchPattern } from "../shared/watch-patterns.ts";
 import { splitWriteOutcomes } from "../shared/write-outcomes.ts";
+import { groupByWatchPattern } from "../shared/znode-watch-patterns.ts";
 import { list } from "./grammar.ts";
 
 const fates = { kept: "保留", lost: "丢失", split: "部分保留", open: "尚无定论" };

@@ -1,7 +1,7 @@
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../../trace/format/events.ts";
 import type { TableCatalog } from "../en/tables.ts";
-import { parseLinkNames } from "../shared/links.ts";
+import { parseLinkNames } from "../shared/network-links.ts";
 import { formatSpan } from "../shared/numbers.ts";
 import { extractNumbers, formatCrashPoint, formatStepCommand, parseWriteStep } from "../shared/steps.ts";
 import { formatNeededSupport, formatSupport, servers } from "./grammar.ts";

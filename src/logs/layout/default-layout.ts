@@ -1,5 +1,5 @@
-import type { Line } from "../model/line.ts";
 import { memoize } from "../model/memoize.ts";
+import type { Line } from "../model/parsed-line.ts";
 import { daysFromCivil } from "../time/zone.ts";
 
 /** Matches the container name that docker compose puts before "|" on each line. */

@@ -1,6 +1,6 @@
 /** Splits a log line into prefix, timestamp, thread and message, for every known layout. */
 
-import type { Line } from "../model/line.ts";
+import type { Line } from "../model/parsed-line.ts";
 import { translateOsMessages } from "../os-messages/chinese.ts";
 import { completeTimestamp, msOfDay, parseZoneOffset, type Timestamp } from "../time/timestamp.ts";
 import { daysFromCivil } from "../time/zone.ts";

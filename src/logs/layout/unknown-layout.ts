@@ -3,7 +3,7 @@
  * text. The time, server and thread are then taken from the text around it.
  */
 
-import type { Line } from "../model/line.ts";
+import type { Line } from "../model/parsed-line.ts";
 import type { Entry, Pattern } from "../model/record.ts";
 import { translateGlibcMessages } from "../os-messages/glibc.ts";
 import { completeTimestamp, findTimestamps } from "../time/timestamp.ts";

@@ -2,9 +2,9 @@
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import type { LogRecord } from "../model/record.ts";
 import { sortByTime } from "../timeline/sort-by-time.ts";
-import { findDepartures } from "./departures.ts";
 import { buildMemberHistory, isReconfigured, type MemberHistory, type Membership } from "./history.ts";
 import { type Member, Members } from "./members.ts";
+import { findDepartures } from "./removed-servers.ts";
 import { findZeroWeightServers } from "./zero-weight.ts";
 
 export interface Ensemble {

@@ -4,7 +4,7 @@ import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
 import type { LogRecord } from "../model/record.ts";
 import type { OrderedRecord } from "../timeline/sort-by-time.ts";
-import { DialledPeerTracker } from "./dialled-peers.ts";
+import { DialledPeerTracker } from "./contacted-peers.ts";
 import { MemberTracker } from "./member-tracker.ts";
 import { Members } from "./members.ts";
 

@@ -5,7 +5,7 @@ import { persistentErrorPattern } from "./persistent-errors.ts";
 import { recoverableErrorPatterns } from "./recoverable-errors.ts";
 import { replicationErrorPatterns } from "./replication-errors.ts";
 import { startupErrorPatterns } from "./startup-errors.ts";
-import { truncatedPatterns } from "./truncated.ts";
+import { truncatedPatterns } from "./truncated-messages.ts";
 
 /** The patterns for all failure messages of ZooKeeper 3.4 to 3.9 that no other entry kind covers. */
 export const failurePatterns: readonly Pattern[] = [

@@ -1,7 +1,7 @@
 import { type JsonLine, parseJsonLine } from "../layout/json-line.ts";
 import { composePrefixOf, parseLine, parseSid, sanitizeLine, sidOfThread } from "../layout/layouts.ts";
 import { findException, MessageFinder } from "../layout/unknown-layout.ts";
-import type { Line } from "../model/line.ts";
+import type { Line } from "../model/parsed-line.ts";
 import type { Entry, Pattern } from "../model/record.ts";
 import { translateGlibcMessages } from "../os-messages/glibc.ts";
 import { maxLookaheadLines } from "../scan/line-scanner.ts";

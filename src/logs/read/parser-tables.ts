@@ -1,4 +1,4 @@
-import { fileHeadingKeywords, idKeywords } from "../identity/writers.ts";
+import { fileHeadingKeywords, idKeywords } from "../identity/server-of-line.ts";
 import type { Pattern } from "../model/record.ts";
 import { KeywordIndex } from "../scan/keyword-index.ts";
 import type { FoundLine } from "../scan/line-scanner.ts";

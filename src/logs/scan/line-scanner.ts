@@ -1,5 +1,5 @@
 import { detectChineseEncoding } from "../../text/encoding.ts";
-import { shortenLongRuns } from "../model/long-runs.ts";
+import { shortenLongRuns } from "../model/shorten-repeated-characters.ts";
 import { createKeywordSearch, type KeywordSearch, sharedFinder } from "./keyword-search.ts";
 
 /** The maximum buffer size, in bytes. */

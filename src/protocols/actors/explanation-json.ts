@@ -1,4 +1,4 @@
-import { escapeJsonForTerminal } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import type { ProtocolResult, ProtocolTrace } from "../../trace/format/protocol-events.ts";

@@ -7,7 +7,7 @@ import { buildShortExplanationBlocks, type ShortExplanationText } from "../../re
 import { renderBlocks } from "../../render/render-blocks.ts";
 import type { Style } from "../../render/style.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { traceHeader } from "../../simulation/header.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
 import { sanitize } from "../../text/sanitize.ts";
 import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";

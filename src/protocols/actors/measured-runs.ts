@@ -1,10 +1,10 @@
-import { RunMeter } from "../../compare/measure.ts";
+import { RunMeter } from "../../compare/run-meter.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { withSeed } from "../../scenario/normalize/network.ts";
 import { createInitialState } from "../../simulation/actors/initial-state.ts";
 import type { RunListener } from "../../simulation/actors/run-listener.ts";
 import { runProtocol } from "../../simulation/actors/run-protocol.ts";
-import { traceHeader } from "../../simulation/header.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
 import type { ProtocolEvent } from "../../trace/format/protocol-events.ts";
 import type { ProtocolModule } from "../api/protocol-module.ts";
 import type { MeasuredRuns } from "../api/protocol-service.ts";

@@ -1,5 +1,5 @@
 /** The interface that the application uses for every protocol, including ZooKeeper's own. */
-import type { Run } from "../../compare/row.ts";
+import type { Run } from "../../compare/protocol-results.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { PictureFormat } from "../../render/picture/picture.ts";
 import type { Style } from "../../render/style.ts";

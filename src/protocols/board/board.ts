@@ -12,7 +12,7 @@
 import { boardMessagesOf, protocolBoardMessagesOf } from "../../locales/index.ts";
 import type { Block } from "../../render/blocks.ts";
 import type { BoardRow } from "../../render/board/board.ts";
-import { maxSlideRows } from "../../render/board/fold.ts";
+import { maxSlideRows } from "../../render/board/collapse-rows.ts";
 import { buildBoardHeading } from "../../render/board-heading.ts";
 import { buildFailedExpectationBlocks } from "../../render/failed-expectation.ts";
 import { titleOf } from "../../render/headings.ts";
@@ -23,7 +23,7 @@ import { viewOf } from "../../trace/view/trace-view.ts";
 import type { BoardOptions } from "../api/presenter.ts";
 import type { BoardExtension } from "./board-extension.ts";
 import { type BoardContext, buildChapter, type Chapter, cellsAt } from "./chapters.ts";
-import { collapseChapters, maxScreenRows } from "./collapse.ts";
+import { collapseChapters, maxScreenRows } from "./collapse-rows.ts";
 import { describeLeaderlessTime, describeLeaderOverlaps, describeOutcome, describeSubject } from "./outcome.ts";
 
 /** Renders the board of a trace with its headline and footer. The caller must have validated `step`. */

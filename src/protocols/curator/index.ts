@@ -3,10 +3,10 @@ import { defineProtocolModule } from "../api/protocol-module.ts";
 import { explain, summarize } from "./explain/explain.ts";
 import { curatorSchemas } from "./formats/schemas.ts";
 import { renderCuratorBoard } from "./presenter/board.ts";
-import { csvColumns } from "./presenter/columns.ts";
+import { csvColumns } from "./presenter/csv-columns.ts";
 import { messagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
-import { renderSection } from "./presenter/tables.ts";
+import { renderSection } from "./presenter/step-tables.ts";
 import { curator as protocol } from "./rules/curator.ts";
 
 export const curator = defineProtocolModule(protocol, {

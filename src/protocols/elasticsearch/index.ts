@@ -3,10 +3,10 @@ import { explain } from "./explain/explain.ts";
 import { summarize } from "./explain/summary.ts";
 import { schemas } from "./formats/schemas.ts";
 import { renderZenBoard } from "./presenter/board/index.ts";
-import { csvColumns } from "./presenter/columns.ts";
+import { csvColumns } from "./presenter/csv-columns.ts";
 import { fullMessagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
-import { renderSection } from "./presenter/tables.ts";
+import { renderSection } from "./presenter/step-tables.ts";
 import { zen } from "./rules/protocol.ts";
 
 /** The rules and presenter of Elasticsearch's Zen discovery. */

@@ -3,10 +3,10 @@ import { explain } from "./explain/explain.ts";
 import { summarize } from "./explain/summary.ts";
 import { kafkaSchemas } from "./formats/schemas.ts";
 import { renderKafkaBoard } from "./presenter/board.ts";
-import { csvColumns } from "./presenter/columns.ts";
+import { csvColumns } from "./presenter/csv-columns.ts";
 import { messagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
-import { renderSection } from "./presenter/tables.ts";
+import { renderSection } from "./presenter/step-tables.ts";
 import { kafkaController as protocol } from "./rules/protocol.ts";
 
 export const kafkaController = defineProtocolModule(protocol, {

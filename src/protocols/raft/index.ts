@@ -6,10 +6,10 @@ import type { RaftFact } from "./explain/facts.ts";
 import { summarize } from "./explain/summary.ts";
 import { schemas } from "./formats/schemas.ts";
 import { renderRaftBoard } from "./presenter/board/index.ts";
-import { csvColumns } from "./presenter/columns.ts";
+import { csvColumns } from "./presenter/csv-columns.ts";
 import { messagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
-import { renderSection } from "./presenter/tables.ts";
+import { renderSection } from "./presenter/step-tables.ts";
 import { protocol } from "./rules/protocol.ts";
 
 export const presenter: Presenter<TimedRaftEvent, RaftFact> = {

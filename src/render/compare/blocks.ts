@@ -1,6 +1,6 @@
 import type { Comparison } from "../../compare/comparison.ts";
-import { type Difference, needsSentence } from "../../compare/difference.ts";
-import type { Row } from "../../compare/row.ts";
+import { type Difference, needsSentence } from "../../compare/difference-types.ts";
+import type { Row } from "../../compare/protocol-results.ts";
 import type { CompareMessages } from "../../locales/en/compare.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import { serverCell } from "../../locales/shared/lists.ts";

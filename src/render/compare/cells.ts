@@ -1,4 +1,4 @@
-import type { Row } from "../../compare/row.ts";
+import type { Row } from "../../compare/protocol-results.ts";
 import type { CompareMessages } from "../../locales/en/compare.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import type { Cell } from "../blocks.ts";

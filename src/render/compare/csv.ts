@@ -1,4 +1,4 @@
-import type { Numbers, Row, Runs } from "../../compare/row.ts";
+import type { Numbers, Row, Runs } from "../../compare/protocol-results.ts";
 import { formatCsvLine } from "../csv.ts";
 
 const columns = [

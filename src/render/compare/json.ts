@@ -1,6 +1,6 @@
 import type { Comparison } from "../../compare/comparison.ts";
-import type { Row } from "../../compare/row.ts";
-import { escapeJsonForTerminal } from "../../errors/quote.ts";
+import type { Row } from "../../compare/protocol-results.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import { hexZxid } from "../../zxid.ts";
 
 /** The output of `compare --json`. */

@@ -1,5 +1,5 @@
 import type { Comparison } from "../../compare/comparison.ts";
-import type { Numbers, Row, Runs } from "../../compare/row.ts";
+import type { Numbers, Row, Runs } from "../../compare/protocol-results.ts";
 import type { CompareMessages } from "../../locales/en/compare.ts";
 import type { Block, Cell } from "../blocks.ts";
 import type { Symbols } from "../style.ts";

@@ -1,4 +1,4 @@
-import { escapeJsonForTerminal } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import type { LogMessages } from "../../locales/en/logs.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
@@ -7,7 +7,7 @@ import { groupBy } from "../../trace/view/group-by.ts";
 import type { Cell } from "../blocks.ts";
 import { formatCsvLine } from "../csv.ts";
 import { blocksToMarkdown } from "../markdown.ts";
-import { widthOf, wrapCell } from "../width.ts";
+import { widthOf, wrapCell } from "../text-width.ts";
 
 /** Column widths for streamed output, in which later rows are not known yet. */
 const streamingWidths = [3, 23, 45, 36, 8];

@@ -1,8 +1,8 @@
 /** The output formats that render a board as a picture. */
 import type { Block } from "../blocks.ts";
+import { blocksToText } from "../blocks-to-text.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import type { Style } from "../style.ts";
-import { blocksToText } from "../text.ts";
 import { slideToMermaid } from "./mermaid.ts";
 import { buildSlide, slideToSvg } from "./slide.ts";
 

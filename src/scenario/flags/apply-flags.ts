@@ -1,8 +1,8 @@
 /** Builds a scenario from command-line flags, or applies the flags to an existing scenario. */
 
+import type { Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
-import type { Path } from "../../errors/path.ts";
-import { summarizeSids } from "../../errors/quote.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
 import type { Description, PodOrder } from "../model/description.ts";

@@ -2,7 +2,7 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { maxServers } from "../model/limits.ts";
 import { replaceNamesWithSids } from "../model/server-names.ts";
 import { parseNumberWithUnit } from "../values/units.ts";

@@ -1,9 +1,9 @@
 /** Applies `--protocol` and `--set` to a scenario. */
 
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import { formatPath, type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
-import { formatPath, type Path, parsePath } from "../../errors/path.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import { parseShallowJson } from "../../text/json-depth.ts";
 import type { Description } from "../model/description.ts";

@@ -1,8 +1,8 @@
 /** Reads a scenario that is written in YAML. */
 
 import { findClosestWord } from "../../errors/did-you-mean.ts";
+import { pathToLocation } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { pathToLocation } from "../../errors/path.ts";
 import { blankLongList } from "../../parsers/long-yaml-list.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import { readYaml } from "../../parsers/yaml.ts";
@@ -12,7 +12,7 @@ import type { Description } from "../model/description.ts";
 import { maxSteps } from "../model/limits.ts";
 import { chineseFieldNames } from "./aliases/chinese-fields.ts";
 import { isSentence } from "./prose/is-sentence.ts";
-import { readProseOnly } from "./prose/prose-only.ts";
+import { readProseOnly } from "./prose/scenario-from-sentences.ts";
 
 import { mentionsField } from "./unsupported-input.ts";
 

@@ -7,7 +7,7 @@ import type { Action, Cluster, Network, Server, Timing } from "./cluster.ts";
 
 /** A protocol's additions to the scenario format: an options field named after the protocol, and step commands. */
 export interface ProtocolExtension<Options> {
-  /** The schema of the options field, built with `schema/builders.ts`. */
+  /** The schema of the options field, built with `scenario/schema/valibot-helpers.ts`. */
   readonly schema: GenericSchema;
   /**
    * Returns the protocol's options with all defaults applied.

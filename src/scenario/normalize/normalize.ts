@@ -1,6 +1,7 @@
 /** Validates a scenario and converts it to a `Cluster`. */
+
+import type { Path } from "../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import type { Path } from "../../errors/path.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import { stripColours } from "../../text/sanitize.ts";
 import { readZxid } from "../../zxid.ts";

@@ -1,6 +1,7 @@
 /** Extracts and validates the protocol-specific options of a scenario. */
+
+import { type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { type Path, parsePath } from "../../errors/path.ts";
 import type { Cluster } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";

@@ -1,6 +1,6 @@
 /** Checks that the servers' epochs, logs and snapshots, and the committed zxid, are consistent. */
 
-import type { Path } from "../../errors/path.ts";
+import type { Path } from "../../errors/field-path.ts";
 import { majorityOf } from "../../trace/cluster/quorum.ts";
 import { counterOf, epochOf, firstOfEpoch, readZxid, shortZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";

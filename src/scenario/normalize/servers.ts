@@ -1,6 +1,7 @@
 /** Validates a scenario's servers and applies their defaults. */
+
+import type { Path } from "../../errors/field-path.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
-import type { Path } from "../../errors/path.ts";
 import { epochOf, readZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/description.ts";

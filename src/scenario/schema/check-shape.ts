@@ -1,14 +1,14 @@
 /** Checks scenario data against the schema and reports every mismatch. */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { formatPath } from "../../errors/path.ts";
-import { describeValue, quote } from "../../errors/quote.ts";
+import { formatPath } from "../../errors/field-path.ts";
+import { describeValue, quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import type { ValidationIssue } from "../model/description.ts";
 import { hasTooManySteps, maxSteps } from "../model/limits.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
-import { errorCodeOfIssue } from "./builders.ts";
 import { buildClusterSchema, type ClusterData } from "./cluster-schema.ts";
+import { errorCodeOfIssue } from "./valibot-helpers.ts";
 
 interface Structure {
   /** The top-level fields that passed the schema check. They may still contain unknown nested fields. */

@@ -4,13 +4,15 @@
  */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { describeValue } from "../../errors/quote.ts";
+import { describeValue } from "../../errors/quote-value.ts";
 import { hexZxidPattern, maxEpoch, pairZxidPattern, parseZxid } from "../../zxid.ts";
 import { releases } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
 import { maxCount, maxLinks, maxLog, maxMs, maxSeed, maxServers, maxSid, maxSteps, maxTicks } from "../model/limits.ts";
 import { type ProtocolExtensions, protocolNames } from "../model/protocol-extension.ts";
 import { parseStatusWords, statusWords } from "../model/server-states.ts";
+import { cutLinksSchema, linkSchema } from "./link-schema.ts";
+import { stepSchema } from "./step-schema.ts";
 import {
   either,
   expectedMessage,
@@ -23,9 +25,7 @@ import {
   reject,
   required,
   sid,
-} from "./builders.ts";
-import { cutLinksSchema, linkSchema } from "./link-schema.ts";
-import { stepSchema } from "./step-schema.ts";
+} from "./valibot-helpers.ts";
 import { invalidZxidErrorCode } from "./zxid-errors.ts";
 
 const epoch = integer(0, maxEpoch);

@@ -1,9 +1,9 @@
 /** The schema of a network link in a scenario. */
 import * as v from "valibot";
-import { describeValue } from "../../errors/quote.ts";
+import { describeValue } from "../../errors/quote-value.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import { maxLinks } from "../model/limits.ts";
-import { either, listSchema, objectSchema, optional, reject, required, sid } from "./builders.ts";
+import { either, listSchema, objectSchema, optional, reject, required, sid } from "./valibot-helpers.ts";
 
 const pair = v.strictTuple([sid, sid]);
 const noPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], describeValue(input)]);

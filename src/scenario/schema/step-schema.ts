@@ -2,11 +2,12 @@
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
-import { describeValue, escapeControlCharacters } from "../../errors/quote.ts";
+import { describeValue, escapeControlCharacters } from "../../errors/quote-value.ts";
 import { isMapping } from "../../parsers/plain-data.ts";
 import { crashPoints } from "../model/cluster.ts";
 import { maxCount, maxServers } from "../model/limits.ts";
 import { collectStepCommands, type ProtocolExtensions, type StepCommand } from "../model/protocol-extension.ts";
+import { cutLinkSchema, cutLinksSchema } from "./link-schema.ts";
 import {
   either,
   expectedMessage,
@@ -19,8 +20,7 @@ import {
   reject,
   required,
   sid,
-} from "./builders.ts";
-import { cutLinkSchema, cutLinksSchema } from "./link-schema.ts";
+} from "./valibot-helpers.ts";
 
 const sids = listSchema(sid, ["sidList", "[3]"], maxServers);
 /** Rejects `start: 1,2`, which could mean one after another (as in `--start`) or together. */

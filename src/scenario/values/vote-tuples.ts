@@ -1,7 +1,7 @@
 /** Parses votes in the notation of articles, `(1, 8)` or `（1，8，1）`, and optional headings such as `(sid, zxid)`. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import type { Cell, Row } from "../../parsers/table-rows.ts";
 import type { Description } from "../model/description.ts";
 import { mergeNotices } from "../model/notice.ts";

@@ -1,7 +1,8 @@
 /** Applies `--what-if` changes to a cluster. */
+
+import type { Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
-import type { Path } from "../../errors/path.ts";
-import { summarizeSids } from "../../errors/quote.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Cluster, Server } from "../model/cluster.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { type Change, formatChange } from "../model/what-if-change.ts";

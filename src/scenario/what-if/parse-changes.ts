@@ -3,7 +3,7 @@
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
-import { quote } from "../../errors/quote.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { parseZxid } from "../../zxid.ts";
 import { toAsciiPunctuation } from "../flags/parse-flags.ts";
 import { replaceNamesWithSids } from "../model/server-names.ts";

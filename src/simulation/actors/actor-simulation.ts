@@ -2,18 +2,18 @@ import { InputError } from "../../errors/input-error.ts";
 import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
 import { zxidsToHex } from "../../trace/format/encode.ts";
 import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
+import { Timeline } from "../event-queue.ts";
 import { Links } from "../links.ts";
 import { createSeededRandom } from "../random.ts";
-import { Timeline } from "../timeline.ts";
 import { WaitForecast } from "../wait-forecast.ts";
-import { Backlog } from "./backlog.ts";
+import { Presence } from "./actor-availability.ts";
 import type { InitialState, TimerEffect } from "./initial-state.ts";
 import { type Envelope, isAwaited, Network } from "./network.ts";
-import { Presence } from "./presence.ts";
 import type { Address, ClusterView, Effect, Ensemble, Input, Message, Protocol, UntimedEvent } from "./protocol.ts";
-import { type Emit, Reporter } from "./reporter.ts";
 import type { RunListener } from "./run-listener.ts";
 import { Timers } from "./timers.ts";
+import { type Emit, Reporter } from "./trace-reporter.ts";
+import { Backlog } from "./undelivered-messages.ts";
 
 /** Gives the timers a random sequence that is independent of the network's. */
 const seedOfTimers = 0x7135;

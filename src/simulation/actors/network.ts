@@ -1,9 +1,9 @@
 import type { Network as Conditions } from "../../scenario/model/cluster.ts";
 import { Channels } from "../channel.ts";
+import { Timeline } from "../event-queue.ts";
 import type { Links } from "../links.ts";
 import { createSeededRandom } from "../random.ts";
-import { Timeline } from "../timeline.ts";
-import { interleave } from "./interleave.ts";
+import { interleave } from "./interleave-queues.ts";
 import type { Address } from "./protocol.ts";
 
 /** A message in flight. */

@@ -5,8 +5,8 @@ import { ActorSimulation, maxInputs } from "./actor-simulation.ts";
 import { countFirstElectors } from "./first-election.ts";
 import { createInitialState, type InitialState } from "./initial-state.ts";
 import type { Message, Protocol, UntimedEvent } from "./protocol.ts";
-import type { Emit } from "./reporter.ts";
 import type { RunListener } from "./run-listener.ts";
+import type { Emit } from "./trace-reporter.ts";
 
 /**
  * Runs a cluster's steps with a protocol other than ZooKeeper's own. As with `simulate`, the same cluster and options

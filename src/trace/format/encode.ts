@@ -1,4 +1,4 @@
-import { escapeJsonForTerminal } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { PhaseEvent, TraceEvent, TraceLine, Vote } from "./events.ts";
 import type { AnyLine } from "./protocol-events.ts";

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
-import { describeValue } from "../../errors/quote.ts";
+import { describeValue } from "../../errors/quote-value.ts";
 import { TraceError } from "../../errors/trace-error.ts";
 import { isJsonTooDeep, maxDepth } from "../../text/json-depth.ts";
 import { maskSecrets } from "../../text/mask-secrets.ts";

@@ -1,5 +1,5 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import { describeValue, quote } from "../../errors/quote.ts";
+import { describeValue, quote } from "../../errors/quote-value.ts";
 import { TraceError } from "../../errors/trace-error.ts";
 import { mayHavePasteArtifacts } from "../../text/pasted-text.ts";
 import type { TraceLine } from "../format/events.ts";

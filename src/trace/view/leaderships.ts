@@ -2,7 +2,7 @@
 
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { LeadershipTracker } from "../trackers/leadership-tracker.ts";
-import type { Occurrence } from "./occurrence.ts";
+import type { Occurrence } from "./event-position.ts";
 
 /** A period between two events. */
 export interface Span {

@@ -11,8 +11,8 @@ import type { Header, MembersEvent, SettledEvent, StepEvent, TraceCluster } from
 import type { AnyEvent, AnyResult } from "../format/protocol-events.ts";
 import { type ServerStatus, trackServerStatuses } from "../trackers/server-status.ts";
 import { ServerTimeline } from "../trackers/server-timeline.ts";
+import type { Occurrence } from "./event-position.ts";
 import { findLeaderships, type Leadership, type Leaderships, type Overlap, type Span } from "./leaderships.ts";
-import type { Occurrence } from "./occurrence.ts";
 
 /** A trace of any protocol that has been read into memory. */
 export interface WholeTrace<E extends AnyEvent = AnyEvent> {

@@ -1,15 +1,15 @@
 import { initialServerStates } from "../../trace/cluster/initial-states.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
-import { condenseThreshold } from "../../trace/view/condense-threshold.ts";
+import { condenseThreshold } from "../../trace/view/large-cluster-threshold.ts";
 import type { Explanation } from "../facts/explanation.ts";
-import { RoundLogBuilder } from "../rounds/builder.ts";
+import { RoundLogBuilder } from "../rounds/round-log-builder.ts";
 import { ElectionTracker } from "../timeline/election-tracker.ts";
-import { buildAnswer } from "./answer.ts";
-import { ConclusionTracker } from "./conclusion-tracker.ts";
-import { buildPart, type PartContext } from "./parts.ts";
+import { ConclusionTracker } from "./election-result-tracker.ts";
+import { buildPart, type PartContext } from "./explanation-sections.ts";
 import { EventIndex } from "./trackers/event-index.ts";
 import { TransactionTracker } from "./trackers/transaction-tracker.ts";
+import { buildAnswer } from "./why-leader-won.ts";
 
 /**
  * Builds the full explanation of a trace, event by event. It reads only the trace, so simulated and real elections are

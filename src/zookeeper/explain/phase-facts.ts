@@ -2,7 +2,7 @@ import { supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import type { EpochEvent, Header, PhaseEvent } from "../../trace/format/events.ts";
 import type { AcknowledgedFact, DiscoveredFact, LoggedFact, SynchronizedFact } from "../facts/zab-facts.ts";
-import type { Section } from "../rounds/model.ts";
+import type { Section } from "../rounds/round-log-types.ts";
 import { rangeOf } from "../rounds/zxid-set.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
 

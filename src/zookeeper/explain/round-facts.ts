@@ -1,7 +1,7 @@
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { TallyEvent, TraceCluster, VoteEvent } from "../../trace/format/events.ts";
 import type { Fact } from "../facts/explanation.ts";
-import type { ReceivedVote, Row } from "../rounds/model.ts";
+import type { ReceivedVote, Row } from "../rounds/round-log-types.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 

@@ -5,11 +5,11 @@ import type { LogRecord } from "../../logs/model/record.ts";
 import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import type { TraceEvent, TraceServer } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";
+import type { Snapshot } from "./ensemble-snapshot.ts";
 import { Replay } from "./replay.ts";
 import { type AnnotatedRecord, Segmenter, type SegmentSink } from "./segments/segments.ts";
-import type { ElectionTimeouts } from "./server/context.ts";
 import type { Divergence } from "./server/divergence.ts";
-import type { Snapshot } from "./snapshot.ts";
+import type { ElectionTimeouts } from "./server/replay-context.ts";
 import { ElectionSummarizer } from "./summary.ts";
 
 /** Receives the events replayed from logs, one segment at a time. A segment contains at most one election. */

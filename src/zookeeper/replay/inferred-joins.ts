@@ -1,5 +1,5 @@
 import type { LogRecord } from "../../logs/model/record.ts";
-import type { Ballot, ReplayContext } from "./server/context.ts";
+import type { Ballot, ReplayContext } from "./server/replay-context.ts";
 
 /** A server that finds an existing leader stops sending its vote within this time, in ms. */
 const joinsWithinMs = 1000;

@@ -4,7 +4,7 @@ import type { PeerState, ServerState, Vote } from "../../trace/format/events.ts"
 import { compareVotes, sameVote } from "../election/vote.ts";
 import { InferredJoins } from "./inferred-joins.ts";
 import type { InferredLooking } from "./segments/inferred-looking.ts";
-import type { Ballot, ReplayContext } from "./server/context.ts";
+import type { Ballot, ReplayContext } from "./server/replay-context.ts";
 
 /** Infers the state of servers without a log from the notifications that other servers received from them. */
 export class InferredServers {

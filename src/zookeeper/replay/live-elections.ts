@@ -2,9 +2,9 @@ import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
 import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import type { ElectionListener } from "./election-finder.ts";
+import type { EnsembleInfo, Snapshot } from "./ensemble-snapshot.ts";
 import { AllElections, SelectedElections } from "./selected-elections.ts";
 import type { Divergence } from "./server/divergence.ts";
-import type { EnsembleInfo, Snapshot } from "./snapshot.ts";
 
 /**
  * Writes the trace of the latest elections when the logs end. If the logs are still being written, it writes them as

@@ -7,13 +7,13 @@ import { applyMembership } from "../../trace/cluster/members.ts";
 import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
 import type { ServerConfig } from "../election/server-state.ts";
+import type { Snapshot } from "./ensemble-snapshot.ts";
 import { InferredServers } from "./inferred-servers.ts";
 import type { AnnotatedRecord } from "./segments/segments.ts";
-import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/context.ts";
 import type { Divergence } from "./server/divergence.ts";
-import { ballotOf, Lookahead } from "./server/lookahead.ts";
-import { Replica } from "./server/replica.ts";
-import type { Snapshot } from "./snapshot.ts";
+import { ballotOf, Lookahead } from "./server/log-record-cursor.ts";
+import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/replay-context.ts";
+import { Replica } from "./server/replayed-server.ts";
 
 /** The maximum time in ms by which a received vote is delayed to place it after the sender's own record of it. */
 const maxReorderMs = 1000;

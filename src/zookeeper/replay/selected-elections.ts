@@ -2,7 +2,6 @@ import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { LogRecord } from "../../logs/model/record.ts";
 import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import type { ElectionListener } from "./election-finder.ts";
-import type { Divergence } from "./server/divergence.ts";
 import {
   buildLogTraceHeader,
   buildLogTraceResult,
@@ -12,7 +11,8 @@ import {
   type EventCounts,
   emptySnapshot,
   type Snapshot,
-} from "./snapshot.ts";
+} from "./ensemble-snapshot.ts";
+import type { Divergence } from "./server/divergence.ts";
 
 /** Selects the elections to show. Null selects the latest elections. */
 export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;

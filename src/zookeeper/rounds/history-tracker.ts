@@ -13,9 +13,9 @@ import type {
 } from "../../trace/format/events.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import { epochOf, firstOfEpoch } from "../../zxid.ts";
-import type { Batch } from "./batch.ts";
-import { Batches } from "./batches.ts";
 import { buildInitialDisks, findInitialCommitPoint, findInitialUncommitted } from "./initial-history.ts";
+import type { Batch } from "./transaction-batch.ts";
+import { Batches } from "./transaction-batch-tracker.ts";
 import { rangeOf, toValidRanges, ZxidSet } from "./zxid-set.ts";
 
 /** A server's last zxid and its two epochs at some point in a trace. */

@@ -1,4 +1,4 @@
-import type { Round, Row } from "./model.ts";
+import type { Round, Row } from "./round-log-types.ts";
 
 /** Groups the rows of all servers by round. The rounds after the last cast vote are merged into one counting round. */
 export function groupIntoRounds(rows: Row[]): Round[] {

@@ -1,5 +1,5 @@
 import type { ReceiveEvent, ServerState, TallyEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
-import type { Proposal, Row } from "./model.ts";
+import type { Proposal, Row } from "./round-log-types.ts";
 
 /** Called when a row of a large ensemble replaces a vote or a notification with a later one. */
 export type OnDiscard = (event: VoteEvent | ReceiveEvent) => void;

@@ -5,7 +5,7 @@ import { titleOf } from "../../render/headings.ts";
 import { symbolsFor } from "../../render/style.ts";
 import { animationMessagesOf } from "../locales/messages.ts";
 import { buildElectionAnimation } from "../views/animation/election-animation.ts";
-import { collectView } from "./collect-view.ts";
+import { collectView } from "./collect-trace-events.ts";
 
 /** Creates a printer that turns a trace into JSON for the HTML page, with one animation per language. */
 export function createAnimationPrinter(): TracePrinter {

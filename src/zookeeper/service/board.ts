@@ -5,7 +5,7 @@ import { titleOf } from "../../render/headings.ts";
 import { isPicture, printBoard } from "../../render/picture/picture.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
 import { renderElectionBoard } from "../views/board/index.ts";
-import { collectView } from "./collect-view.ts";
+import { collectView } from "./collect-trace-events.ts";
 
 /** Creates a printer that renders a trace as a board. It does not store `send`, `receive` or `timeout` events. */
 export function createBoardPrinter(

@@ -1,15 +1,15 @@
 /** Builds explanations from a source, which is either a cluster to simulate or a trace. */
 
-import { type Path, pathToLocation } from "../../errors/path.ts";
+import { type Path, pathToLocation } from "../../errors/field-path.ts";
 import { addFileToError, TraceError } from "../../errors/trace-error.ts";
 import type { ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { traceHeader } from "../../simulation/header.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
 import { toJson } from "../../trace/format/encode.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import { TraceView } from "../../trace/view/trace-view.ts";
 import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
-import { type Conclusion, ConclusionTracker } from "../explain/conclusion-tracker.ts";
+import { type Conclusion, ConclusionTracker } from "../explain/election-result-tracker.ts";
 import { BriefExplainer, Explainer } from "../explain/explainer.ts";
 import type { Explanation } from "../facts/explanation.ts";
 import { simulate } from "../simulation/simulate.ts";

@@ -1,6 +1,6 @@
 import { InputError } from "../../errors/input-error.ts";
-import { summarizeSids } from "../../errors/quote.ts";
-import { maxOf } from "../../trace/cluster/extremes.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
+import { maxOf } from "../../trace/cluster/min-max.ts";
 
 /**
  * Checks the servers given with `--server`.

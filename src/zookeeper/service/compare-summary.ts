@@ -1,10 +1,10 @@
-import type { ProtocolMeasurements } from "../../compare/measure.ts";
+import type { ProtocolMeasurements } from "../../compare/run-meter.ts";
 import type { Summary } from "../../compare/summary.ts";
 import { initialServerStates } from "../../trace/cluster/initial-states.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";
-import { type Batch, batchOutcomeOf } from "../rounds/batch.ts";
 import { HistoryTracker } from "../rounds/history-tracker.ts";
+import { type Batch, batchOutcomeOf } from "../rounds/transaction-batch.ts";
 
 /**
  * Collects the ZooKeeper-specific measurements for `compare`: rounds, the outcome of writes, and the time without

@@ -3,7 +3,7 @@ import { checkStep } from "../../protocols/api/check-step.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { symbolsFor } from "../../render/style.ts";
-import { roundOf } from "../explain/select.ts";
+import { roundOf } from "../explain/filter-explanation.ts";
 import type { Explanation } from "../facts/explanation.ts";
 import { explainMessagesOf, shortExplanationMessagesOf, sourceTourMessagesOf } from "../locales/messages.ts";
 import { describeUnknown, renderFullExplanation, renderHeadline } from "../views/explain-full/explanation.ts";

@@ -1,7 +1,7 @@
-import { escapeJsonForTerminal } from "../../errors/quote.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import { hexZxid } from "../../zxid.ts";
+import { type FactFilter, filterExplanation } from "../explain/filter-explanation.ts";
 import { javaReferencesOf } from "../explain/java-references.ts";
-import { type FactFilter, filterExplanation } from "../explain/select.ts";
 import type { Explanation, Fact, Part } from "../facts/explanation.ts";
 import type { WhatIfData, WhyNotData } from "../what-if/json.ts";
 

@@ -1,8 +1,8 @@
-import { RunMeter } from "../../compare/measure.ts";
+import { RunMeter } from "../../compare/run-meter.ts";
 import type { MeasuredRuns } from "../../protocols/api/protocol-service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { withSeed } from "../../scenario/normalize/network.ts";
-import { traceHeader } from "../../simulation/header.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
 import { simulate } from "../simulation/simulate.ts";
 import { ZooKeeperSummary } from "./compare-summary.ts";
 

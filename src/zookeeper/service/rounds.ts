@@ -2,9 +2,9 @@ import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-se
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
 import type { ResultEvent, TraceLine } from "../../trace/format/events.ts";
-import { RoundLogBuilder } from "../rounds/builder.ts";
+import { RoundLogBuilder } from "../rounds/round-log-builder.ts";
 import { roundLogToCsv } from "../views/message-tables/csv.ts";
-import { type RoundSelection, renderMessageTables } from "../views/message-tables/sections.ts";
+import { type RoundSelection, renderMessageTables } from "../views/message-tables/render-message-tables.ts";
 import { checkRounds, checkServers } from "./check-options.ts";
 
 /** Creates a printer that renders every vote of a trace, round by round, as tables or CSV. */

@@ -1,5 +1,5 @@
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { summarizeSids } from "../../errors/quote.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
 import type { Block } from "../../render/blocks.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
@@ -9,7 +9,7 @@ import { explainMessagesOf, whatIfMessagesOf } from "../locales/messages.ts";
 import { renderWhatIf } from "../views/what-if/what-if.ts";
 import { renderWhyNot, type WhyNotMessages } from "../views/what-if/why-not.ts";
 import { toWhatIfData, toWhyNotData } from "../what-if/json.ts";
-import type { Runner } from "../what-if/trials.ts";
+import type { Runner } from "../what-if/trial-runs.ts";
 import { runWhatIf } from "../what-if/what-if.ts";
 import { runWhyNot } from "../what-if/why-not.ts";
 import { clusterOf, simulateAndExplain } from "./build-explanation.ts";

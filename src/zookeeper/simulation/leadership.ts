@@ -1,6 +1,6 @@
 import type { StateReason } from "../../trace/format/events.ts";
-import type { Node } from "./node.ts";
 import type { Link } from "./quorum-network.ts";
+import type { Node } from "./simulated-server.ts";
 
 /** One side of a connection between a leader and a learner. */
 export interface ConnectionSide {

@@ -1,5 +1,5 @@
 import { counterOf, epochOf } from "../../zxid.ts";
-import type { Node } from "./node.ts";
+import type { Node } from "./simulated-server.ts";
 
 /** How many times a state must repeat at equal intervals before it counts as a livelock. */
 const minRepeats = 3;

@@ -4,9 +4,9 @@ import { stepElection } from "../election/fast-leader-election.ts";
 import type { ElectionEffect, ElectionInput } from "../election/inputs-and-effects.ts";
 import type { Notification } from "../election/notification.ts";
 import { pollMs, proposalNotification, type ServerState } from "../election/server-state.ts";
+import { isSettled } from "./is-settled.ts";
 import type { Network } from "./network.ts";
-import { killProcess, type Node } from "./node.ts";
-import { isSettled } from "./settled.ts";
+import { killProcess, type Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 
 /** The limit on inputs per step is this base, which allows long waits, plus `inputsPerPair` per pair of servers. */

@@ -1,11 +1,11 @@
 import type { Network as Conditions } from "../../scenario/model/cluster.ts";
 import { type Channel, type ChannelConditionsLookup, Channels } from "../../simulation/channel.ts";
+import { Timeline } from "../../simulation/event-queue.ts";
 import { createSeededRandom } from "../../simulation/random.ts";
-import { Timeline } from "../../simulation/timeline.ts";
 import { epochOf } from "../../zxid.ts";
 import { lastZxidOf } from "../zab/log.ts";
 import type { Packet } from "../zab/packets.ts";
-import type { Node } from "./node.ts";
+import type { Node } from "./simulated-server.ts";
 
 /** One direction of a connection. Packets arrive in order. */
 interface Stream {

@@ -11,11 +11,11 @@ import { initialServer } from "../election/server-state.ts";
 import { type History, loadDatabase } from "../zab/history.ts";
 import { lastZxidOf } from "../zab/log.ts";
 import { Ensemble } from "./ensemble.ts";
-import { buildInitialHistories, emptyHistory } from "./histories.ts";
+import { buildInitialHistories, emptyHistory } from "./initial-transaction-logs.ts";
 import { LivelockDetector } from "./livelock-detector.ts";
 import { Network } from "./network.ts";
-import { type Node, newNode, reportedVote, startProcess } from "./node.ts";
 import { type Clock, Processes } from "./processes.ts";
+import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 import { TraceReporter } from "./trace-reporter.ts";
 
 /** Livelock detection starts once servers have abandoned a leader more often than this, on average, in one step. */

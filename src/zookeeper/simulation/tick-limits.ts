@@ -1,6 +1,6 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { isEstablished, type LeaderSide, type Leadership } from "./leadership.ts";
-import type { Node } from "./node.ts";
+import type { Node } from "./simulated-server.ts";
 
 /**
  * A follower's connection attempts to its leader, and the pause between them (Learner.LeaderConnector.connectToLeader).

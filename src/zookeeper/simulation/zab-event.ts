@@ -1,7 +1,7 @@
 import type { TraceEvent, ZxidRange } from "../../trace/format/events.ts";
 import type { TransactionLog } from "../zab/log.ts";
 import type { ZabEffect } from "../zab/packets.ts";
-import type { Node } from "./node.ts";
+import type { Node } from "./simulated-server.ts";
 
 /**
  * Converts a Zab effect into a trace event. Returns undefined for effects that are not reported here.

@@ -2,7 +2,7 @@
 
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { DecideEvent } from "../../trace/format/events.ts";
-import type { Occurrence } from "../../trace/view/occurrence.ts";
+import type { Occurrence } from "../../trace/view/event-position.ts";
 import type { LeaderTerm } from "../timeline/leader-terms.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { StepClaim } from "./step-statement.ts";

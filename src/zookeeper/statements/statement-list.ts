@@ -1,4 +1,4 @@
-import type { Occurrence } from "../../trace/view/occurrence.ts";
+import type { Occurrence } from "../../trace/view/event-position.ts";
 import type { StepClaim, StepStatement } from "./step-statement.ts";
 
 /** Events within this time may be described by one statement. */

@@ -1,5 +1,5 @@
 import type { DecideEvent, PhaseEvent, StateEvent } from "../../trace/format/events.ts";
-import type { Occurrence } from "../../trace/view/occurrence.ts";
+import type { Occurrence } from "../../trace/view/event-position.ts";
 import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 
 /** A time in which one server is LEADING. A pause does not end it. */

@@ -1,9 +1,9 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Change } from "../../scenario/model/what-if-change.ts";
-import { startOrder } from "./change-fact.ts";
+import { startOrder } from "./describe-change.ts";
 import type { ExplainedRun, StartOrder } from "./facts.ts";
-import { moveInStartOrder } from "./fixes.ts";
-import type { Trials } from "./trials.ts";
+import { moveInStartOrder } from "./propose-changes.ts";
+import type { Trials } from "./trial-runs.ts";
 
 /** A set of changes in which `change` is replaced by the smaller `instead`, or removed if that is null. */
 interface Smaller {

@@ -1,11 +1,11 @@
 import { type Change, formatChanges, targetOf } from "../../scenario/model/what-if-change.ts";
 import { finalLeaderOf } from "../explain/first-divergence.ts";
 import type { Explanation, Loss } from "../facts/explanation.ts";
-import { toChangeFact } from "./change-fact.ts";
+import { toChangeFact } from "./describe-change.ts";
 import type { NoChange, SmallestChange } from "./facts.ts";
-import { proposeFixes } from "./fixes.ts";
 import { minimizeChanges } from "./minimize-changes.ts";
-import { type RerunnableScenario, Trials } from "./trials.ts";
+import { proposeFixes } from "./propose-changes.ts";
+import { type RerunnableScenario, Trials } from "./trial-runs.ts";
 
 /**
  * Maximum number of fixes in one search. A server rarely loses for more than four reasons, but may need many other

@@ -1,7 +1,7 @@
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../facts/explanation.ts";
 import type { WhyNot } from "./facts.ts";
 import { findSmallestChange } from "./smallest-change.ts";
-import type { RerunnableScenario } from "./trials.ts";
+import type { RerunnableScenario } from "./trial-runs.ts";
 
 /**
  * Explains why a server is not the leader, and finds the smallest change that would make it win.

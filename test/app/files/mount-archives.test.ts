@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { MemoryBudget } from "../../../src/archives/memory-budget.ts";
-import { openArchive } from "../../../src/archives/open.ts";
+import { openArchive } from "../../../src/archives/open-archive.ts";
 import { tarOf, zipOf } from "../../archives/build-archive.ts";
 import { runIn } from "../../cli/fake-io.ts";
 

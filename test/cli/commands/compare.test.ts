@@ -58,7 +58,7 @@ describe("zk-elect compare", () => {
   });
 
   test.each([["en"], ["zh-CN"], ["zh-TW"]])("fits 80 columns in %s, and is ASCII when asked", async (lang) => {
-    const { widthOf } = await import("../../../src/render/width.ts");
+    const { widthOf } = await import("../../../src/render/text-width.ts");
     const { out } = await run(["compare", "--runs", "20", "--lang", lang]);
     for (const line of out.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
     const ascii = await run(["compare", "--runs", "20", "--ascii"]);

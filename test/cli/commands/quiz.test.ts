@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { languages } from "../../../src/locales/languages.ts";
-import { widthOf } from "../../../src/render/width.ts";
+import { widthOf } from "../../../src/render/text-width.ts";
 import { problems, run, runIn } from "../fake-io.ts";
 
 interface Sheet {

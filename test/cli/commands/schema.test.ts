@@ -2,7 +2,7 @@ import { join } from "node:path";
 import schemas from "virtual:document-schemas";
 import { describe, expect, test } from "vitest";
 import type { Documents } from "../../../src/app/json-documents.ts";
-import { builtinScenarios } from "../../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import { runIn } from "../fake-io.ts";
 import { problemWith } from "../strict-schema.ts";
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { languages } from "../../../src/locales/languages.ts";
-import { widthOf } from "../../../src/render/width.ts";
+import { widthOf } from "../../../src/render/text-width.ts";
 import { knownFields } from "../../scenario/known-fields.ts";
 import { problems, run, runIn, systemError } from "../fake-io.ts";
 

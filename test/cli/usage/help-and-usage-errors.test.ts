@@ -3,7 +3,7 @@ import manifest from "../../../package.json" with { type: "json" };
 import { optionNamesByCommand } from "../../../src/cli/usage/suggest-option.ts";
 import { helpMessagesOf } from "../../../src/locales/index.ts";
 import { languages } from "../../../src/locales/languages.ts";
-import { widthOf } from "../../../src/render/width.ts";
+import { widthOf } from "../../../src/render/text-width.ts";
 import { problems, run } from "../fake-io.ts";
 
 const commands = Object.keys(helpMessagesOf("en").commands);

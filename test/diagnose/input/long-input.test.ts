@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { TailBuffer } from "../../../src/diagnose/evidence/server-log/tail-summary.ts";
+import { TailBuffer } from "../../../src/diagnose/evidence/server-log/last-lines-summary.ts";
 import { decodeAllText, readFileHead } from "../../../src/diagnose/input/file-head.ts";
-import { stripTrailingComment } from "../../../src/diagnose/parse/java-text.ts";
-import { maxRun, shortenLongRuns } from "../../../src/logs/model/long-runs.ts";
+import { stripTrailingComment } from "../../../src/diagnose/parse/java-properties-quirks.ts";
+import { maxRun, shortenLongRuns } from "../../../src/logs/model/shorten-repeated-characters.ts";
 import { toSearchableUtf8 } from "../../../src/logs/repair/to-utf8.ts";
 import { LineScanner } from "../../../src/logs/scan/line-scanner.ts";
 

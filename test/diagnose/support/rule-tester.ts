@@ -5,7 +5,7 @@ import { isConfigName, looksLikeConfig } from "../../../src/diagnose/evidence/co
 import { isEpochFile } from "../../../src/diagnose/evidence/data-dir/epoch-files.ts";
 import { Document } from "../../../src/diagnose/evidence/document/document.ts";
 import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
-import { Collector } from "../../../src/diagnose/input/collector.ts";
+import { Collector } from "../../../src/diagnose/input/evidence-collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { unknownSid } from "../../../src/diagnose/model/server-id.ts";
 import { withClientPortCheck } from "../../../src/logs/messages/define-message.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { maxReversed, repairLog } from "../../../src/logs/repair/detect.ts";
+import { maxReversed, repairLog } from "../../../src/logs/repair/repair-log.ts";
 
 test("a newest-first log that is too large to reverse is refused, not truncated", async () => {
   const lines = [9, 8, 7, 6, 5, 4].map((second) => `2026-11-22 09:57:0${second},000 [myid:1] - INFO  [a] - LOOKING\n`);

@@ -4,7 +4,7 @@ import { tableMessagesOf } from "../../../src/locales/index.ts";
 import type { Language } from "../../../src/locales/languages.ts";
 import { renderProtocolBoard } from "../../../src/protocols/board/board.ts";
 import type { BoardExtension } from "../../../src/protocols/board/board-extension.ts";
-import { blocksToText } from "../../../src/render/text.ts";
+import { blocksToText } from "../../../src/render/blocks-to-text.ts";
 import type { ServerState } from "../../../src/trace/format/events.ts";
 import type { OwnEvent, ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 

@@ -7,7 +7,7 @@ import { explain } from "../../../src/protocols/elasticsearch/explain/explain.ts
 import type { ZenFact } from "../../../src/protocols/elasticsearch/explain/facts.ts";
 import { summarize } from "../../../src/protocols/elasticsearch/explain/summary.ts";
 import { fullMessagesOf } from "../../../src/protocols/elasticsearch/presenter/messages.ts";
-import { renderSection } from "../../../src/protocols/elasticsearch/presenter/tables.ts";
+import { renderSection } from "../../../src/protocols/elasticsearch/presenter/step-tables.ts";
 import { encodeLine } from "../../../src/trace/format/encode.ts";
 import { readTraceInBatches } from "../../../src/trace/read/read-trace.ts";
 import { run as program } from "../../cli/fake-io.ts";

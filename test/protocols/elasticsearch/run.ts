@@ -6,7 +6,7 @@ import type { elasticsearchExtension } from "../../../src/protocols/elasticsearc
 import { zen } from "../../../src/protocols/elasticsearch/rules/protocol.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
-import { traceHeader } from "../../../src/simulation/header.ts";
+import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { OwnEvent } from "../../../src/trace/format/protocol-events.ts";
 import { read } from "../../scenario/helpers.ts";
 

@@ -4,7 +4,15 @@ import { InputError } from "../../../src/errors/input-error.ts";
 import type { Fact, Presenter } from "../../../src/protocols/api/presenter.ts";
 import { buildCsvColumns } from "../../../src/render/protocol/csv.ts";
 import type { ProtocolExtension, ProtocolExtensions } from "../../../src/scenario/model/protocol-extension.ts";
-import { either, integer, ms, objectSchema, optional, required, sid } from "../../../src/scenario/schema/builders.ts";
+import {
+  either,
+  integer,
+  ms,
+  objectSchema,
+  optional,
+  required,
+  sid,
+} from "../../../src/scenario/schema/valibot-helpers.ts";
 import { sid as sidField, time, zxid } from "../../../src/trace/format/schema-fields.ts";
 import { type FakeEvent, type FakeOptions, protocol } from "./protocol.ts";
 

@@ -1,7 +1,7 @@
 /**
  * What must hold of every trace of Kafka, worked out anew from the events alone, and told in sentences where it does not.
  */
-import type { AnyEvent, KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace.ts";
+import type { AnyEvent, KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
 
 export function broken({ events }: KafkaTrace, unclean: boolean): string[] {
   return [...epochs(events), ...fencing(events), ...leaders(events, unclean), ...(unclean ? [] : losses(events))];

@@ -1,7 +1,7 @@
 /** What must hold however brokers crash, pause and lose each other. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace.ts";
+import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
 import type { Action, Step } from "../../../src/scenario/model/cluster.ts";
 import { property, runs } from "../../property-runs.ts";
 import { broken } from "./invariants.ts";

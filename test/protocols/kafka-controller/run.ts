@@ -1,6 +1,6 @@
 /** Runs Kafka on a description, without the command line. */
 
-import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace.ts";
+import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
 import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/formats/scenario-extension.ts";
 import { kafkaController } from "../../../src/protocols/kafka-controller/index.ts";
 import { kafkaController as protocol } from "../../../src/protocols/kafka-controller/rules/protocol.ts";

@@ -7,7 +7,7 @@ import type { ProtocolModule } from "../../../src/protocols/api/protocol-module.
 import type { Board } from "../../../src/render/board/board.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
-import { traceHeader } from "../../../src/simulation/header.ts";
+import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { ProtocolEvent, ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";

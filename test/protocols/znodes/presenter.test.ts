@@ -3,7 +3,7 @@ import type { ProtocolModule } from "../../../src/protocols/api/protocol-module.
 import { curator } from "../../../src/protocols/curator/index.ts";
 import { znodeRace } from "../../../src/protocols/znode-race/index.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
-import { traceHeader } from "../../../src/simulation/header.ts";
+import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import { viewOf } from "../../../src/trace/view/trace-view.ts";
 import { read } from "../../scenario/helpers.ts";
 

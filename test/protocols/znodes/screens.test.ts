@@ -1,7 +1,7 @@
 /** What the protocols that ask ZooKeeper print fits a screen, and calls a server by its name. */
 import { expect, test } from "vitest";
-import { widthOf } from "../../../src/render/width.ts";
-import { builtinScenarios } from "../../../src/scenario/importers/builtins.ts";
+import { widthOf } from "../../../src/render/text-width.ts";
+import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../../cli/fake-io.ts";
 
 const names = builtinScenarios()

@@ -1,7 +1,7 @@
-import type { Store } from "../../../src/protocols/znodes/rules/draft.ts";
 import type { ZnodeEvent } from "../../../src/protocols/znodes/rules/events.ts";
 import type { Reply, Request } from "../../../src/protocols/znodes/rules/messages.ts";
-import { emptyStore, storeStep } from "../../../src/protocols/znodes/rules/store.ts";
+import type { Store } from "../../../src/protocols/znodes/rules/store-state.ts";
+import { emptyStore, storeStep } from "../../../src/protocols/znodes/rules/zookeeper-store.ts";
 import type { Effect } from "../../../src/simulation/actors/protocol.ts";
 
 /** A service that is asked one thing after another, and what it did about the last. */

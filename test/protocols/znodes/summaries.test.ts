@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { protocols } from "../../../src/app/protocols/registry.ts";
 import { readScenario, resolveProtocolOptions } from "../../../src/app/protocols/scenarios.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
-import { traceHeader } from "../../../src/simulation/header.ts";
+import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { ProtocolEvent } from "../../../src/trace/format/protocol-events.ts";
 
 type Line = ProtocolEvent & Readonly<Record<string, unknown>>;

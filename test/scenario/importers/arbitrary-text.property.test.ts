@@ -4,7 +4,7 @@ import { formatProblem } from "../../../src/errors/input-error.ts";
 import { formatErrorCode } from "../../../src/locales/format-error.ts";
 import { errorMessagesOf } from "../../../src/locales/index.ts";
 import { languages } from "../../../src/locales/languages.ts";
-import { builtinScenarios } from "../../../src/scenario/importers/builtins.ts";
+import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import { serializeCluster } from "../../../src/scenario/normalize/serialize.ts";
 import { cluster } from "../arbitrary.ts";
 import { read, refusal } from "../helpers.ts";

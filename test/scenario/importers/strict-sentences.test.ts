@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { flagExample } from "../../../src/locales/shared/flag-example.ts";
+import { flagExample } from "../../../src/locales/shared/example-command.ts";
 import { readDescription } from "../../../src/scenario/importers/read-description.ts";
 import { findNotice } from "../../../src/scenario/model/notice.ts";
 import { run } from "../../cli/fake-io.ts";

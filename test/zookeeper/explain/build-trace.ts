@@ -1,7 +1,7 @@
 /** Traces to explain. */
 
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import { traceHeader } from "../../../src/simulation/header.ts";
+import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 

@@ -7,14 +7,14 @@ import type { BoardCell } from "../../../src/render/board/board.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/view/trace-view.ts";
-import { buildChapters } from "../../../src/zookeeper/views/board/frames.ts";
-import { renderElectionBoard } from "../../../src/zookeeper/views/board/index.ts";
-import { findVoteChangeReasons } from "../../../src/zookeeper/views/board/reasons.ts";
 import {
   findElectionStatements,
   findOutcomeStatement,
   findServiceStatements,
-} from "../../../src/zookeeper/views/board/statements.ts";
+} from "../../../src/zookeeper/views/board/header-and-footer-facts.ts";
+import { renderElectionBoard } from "../../../src/zookeeper/views/board/index.ts";
+import { buildChapters } from "../../../src/zookeeper/views/board/row-types.ts";
+import { findVoteChangeReasons } from "../../../src/zookeeper/views/board/vote-change-reasons.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../explain/build-trace.ts";

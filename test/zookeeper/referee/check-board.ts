@@ -4,8 +4,8 @@
  */
 import type { BoardRow } from "../../../src/render/board/board.ts";
 import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
-import type { VoteChangeReason } from "../../../src/zookeeper/views/board/reasons.ts";
-import type { FooterStatement, OutcomeStatement } from "../../../src/zookeeper/views/board/statements.ts";
+import type { FooterStatement, OutcomeStatement } from "../../../src/zookeeper/views/board/header-and-footer-facts.ts";
+import type { VoteChangeReason } from "../../../src/zookeeper/views/board/vote-change-reasons.ts";
 
 export interface RawTrace {
   readonly header: Header;

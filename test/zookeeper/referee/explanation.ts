@@ -2,15 +2,15 @@
 import { boardMessagesOf } from "../../../src/locales/index.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { ConclusionTracker } from "../../../src/zookeeper/explain/conclusion-tracker.ts";
+import { ConclusionTracker } from "../../../src/zookeeper/explain/election-result-tracker.ts";
 import { animationMessagesOf, shortExplanationMessagesOf } from "../../../src/zookeeper/locales/messages.ts";
 import { describeAnswer } from "../../../src/zookeeper/statements/answer-statements.ts";
 import type { CaptionStatement } from "../../../src/zookeeper/statements/caption-statement.ts";
+import { describeWhatHappened } from "../../../src/zookeeper/statements/event-statements.ts";
 import { describeLosses } from "../../../src/zookeeper/statements/loss-statements.ts";
-import { describeWhatHappened } from "../../../src/zookeeper/statements/what-happened.ts";
 import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
 import { planScenes } from "../../../src/zookeeper/views/animation/election-animation.ts";
-import { buildChapters } from "../../../src/zookeeper/views/board/frames.ts";
+import { buildChapters } from "../../../src/zookeeper/views/board/row-types.ts";
 import { renderShortExplanation } from "../../../src/zookeeper/views/explain-short/index.ts";
 import { checkAnswer, checkLosses, checkText } from "./check-answer.ts";
 import { checkSteps } from "./check-steps.ts";

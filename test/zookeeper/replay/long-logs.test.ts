@@ -1,7 +1,7 @@
 /** A log is read in pieces. Where these end changes nothing: the same day again and again is told alike each time. */
 import { expect, test } from "vitest";
-import { tallyElections } from "../../../src/app/logs/elections.ts";
 import { openLogs } from "../../../src/app/logs/open-logs.ts";
+import { tallyElections } from "../../../src/app/logs/read-elections.ts";
 import type { ElectionSummary } from "../../../src/logs/model/election-summary.ts";
 import { interleaved, layouts, logged } from "../../logs/support/layouts.ts";
 import { logsOf, traced } from "./support/trace-logs.ts";

@@ -1,10 +1,10 @@
 /** Tests the grouping of a trace into sections and rounds. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { traceHeader } from "../../../src/simulation/header.ts";
+import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { TraceEvent, TraceLine, Vote } from "../../../src/trace/format/events.ts";
-import { RoundLogBuilder } from "../../../src/zookeeper/rounds/builder.ts";
-import type { RoundLog, Row, Section } from "../../../src/zookeeper/rounds/model.ts";
+import { RoundLogBuilder } from "../../../src/zookeeper/rounds/round-log-builder.ts";
+import type { RoundLog, Row, Section } from "../../../src/zookeeper/rounds/round-log-types.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../../trace/helpers.ts";

@@ -1,6 +1,6 @@
 /** Recorded ensembles, and simulations of what was done to them: their servers go through the same, in the same order. */
 import { describe, expect, test } from "vitest";
-import { builtinDescription } from "../../../src/scenario/importers/builtins.ts";
+import { builtinDescription } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import type { ResultEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { linesOf } from "../../trace/helpers.ts";

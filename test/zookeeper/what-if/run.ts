@@ -1,10 +1,10 @@
 import { applyChanges, builtin } from "../../../src/app/protocols/scenarios.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import { traceHeader } from "../../../src/simulation/header.ts";
+import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import { Explainer } from "../../../src/zookeeper/explain/explainer.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import type { ExplainedRun } from "../../../src/zookeeper/what-if/facts.ts";
-import type { RerunnableScenario } from "../../../src/zookeeper/what-if/trials.ts";
+import type { RerunnableScenario } from "../../../src/zookeeper/what-if/trial-runs.ts";
 
 /** Returns the built-in scenario with this name. */
 export function scenario(name: string): Cluster {

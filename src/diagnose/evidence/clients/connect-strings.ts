@@ -1,7 +1,7 @@
 /** Reads connect strings in settings, commands and logs. A client that lists several servers expects an ensemble. */
 
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import { evidenceAt } from "../../model/repeated-log-message.ts";
 import type { Document } from "../document/document.ts";
 
 export interface ConnectString {

@@ -1,7 +1,7 @@
 /** Reads expired sessions from the end of a server log, and matches them with the sessions in client logs. */
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
-import type { TailBuffer } from "../server-log/tail-summary.ts";
+import { evidenceAt } from "../../model/repeated-log-message.ts";
+import type { TailBuffer } from "../server-log/last-lines-summary.ts";
 
 export interface ExpiredSession {
   readonly session: string;

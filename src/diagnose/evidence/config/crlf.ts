@@ -4,7 +4,7 @@
  */
 
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import { evidenceAt } from "../../model/repeated-log-message.ts";
 import type { Document } from "../document/document.ts";
 
 /** `cat -A`, `cat -v`, `less` and vim show a carriage return as ^M. `cat -A` also ends each line with $. */

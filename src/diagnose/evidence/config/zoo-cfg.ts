@@ -8,7 +8,7 @@ import { type Property, readProperties } from "../../../parsers/properties.ts";
 import { splitLines } from "../../../text/lines.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Member } from "../../model/member.ts";
-import { invisibleCharacters, stripTrailingComment } from "../../parse/java-text.ts";
+import { invisibleCharacters, stripTrailingComment } from "../../parse/java-properties-quirks.ts";
 import type { LineContext } from "../document/document.ts";
 import { findCrlfLine, restoreLineEndings } from "./crlf.ts";
 import type { MyidFile } from "./myid.ts";

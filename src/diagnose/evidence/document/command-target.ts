@@ -1,7 +1,7 @@
 /** Finds the host that a command, a prompt or a heading refers to. The output below such a line belongs to that host. */
 
 import { parsePromptHost } from "../../../text/shell-prompt.ts";
-import { isLocalTarget } from "../../parse/own-host.ts";
+import { isLocalTarget } from "../../parse/local-addresses.ts";
 
 /**
  * `host` is "" if the line refers to the local machine without naming it. `isPod` is true for the name of a Kubernetes

@@ -3,7 +3,7 @@ import { isHeadingDecoration, parseServerHeading } from "../../../logs/repair/se
 import { splitLines } from "../../../text/lines.ts";
 import { containsTypedCommand } from "../../../text/shell-prompt.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import { evidenceAt } from "../../model/repeated-log-message.ts";
 import { type CommandTarget, commandTarget } from "./command-target.ts";
 
 /** The text that all readers share. Everything derived from it is computed on first use. Line indexes start at 0. */

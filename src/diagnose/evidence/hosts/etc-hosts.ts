@@ -1,6 +1,6 @@
 /** Reads /etc/hosts as a terminal shows it, possibly for several hosts. */
 import type { Evidence } from "../../model/finding.ts";
-import { isIpv4Loopback } from "../../parse/own-host.ts";
+import { isIpv4Loopback } from "../../parse/local-addresses.ts";
 import type { Document } from "../document/document.ts";
 
 interface HostsLine {

@@ -2,7 +2,7 @@
 
 import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
-import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
+import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
 import { ipOf } from "../../parse/socket-address.ts";
 
 /** Limits the memory used for a damaged log. */

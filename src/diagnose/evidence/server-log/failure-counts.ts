@@ -1,6 +1,6 @@
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
+import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
 
 /** The messages of one log that have the same signature and arguments. */
 export interface FailureCount extends Occurrence {

@@ -1,7 +1,7 @@
 /** Tracks how the successive processes of one server ended. */
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
+import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
 import { classifyDiskError } from "../../parse/java-errors.ts";
 
 /** A logged exit, or an error after which a process cannot continue normally. */

@@ -5,7 +5,7 @@ import type { PeerState } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { DiskProblem, FollowCause } from "../../model/findings/replication.ts";
-import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
+import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
 import { classifyDiskError, classifyFollowError, leaderHostOf } from "../../parse/java-errors.ts";
 import { DroppedFollowers } from "./dropped-followers.ts";
 import { LearnerAddresses } from "./learner-addresses.ts";

@@ -1,14 +1,15 @@
-import { DialledPeerTracker } from "../../../logs/membership/dialled-peers.ts";
+import { DialledPeerTracker } from "../../../logs/membership/contacted-peers.ts";
 import type { ThreadAwareEntry } from "../../../logs/messages/define-message.ts";
 import type { Entry, LogRecord } from "../../../logs/model/record.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { ConnectCause } from "../../model/findings/connections.ts";
-import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
+import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
 import { classifyConnectError } from "../../parse/java-errors.ts";
 import { stripPort, stripResolvedIp } from "../../parse/socket-address.ts";
 import { isWildcard } from "../config/zoo-cfg.ts";
+import type { LastError, TailSummary } from "./last-lines-summary.ts";
 import {
   type LookingPeriod,
   longerPeriod,
@@ -18,7 +19,6 @@ import {
 } from "./looking-period.ts";
 import { RoleTracker } from "./role-tracker.ts";
 import { StallTracker } from "./stall-tracker.ts";
-import type { LastError, TailSummary } from "./tail-summary.ts";
 import { TlsTracker } from "./tls-tracker.ts";
 import { UptimeTracker } from "./uptime-tracker.ts";
 

@@ -1,7 +1,7 @@
 /** Tracks how long a server takes to read or write its data, and to shut down a role. */
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceOf } from "../../model/occurrence.ts";
+import { evidenceOf } from "../../model/repeated-log-message.ts";
 
 const pairMs = 1000;
 

@@ -3,7 +3,7 @@
 import { memoize } from "../../../logs/model/memoize.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
+import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
 
 export interface Handshake {
   /** The peer, or null for an incoming connection from an unknown sender. */

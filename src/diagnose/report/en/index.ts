@@ -22,8 +22,8 @@ import { messages as startupMessages } from "../../rules/startup/messages.en.ts"
 import { messages as statusMessages } from "../../rules/status/messages.en.ts";
 import { messages as storageMessages } from "../../rules/storage/messages.en.ts";
 import { messages as topologyMessages } from "../../rules/topology/messages.en.ts";
-import { describeUnchecked } from "./unchecked.ts";
-import { doubtText } from "./undecided.ts";
+import { doubtText } from "./inconclusive-verdict.ts";
+import { describeUnchecked } from "./unchecked-settings.ts";
 
 const findings: Messages = {
   ...clientsMessages,

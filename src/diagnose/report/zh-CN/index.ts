@@ -20,8 +20,8 @@ import { messages as statusMessages } from "../../rules/status/messages.zh-CN.ts
 import { messages as storageMessages } from "../../rules/storage/messages.zh-CN.ts";
 import { messages as topologyMessages } from "../../rules/topology/messages.zh-CN.ts";
 import type { DiagnoseMessages } from "../en/index.ts";
-import { describeUnchecked } from "./unchecked.ts";
-import { doubtText } from "./undecided.ts";
+import { doubtText } from "./inconclusive-verdict.ts";
+import { describeUnchecked } from "./unchecked-settings.ts";
 
 const findings: Messages = {
   ...clientsMessages,

@@ -2,7 +2,7 @@ import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { counterOf, epochOf } from "../../../zxid.ts";
 import { maxLagMs } from "../../analysis/cut-off-clients.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/fragments.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 

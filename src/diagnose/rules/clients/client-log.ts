@@ -7,7 +7,7 @@ import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isClientFault } from "../../model/findings/clients.ts";
-import { isOwnHost } from "../../parse/own-host.ts";
+import { isOwnHost } from "../../parse/local-addresses.ts";
 
 export const clientLogRule: Rule<"client-log"> = {
   kind: "client-log",

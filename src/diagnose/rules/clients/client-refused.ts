@@ -1,7 +1,7 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/fragments.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import type { Handshake } from "../../evidence/server-log/tls-tracker.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";

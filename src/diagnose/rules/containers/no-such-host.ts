@@ -1,12 +1,12 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { checkEachConfig } from "../../analysis/configs.ts";
+import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, findConfigOwner, isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
-import { containerLocalAddress } from "../../parse/own-host.ts";
+import { containerLocalAddress } from "../../parse/local-addresses.ts";
 
 export const noSuchHostRule: Rule<"no-such-host"> = {
   kind: "no-such-host",

@@ -1,6 +1,6 @@
 import { checkStatefulSets } from "../../analysis/pod-names.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 
 export const podsUnnamedRule: Rule<"pods-unnamed"> = {
   kind: "pods-unnamed",

@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { cached } from "../../facts/cache.ts";
+import { cached } from "../../facts/analysis-cache.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";

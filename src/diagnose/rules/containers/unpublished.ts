@@ -6,7 +6,7 @@ import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import { type FindingOf, peersOf } from "../../model/finding-helpers.ts";
-import { isRemoteHost } from "../../parse/own-host.ts";
+import { isRemoteHost } from "../../parse/local-addresses.ts";
 import { ipOf } from "../../parse/socket-address.ts";
 
 export const unpublishedRule: Rule<"unpublished"> = {

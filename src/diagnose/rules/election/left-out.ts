@@ -1,7 +1,7 @@
-import { isLeftOut } from "../../analysis/relations.ts";
+import { isLeftOut } from "../../analysis/cause-conditions.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 
 export const leftOutRule: Rule<"left-out"> = {
   kind: "left-out",

@@ -1,9 +1,13 @@
+import {
+  isBlockedByRefusedReconfig,
+  isReportedWithElection,
+  listenAtOtherAddress,
+} from "../../analysis/cause-conditions.ts";
 import { firewallHints } from "../../analysis/failed-connections.ts";
-import { isBlockedByRefusedReconfig, isReportedWithElection, listenAtOtherAddress } from "../../analysis/relations.ts";
 import { hasLostVoteThread } from "../../analysis/shared-causes.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import type { Finding } from "../../model/finding.ts";
 import { type FindingOf, includesAll, includesAny } from "../../model/finding-helpers.ts";
 import type { MissingCause } from "../../model/findings/replication.ts";

@@ -1,12 +1,12 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { maxFragmentLines } from "../../evidence/server-log/fragments.ts";
+import { maxFragmentLines } from "../../evidence/server-log/detect-log-excerpt.ts";
 import { findingFromFiles, type LogTail } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";
 import { areAllNotes, type FindingOf } from "../../model/finding-helpers.ts";
 import type { Harmless } from "../../model/findings/clients.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import { evidenceAt } from "../../model/repeated-log-message.ts";
 
 export const harmlessRule: Rule<"harmless"> = {
   kind: "harmless",

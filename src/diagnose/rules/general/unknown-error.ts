@@ -3,11 +3,11 @@ import { persistentErrorPattern } from "../../../logs/messages/persistent-errors
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { EarlierFindings, Rule } from "../../engine/rule.ts";
-import { isZooKeeperLine, type LastError } from "../../evidence/server-log/tail-summary.ts";
+import { isZooKeeperLine, type LastError } from "../../evidence/server-log/last-lines-summary.ts";
 import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import { areAllNotes, type FindingOf } from "../../model/finding-helpers.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import { evidenceAt } from "../../model/repeated-log-message.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const unknownErrorRule: Rule<"unknown-error"> = {

@@ -1,7 +1,7 @@
+import { hasOtherAddress } from "../../analysis/cause-conditions.ts";
 import { classifyPacketLengths } from "../../analysis/handshakes.ts";
-import { hasOtherAddress } from "../../analysis/relations.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { includesAll } from "../../model/finding-helpers.ts";
 
 export const otherProtocolRule: Rule<"other-protocol"> = {

@@ -5,7 +5,7 @@ import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { sharesServer } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import { type FindingOf, sidsAndPeers } from "../../model/finding-helpers.ts";

@@ -1,6 +1,6 @@
 import { classifyPacketLengths } from "../../analysis/handshakes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 
 export const tooLongRule: Rule<"too-long"> = {
   kind: "too-long",

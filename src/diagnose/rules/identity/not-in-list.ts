@@ -5,7 +5,7 @@ import { containerSetup, fullTextOf, notInPeerList } from "../../analysis/startu
 import type { Rule } from "../../engine/rule.ts";
 import { isDynamic } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";

@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { ownersOf } from "../../analysis/configs.ts";
-import { hasSecondMemberList, listenAtOtherAddress } from "../../analysis/relations.ts";
+import { hasSecondMemberList, listenAtOtherAddress } from "../../analysis/cause-conditions.ts";
+import { ownersOf } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import {
   type ConfigFile,

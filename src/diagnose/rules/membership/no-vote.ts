@@ -3,7 +3,7 @@ import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { lastLogs } from "../../facts/leadership.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
-import { evidenceOf } from "../../model/occurrence.ts";
+import { evidenceOf } from "../../model/repeated-log-message.ts";
 
 export const noVoteRule: Rule<"no-vote"> = {
   kind: "no-vote",

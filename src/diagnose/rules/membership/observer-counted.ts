@@ -2,7 +2,7 @@ import { sharesServer } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
-import { evidenceOf } from "../../model/occurrence.ts";
+import { evidenceOf } from "../../model/repeated-log-message.ts";
 
 export const observerCountedRule: Rule<"observer-counted"> = {
   kind: "observer-counted",

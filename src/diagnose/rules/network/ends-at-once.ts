@@ -1,13 +1,13 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { hasOtherAddress } from "../../analysis/relations.ts";
+import { hasOtherAddress } from "../../analysis/cause-conditions.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/fragments.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import { lookingDurationMs } from "../../evidence/server-log/looking-period.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { type FindingOf, includesAny, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
-import type { Occurrence } from "../../model/occurrence.ts";
+import type { Occurrence } from "../../model/repeated-log-message.ts";
 
 export const endsAtOnceRule: Rule<"ends-at-once"> = {
   kind: "ends-at-once",

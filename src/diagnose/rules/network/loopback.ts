@@ -4,14 +4,14 @@ import type { Rule } from "../../engine/rule.ts";
 import { type ConfigServer, findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/looking-period.ts";
 import type { ServerLog, Unreachable } from "../../evidence/server-log/server-log.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { type Facts, findingFromFiles, findingFromLogs, graceMs, hasNoServerEvidence } from "../../facts/facts.ts";
 import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid, unknownSid } from "../../model/server-id.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
-import { loopbackPattern } from "../../parse/own-host.ts";
+import { loopbackPattern } from "../../parse/local-addresses.ts";
 
 export const loopbackRule: Rule<"loopback"> = {
   kind: "loopback",

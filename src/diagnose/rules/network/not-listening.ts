@@ -1,6 +1,6 @@
 import { checkListeningPorts } from "../../analysis/host-ports.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 
 export const notListeningRule: Rule<"not-listening"> = {
   kind: "not-listening",

@@ -3,11 +3,11 @@ import {
   isReportedWithElection,
   isSilentAcrossPartition,
   listenAtOtherAddress,
-} from "../../analysis/relations.ts";
+} from "../../analysis/cause-conditions.ts";
 import { hasLostVoteThread, sharesServer } from "../../analysis/shared-causes.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import type { Facts } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";

@@ -1,8 +1,8 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { hasOtherAddress, isNotCalledBack, listenAtOtherAddress } from "../../analysis/cause-conditions.ts";
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
-import { hasOtherAddress, isNotCalledBack, listenAtOtherAddress } from "../../analysis/relations.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { graceMs } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import { durationMs, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";

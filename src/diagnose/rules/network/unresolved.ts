@@ -1,8 +1,8 @@
+import { isSameServer } from "../../analysis/cause-conditions.ts";
 import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
-import { isSameServer } from "../../analysis/relations.ts";
 import { sharesServer } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import type { Finding } from "../../model/finding.ts";
 import { includesAll, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
 

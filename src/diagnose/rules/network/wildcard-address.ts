@@ -1,10 +1,10 @@
-import { checkEachConfig } from "../../analysis/configs.ts";
-import { hasOtherAddress, isNotCalledBack, isSameServer } from "../../analysis/relations.ts";
+import { hasOtherAddress, isNotCalledBack, isSameServer } from "../../analysis/cause-conditions.ts";
+import { checkEachConfig } from "../../analysis/config-checks.ts";
 import { hasLostVoteThread } from "../../analysis/shared-causes.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding-helpers.ts";
 

@@ -1,7 +1,7 @@
+import { isSameServer } from "../../analysis/cause-conditions.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import { isSameServer } from "../../analysis/relations.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 

@@ -2,7 +2,7 @@ import { findProfileByIdVariable } from "../../../deployment/images.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-setup.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 
 export const outOfMemoryRule: Rule<"out-of-memory"> = {
   kind: "out-of-memory",

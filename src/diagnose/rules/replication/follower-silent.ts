@@ -1,10 +1,10 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/fragments.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
 import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
 import { type FindingOf, includesAny } from "../../model/finding-helpers.ts";
-import type { Occurrence } from "../../model/occurrence.ts";
+import type { Occurrence } from "../../model/repeated-log-message.ts";
 
 export const followerSilentRule: Rule<"follower-silent"> = {
   kind: "follower-silent",

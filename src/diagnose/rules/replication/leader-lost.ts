@@ -2,12 +2,12 @@ import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { leaderLossCauses } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/fragments.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, sidsAndLeader } from "../../model/finding-helpers.ts";
-import type { Occurrence } from "../../model/occurrence.ts";
+import type { Occurrence } from "../../model/repeated-log-message.ts";
 
 export const leaderLostRule: Rule<"leader-lost"> = {
   kind: "leader-lost",

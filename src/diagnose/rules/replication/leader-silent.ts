@@ -1,7 +1,7 @@
 import { findLeaderLosses } from "../../analysis/leader-losses.ts";
 import { leaderLossCauses } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { sidsAndLeader } from "../../model/finding-helpers.ts";
 
 export const leaderSilentRule: Rule<"leader-silent"> = {

@@ -1,10 +1,10 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { leaderGaveUp } from "../../analysis/cause-conditions.ts";
 import { quorumSize } from "../../analysis/leader-losses.ts";
-import { leaderGaveUp } from "../../analysis/relations.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { cached } from "../../facts/cache.ts";
+import { cached } from "../../facts/analysis-cache.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";

@@ -1,8 +1,8 @@
+import { isSoonAfter, occurredOnce } from "../../analysis/cause-conditions.ts";
 import { findLeaderLosses } from "../../analysis/leader-losses.ts";
-import { isSoonAfter, occurredOnce } from "../../analysis/relations.ts";
 import { isPartOfRepeatedElections } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { includesAll } from "../../model/finding-helpers.ts";
 
 export const quorumLostRule: Rule<"quorum-lost"> = {

@@ -1,4 +1,4 @@
-import { checkEachConfig } from "../../analysis/configs.ts";
+import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
 import { findingFromFiles } from "../../facts/facts.ts";

@@ -1,6 +1,6 @@
 import { findMisreadLines } from "../../analysis/misread-lines.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 
 export const misplacedLineRule: Rule<"misplaced-line"> = {
   kind: "misplaced-line",

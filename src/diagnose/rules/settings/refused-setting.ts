@@ -1,4 +1,4 @@
-import { checkEachConfig, isEnsembleConfig, isReleaseBefore } from "../../analysis/configs.ts";
+import { checkEachConfig, isEnsembleConfig, isReleaseBefore } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isDynamic, isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";

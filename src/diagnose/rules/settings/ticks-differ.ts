@@ -1,5 +1,5 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { checkEachConfig } from "../../analysis/configs.ts";
+import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";

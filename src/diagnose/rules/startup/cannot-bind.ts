@@ -1,16 +1,16 @@
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
+import type { Collision } from "../../analysis/cause-conditions.ts";
 import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/container-addresses.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import type { Collision } from "../../analysis/relations.ts";
 import { sharesServer } from "../../analysis/shared-causes.ts";
 import { containerSetup, findTwinsInOneLog } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-setup.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";

@@ -4,7 +4,7 @@ import { describeKeyStoreError } from "../../analysis/certificates.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 

@@ -3,7 +3,7 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import { maxLagMs } from "../../analysis/cut-off-clients.ts";
 import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/fragments.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import type { StatusResponse } from "../../evidence/status/status-response.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { electionPorts, serversOnHost } from "../../facts/hosts.ts";

@@ -4,7 +4,7 @@ import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import { areAllNotes, type FindingOf } from "../../model/finding-helpers.ts";
 import type { ProbedPort } from "../../model/findings/clients.ts";
-import type { Occurrence } from "../../model/occurrence.ts";
+import type { Occurrence } from "../../model/repeated-log-message.ts";
 
 export const probedRule: Rule<"probed"> = {
   kind: "probed",

@@ -5,7 +5,7 @@ import { findLoadFailures } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { DataFile } from "../../evidence/data-dir/data-files.ts";
 import type { EpochFile } from "../../evidence/data-dir/epoch-files.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";

@@ -1,11 +1,11 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
+import { isSameServer } from "../../analysis/cause-conditions.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import { isSameServer } from "../../analysis/relations.ts";
 import { findLoadFailures } from "../../analysis/startup-failures.ts";
 import { toDiskFinding } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 import type { Facts } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import type { DiskProblem } from "../../model/findings/replication.ts";

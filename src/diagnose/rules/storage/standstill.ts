@@ -1,5 +1,5 @@
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/fragments.ts";
+import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid } from "../../model/server-id.ts";

@@ -1,6 +1,6 @@
-import { findPeerTypeMismatches } from "../../analysis/configs.ts";
+import { findPeerTypeMismatches } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/cache.ts";
+import { findingsOf } from "../../facts/analysis-cache.ts";
 
 export const observerUntoldRule: Rule<"observer-untold"> = {
   kind: "observer-untold",

@@ -1,6 +1,6 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { checkEachConfig, settingsByHost } from "../../analysis/configs.ts";
-import type { Collision } from "../../analysis/relations.ts";
+import type { Collision } from "../../analysis/cause-conditions.ts";
+import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";

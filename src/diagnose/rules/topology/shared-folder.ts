@@ -1,6 +1,6 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { settingsByHost } from "../../analysis/configs.ts";
+import { settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";

@@ -1,4 +1,4 @@
-import { checkEachConfig, checkEnsembleSize } from "../../analysis/configs.ts";
+import { checkEachConfig, checkEnsembleSize } from "../../analysis/config-checks.ts";
 import { ensembleSizeCauses } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { ofKind } from "../../model/finding-helpers.ts";

@@ -11,7 +11,7 @@ import {
   objectSchema,
   optional,
   sid,
-} from "../../../scenario/schema/builders.ts";
+} from "../../../scenario/schema/valibot-helpers.ts";
 import { serverOnlySettings } from "../../znodes/formats/ignored-settings.ts";
 import { type CuratorOptions, defaultSessionTimeoutMs } from "../rules/types.ts";
 

@@ -1,6 +1,6 @@
 import { viewOf } from "../../../trace/view/trace-view.ts";
 import type { Presenter } from "../../api/presenter.ts";
-import { explainNonLeaders } from "../../znodes/explain/non-leaders.ts";
+import { explainNonLeaders } from "../../znodes/explain/why-not-leader.ts";
 import {
   type CuratorFact,
   type CuratorTrace,

@@ -1,9 +1,9 @@
 import type { Address, ClusterView, Ensemble, Input, Outcome, Protocol } from "../../../simulation/actors/protocol.ts";
-import { areSessionsStable } from "../../znodes/rules/at-rest.ts";
+import { areSessionsStable } from "../../znodes/rules/are-sessions-stable.ts";
 import { newClient } from "../../znodes/rules/client.ts";
-import type { Store } from "../../znodes/rules/draft.ts";
 import { pingIntervalMs } from "../../znodes/rules/sessions.ts";
-import { emptyStore, storeStep, storeWithLeader } from "../../znodes/rules/store.ts";
+import type { Store } from "../../znodes/rules/store-state.ts";
+import { emptyStore, storeStep, storeWithLeader } from "../../znodes/rules/zookeeper-store.ts";
 import { contenderStep, initialPath, initialQueue } from "./contender.ts";
 import {
   type Contender,

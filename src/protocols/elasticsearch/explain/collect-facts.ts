@@ -1,7 +1,7 @@
 /** Converts the events of a step into facts, each with the trace lines that prove it. */
 
 import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
-import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
 import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
 import type { StateEvent, ZenEvent } from "../rules/events.ts";

@@ -1,10 +1,10 @@
 import { viewOf } from "../../../trace/view/trace-view.ts";
 import type { Part, ProtocolExplanation } from "../../api/presenter.ts";
 import { majority } from "../rules/options.ts";
+import { isDecidedByStateVersion, ordersByStateVersion } from "./candidate-ranking.ts";
 import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from "./collect-facts.ts";
 import type { NotMaster, ZenFact } from "./facts.ts";
-import { findMasterOverlaps, sidesAt } from "./masters.ts";
-import { isDecidedByStateVersion, ordersByStateVersion } from "./order.ts";
+import { findMasterOverlaps, sidesAt } from "./overlapping-masters.ts";
 
 /** Builds the explanation: the master and why it won, each step, why the others lost, and notes on current releases. */
 export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {

@@ -4,7 +4,7 @@ import { InputError } from "../../../errors/input-error.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { maxMs, maxServers } from "../../../scenario/model/limits.ts";
 import { type ProtocolExtension, zookeeperOnlyFields } from "../../../scenario/model/protocol-extension.ts";
-import { expectedMessage, integer, objectSchema, optional } from "../../../scenario/schema/builders.ts";
+import { expectedMessage, integer, objectSchema, optional } from "../../../scenario/schema/valibot-helpers.ts";
 import { defaultOrder, majority, type ZenOptions } from "../rules/options.ts";
 
 /** A duration of at least 1 ms. With 0, timers would fire forever without time advancing. */

@@ -1,4 +1,4 @@
-import type { PingAnswer } from "./answers.ts";
+import type { PingAnswer } from "./ping-responses.ts";
 
 interface Candidate {
   readonly sid: number;

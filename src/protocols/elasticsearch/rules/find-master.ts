@@ -1,7 +1,7 @@
-import { answersBySid } from "./answers.ts";
 import { chooseMaster, rankCandidates } from "./choose-master.ts";
 import type { PingRoundEvent } from "./events.ts";
 import { electSelf, requestJoin } from "./joining.ts";
+import { answersBySid } from "./ping-responses.ts";
 import { startPingRound } from "./pinging.ts";
 import { refuseJoins } from "./publishing.ts";
 import { chainSteps, idle, isEligible, isRedundant, type Node, type ZenStep } from "./state.ts";

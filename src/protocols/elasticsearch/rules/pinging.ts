@@ -1,5 +1,5 @@
 /** Master discovery: a node without a master pings all other nodes (UnicastZenPing, ZenDiscovery.pingAndWait). */
-import { answersBySid, type PingAnswer } from "./answers.ts";
+import { answersBySid, type PingAnswer } from "./ping-responses.ts";
 import { chainSteps, idle, isRedundant, masterOf, type Node, withRole, type ZenEffect, type ZenStep } from "./state.ts";
 
 /** Starts a ping round. Within pingTimeout, each node is pinged up to three times, until it answers. */

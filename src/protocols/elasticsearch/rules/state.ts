@@ -1,9 +1,9 @@
 import type { ActorState, Address, Effect, Ensemble, Step } from "../../../simulation/actors/protocol.ts";
 import { counterOf } from "../../../zxid.ts";
-import type { Answers } from "./answers.ts";
 import type { Reason, ZenEvent } from "./events.ts";
 import type { ZenMessage } from "./messages.ts";
 import type { ZenOptions } from "./options.ts";
+import type { Answers } from "./ping-responses.ts";
 
 /** A node's current role, with the data that belongs to that role. */
 export type Role =

@@ -1,9 +1,9 @@
 import type { Address, Input } from "../../../simulation/actors/protocol.ts";
-import { withoutAnswersOf } from "./answers.ts";
 import * as faults from "./fault-detection.ts";
 import { findMaster } from "./find-master.ts";
 import { onJoinerGone, onJoinRefused, onJoinRequest, onJoinTimeout, restartPinging, retryJoin } from "./joining.ts";
 import type { ZenMessage } from "./messages.ts";
+import { withoutAnswersOf } from "./ping-responses.ts";
 import { answerPing, onPingResponse, sendPings, startPingRound } from "./pinging.ts";
 import {
   onPublishAck,

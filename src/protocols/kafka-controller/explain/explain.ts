@@ -4,13 +4,13 @@ import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
 import { controllerPath } from "../rules/model/znodes.ts";
 import type { KafkaFact, ReplicaState } from "./facts.ts";
-import { sumOf } from "./grouping.ts";
+import { sumOf } from "./group-partitions.ts";
 import { inSyncFacts, leaderSelectionFacts } from "./partition-facts.ts";
 import { raceFacts } from "./race-facts.ts";
-import { leaderChanges } from "./records.ts";
 import { dropRepeatedRpcFacts, rpcFacts } from "./rpc-facts.ts";
+import { leaderChanges } from "./surviving-records.ts";
 import { termFacts } from "./term-facts.ts";
-import type { KafkaTrace } from "./trace.ts";
+import type { KafkaTrace } from "./trace-types.ts";
 import { writeFacts } from "./write-facts.ts";
 
 type KafkaStatement = Statement<KafkaFact>;

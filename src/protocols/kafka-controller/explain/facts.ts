@@ -1,7 +1,7 @@
 /** The language-independent facts that explain a Kafka trace. */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { PartitionChangeReason, PartitionKeptReason } from "../rules/model/events.ts";
-import type { Selector } from "../rules/model/selectors.ts";
+import type { Selector } from "../rules/model/partition-leader-selectors.ts";
 
 /** A group of partitions with the same outcome: their number and the first few names. */
 export interface Alike {

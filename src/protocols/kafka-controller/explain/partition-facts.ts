@@ -4,8 +4,8 @@ import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
 import { decodePartitionState, statePath } from "../rules/model/znodes.ts";
 import type { KafkaFact } from "./facts.ts";
-import { groupByKey, sumOf, toPartitionGroup } from "./grouping.ts";
-import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace.ts";
+import { groupByKey, sumOf, toPartitionGroup } from "./group-partitions.ts";
+import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace-types.ts";
 
 type KafkaStatement = Statement<KafkaFact> & { readonly label?: string };
 

@@ -4,8 +4,8 @@ import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
 import { controllerPath } from "../rules/model/znodes.ts";
 import type { KafkaFact } from "./facts.ts";
-import { sumOf } from "./grouping.ts";
-import type { IndexedEvent, KafkaTrace, KafkaView } from "./trace.ts";
+import { sumOf } from "./group-partitions.ts";
+import type { IndexedEvent, KafkaTrace, KafkaView } from "./trace-types.ts";
 
 type KafkaStatement = Statement<KafkaFact>;
 

@@ -4,8 +4,8 @@ import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
 import type { KafkaFact } from "./facts.ts";
-import { groupByKey } from "./grouping.ts";
-import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace.ts";
+import { groupByKey } from "./group-partitions.ts";
+import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace-types.ts";
 
 type KafkaStatement = Statement<KafkaFact>;
 

@@ -2,8 +2,8 @@ import type { Summary } from "../../../compare/summary.ts";
 import { viewOf } from "../../../trace/view/trace-view.ts";
 import { measureZnodeOutages } from "../../znodes/explain/outages.ts";
 import { controllerPath } from "../rules/model/znodes.ts";
-import { hasUndecidedRecords, leaderChanges } from "./records.ts";
-import type { KafkaTrace } from "./trace.ts";
+import { hasUndecidedRecords, leaderChanges } from "./surviving-records.ts";
+import type { KafkaTrace } from "./trace-types.ts";
 
 /**
  * Summarizes a trace for `compare`. To be comparable with the other recipes, it counts only the watches fired by the

@@ -3,7 +3,7 @@ import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
 import { initialEpoch } from "../rules/initial-leader.ts";
 import type { KafkaFact } from "./facts.ts";
-import type { KafkaTrace } from "./trace.ts";
+import type { KafkaTrace } from "./trace-types.ts";
 
 /** Returns a step's facts about periods with no controller, and about replaced controllers that are still active. */
 export function termFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {

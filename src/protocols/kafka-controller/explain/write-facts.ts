@@ -3,9 +3,9 @@
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
 import type { KafkaFact } from "./facts.ts";
-import { groupByKey, sumOf, toPartitionGroup } from "./grouping.ts";
-import { findCommittedLater, findWrittenRecords, type PartitionLeaderChange } from "./records.ts";
-import type { IndexedEvent, KafkaTrace } from "./trace.ts";
+import { groupByKey, sumOf, toPartitionGroup } from "./group-partitions.ts";
+import { findCommittedLater, findWrittenRecords, type PartitionLeaderChange } from "./surviving-records.ts";
+import type { IndexedEvent, KafkaTrace } from "./trace-types.ts";
 
 type KafkaStatement = Statement<KafkaFact>;
 

@@ -3,7 +3,7 @@
 import * as v from "valibot";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
-import { describeValue, quote, summarizeSids } from "../../../errors/quote.ts";
+import { describeValue, quote, summarizeSids } from "../../../errors/quote-value.ts";
 import { isMapping } from "../../../parsers/plain-data.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { maxMs, maxServers, maxSid } from "../../../scenario/model/limits.ts";
@@ -17,7 +17,7 @@ import {
   optional,
   reject,
   required,
-} from "../../../scenario/schema/builders.ts";
+} from "../../../scenario/schema/valibot-helpers.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { counterOf } from "../../../zxid.ts";
 import type { Options, Partition } from "../rules/model/options.ts";

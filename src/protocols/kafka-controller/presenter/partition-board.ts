@@ -7,7 +7,7 @@ import type { Board, BoardCell, BoardRow } from "../../../render/board/board.ts"
 import { sanitize } from "../../../text/sanitize.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { type Segment, viewOf } from "../../../trace/view/trace-view.ts";
-import type { AnyEvent, KafkaTrace } from "../explain/trace.ts";
+import type { AnyEvent, KafkaTrace } from "../explain/trace-types.ts";
 import type { KafkaShortMessages } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 

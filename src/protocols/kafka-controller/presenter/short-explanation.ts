@@ -1,8 +1,8 @@
 import { viewOf } from "../../../trace/view/trace-view.ts";
 import type { Presenter } from "../../api/presenter.ts";
-import { explainNonLeaders } from "../../znodes/explain/non-leaders.ts";
+import { explainNonLeaders } from "../../znodes/explain/why-not-leader.ts";
 import type { KafkaFact } from "../explain/facts.ts";
-import type { KafkaTrace, TracedEvent } from "../explain/trace.ts";
+import type { KafkaTrace, TracedEvent } from "../explain/trace-types.ts";
 import type { LossReason } from "./en/explain-short.ts";
 import { messagesOf } from "./messages.ts";
 

@@ -9,7 +9,7 @@ import {
   selectPreferred,
   selectReassigned,
   withoutReplicas,
-} from "./model/selectors.ts";
+} from "./model/partition-leader-selectors.ts";
 import type { Controller, Decision, Task } from "./model/state.ts";
 import type { StoredPartition } from "./model/znodes.ts";
 

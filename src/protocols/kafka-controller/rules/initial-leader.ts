@@ -4,11 +4,11 @@ import type { Ensemble } from "../../../simulation/actors/protocol.ts";
 import { counterOf } from "../../../zxid.ts";
 import { clientWithLeader } from "../../znodes/rules/client.ts";
 import { ShardedMap } from "../../znodes/rules/sharded-map.ts";
-import { initialSession } from "../../znodes/rules/store.ts";
+import { initialSession } from "../../znodes/rules/zookeeper-store.ts";
 import { fetchIntervalMs } from "./follower.ts";
 import type { Options, Partition } from "./model/options.ts";
+import { selectOffline, withoutReplicas } from "./model/partition-leader-selectors.ts";
 import { logOf } from "./model/replica-log.ts";
-import { selectOffline, withoutReplicas } from "./model/selectors.ts";
 import type { Broker, Controller, KafkaEffect, Replica } from "./model/state.ts";
 import { controllerEpochPath, type StoredPartition, statePath } from "./model/znodes.ts";
 

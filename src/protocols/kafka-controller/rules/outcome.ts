@@ -2,7 +2,7 @@ import type { ClusterView, Ensemble, Outcome } from "../../../simulation/actors/
 import type { Options } from "./model/options.ts";
 import type { Broker } from "./model/state.ts";
 import { controllerPath, decodePartitionState, statePath } from "./model/znodes.ts";
-import type { Service } from "./service.ts";
+import type { Service } from "./zookeeper-service.ts";
 
 /**
  * Determines the result. Every running broker that can reach ZooKeeper is eligible, even if it has no session yet. The

@@ -7,15 +7,15 @@
  * controller reads each partition before deciding on it.
  */
 import type { Address, Ensemble, Input, Protocol } from "../../../simulation/actors/protocol.ts";
-import { isAtRest } from "./at-rest.ts";
 import { brokerStep, crashedBroker, wipedBroker } from "./broker.ts";
 import { initialRecordCounts, initialReplicas } from "./initial-leader.ts";
+import { isAtRest } from "./is-cluster-stable.ts";
 import type { KafkaEvent, StateEvent } from "./model/events.ts";
 import type { KafkaMessage } from "./model/messages.ts";
 import type { Options } from "./model/options.ts";
 import { type Broker, downBroker } from "./model/state.ts";
 import { outcome } from "./outcome.ts";
-import { createInitialService, type Service, serviceStep } from "./service.ts";
+import { createInitialService, type Service, serviceStep } from "./zookeeper-service.ts";
 
 type Actor = Broker | Service;
 

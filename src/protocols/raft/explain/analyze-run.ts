@@ -2,8 +2,8 @@
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { ProtocolEvent, ProtocolTrace, RoleEvent } from "../../../trace/format/protocol-events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { Leadership, Overlap } from "../../../trace/view/leaderships.ts";
-import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import { oncePerTrace, viewOf } from "../../../trace/view/trace-view.ts";
 import type { RaftEvent } from "../rules/events.ts";
 import { createInitialServers, initialCommitIndex, initialTerm } from "../rules/initial-state.ts";

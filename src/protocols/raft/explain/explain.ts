@@ -1,5 +1,5 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
 import { endOf } from "../rules/log.ts";
 import {
@@ -15,8 +15,8 @@ import { buildElectionFacts } from "./candidacies.ts";
 import type { RaftFact } from "./facts.ts";
 import { buildLateWinFacts, findLateRequests, findLateWins } from "./late-votes.ts";
 import { buildLogFacts } from "./log-facts.ts";
-import { explainLosses } from "./losses.ts";
 import { detectSlowNetwork } from "./slow-network.ts";
+import { explainLosses } from "./why-not-leader.ts";
 
 type RaftStatement = Statement<RaftFact>;
 

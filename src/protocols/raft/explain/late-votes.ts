@@ -1,5 +1,5 @@
-import { maxOf, minOf } from "../../../trace/cluster/extremes.ts";
-import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { Statement } from "../../api/presenter.ts";
 import { eventsOfType, type RaftEventOf, type RaftRun, type Step } from "./analyze-run.ts";
 import { groupRefusals } from "./candidacies.ts";

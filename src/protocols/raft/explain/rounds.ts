@@ -1,7 +1,7 @@
-import { maxOf, minOf } from "../../../trace/cluster/extremes.ts";
+import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
-import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { Candidacy, RaftRun, Step } from "./analyze-run.ts";
 
 /** The candidacies for one term, or the pre-votes that precede it. */

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { InputError } from "../../../errors/input-error.ts";
 import { type ProtocolExtension, zookeeperOnlyFields } from "../../../scenario/model/protocol-extension.ts";
-import { expectedMessage, integer, objectSchema, optional } from "../../../scenario/schema/builders.ts";
+import { expectedMessage, integer, objectSchema, optional } from "../../../scenario/schema/valibot-helpers.ts";
 import type { RaftOptions } from "../rules/server.ts";
 
 /** The default election timeout is the Raft paper's 150 to 300 ms (§9.3). The heartbeat interval is well below that. */

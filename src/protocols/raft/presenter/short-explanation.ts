@@ -2,7 +2,7 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import type { FactMessages, Presenter, ServerGroupFact } from "../../api/presenter.ts";
 import { analyzeRun, type TimedRaftEvent } from "../explain/analyze-run.ts";
 import type { RaftFact } from "../explain/facts.ts";
-import { explainLosses } from "../explain/losses.ts";
+import { explainLosses } from "../explain/why-not-leader.ts";
 import { messagesOf } from "./messages.ts";
 
 /** Raft's short explanation: which server first requested votes with an up-to-date log, and why the others lost. */

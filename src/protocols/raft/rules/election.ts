@@ -1,9 +1,10 @@
 /** Terms and voting (Raft paper §5.1, §5.2, §5.4.1), and pre-vote (Ongaro's thesis §9.6; PreVote in etcd-io/raft). */
+
+import type { Turn } from "./effect-collector.ts";
 import type { BallotReason, RaftEvent } from "./events.ts";
 import { endOf, isUpToDate } from "./log.ts";
 import type { VoteRequest, VoteResult } from "./messages.ts";
 import { becomeLeader } from "./replication.ts";
-import type { Turn } from "./turn.ts";
 
 /** Starts an election or a pre-vote after the server has neither heard from a leader nor voted for a full timeout. */
 export function onElectionTimeout(turn: Turn): void {

@@ -1,4 +1,6 @@
 /** The follower's side of log replication: AppendEntries as in figure 2 of the Raft paper (§5.3). */
+
+import type { Turn } from "./effect-collector.ts";
 import { learnTerm, stepDown } from "./election.ts";
 import {
   append,
@@ -11,7 +13,6 @@ import {
   termAt,
 } from "./log.ts";
 import type { AppendEntries } from "./messages.ts";
-import type { Turn } from "./turn.ts";
 
 /** Handles entries or a heartbeat from a leader. */
 export function onAppendEntries(turn: Turn, from: number, message: AppendEntries): void {

@@ -1,7 +1,7 @@
+import type { Turn } from "./effect-collector.ts";
 import { initialCommitIndex, initialTerm } from "./initial-state.ts";
 import { commonPrefixLength, emptyLog, type Log, lengthOf } from "./log.ts";
 import type { Config, Progress } from "./server.ts";
-import type { Turn } from "./turn.ts";
 
 /**
  * Initializes a server for a scenario that starts with a leader. All running servers know the leader, and the voters

@@ -1,4 +1,5 @@
 import type { Input, Step } from "../../../simulation/actors/protocol.ts";
+import { Turn } from "./effect-collector.ts";
 import { learnTerm, onElectionTimeout, onVoteRequest, onVoteResult } from "./election.ts";
 import type { RaftEvent } from "./events.ts";
 import { onAppendEntries } from "./follower.ts";
@@ -13,7 +14,6 @@ import {
   sendHeartbeats,
 } from "./replication.ts";
 import type { Server } from "./server.ts";
-import { Turn } from "./turn.ts";
 
 /** Handles one input of a Raft server and returns its new state and effects (figure 2 of the paper). */
 export function step(server: Server, input: Input<RaftMessage>): Step<Server, RaftMessage, RaftEvent> {

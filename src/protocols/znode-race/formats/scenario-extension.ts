@@ -1,6 +1,6 @@
 import type * as v from "valibot";
 import type { ProtocolExtension } from "../../../scenario/model/protocol-extension.ts";
-import { integer, objectSchema, optional } from "../../../scenario/schema/builders.ts";
+import { integer, objectSchema, optional } from "../../../scenario/schema/valibot-helpers.ts";
 import { serverOnlySettings } from "../../znodes/formats/ignored-settings.ts";
 import type { RaceOptions } from "../rules/types.ts";
 

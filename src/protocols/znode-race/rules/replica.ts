@@ -5,7 +5,7 @@
 import type { Input } from "../../../simulation/actors/protocol.ts";
 import { clientStep, clientWithLeader, type SessionNews } from "../../znodes/rules/client.ts";
 import type { Reply, Request } from "../../znodes/rules/messages.ts";
-import { initialSession } from "../../znodes/rules/store.ts";
+import { initialSession } from "../../znodes/rules/zookeeper-store.ts";
 import {
   leaderPath,
   partitionOf,

@@ -1,8 +1,8 @@
 import type { Effect, Step } from "../../../simulation/actors/protocol.ts";
 import type { Client } from "../../znodes/rules/client.ts";
-import type { Store } from "../../znodes/rules/draft.ts";
 import type { ZnodeEvent } from "../../znodes/rules/events.ts";
 import type { Reply, Request } from "../../znodes/rules/messages.ts";
+import type { Store } from "../../znodes/rules/store-state.ts";
 
 export interface RaceOptions {
   /** Number of partitions. Each has its own leader and a replica on every server. */

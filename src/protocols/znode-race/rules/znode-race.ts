@@ -1,8 +1,8 @@
 import type { Address, ClusterView, Ensemble, Input, Outcome, Protocol } from "../../../simulation/actors/protocol.ts";
-import { areSessionsStable } from "../../znodes/rules/at-rest.ts";
+import { areSessionsStable } from "../../znodes/rules/are-sessions-stable.ts";
 import { newClient } from "../../znodes/rules/client.ts";
 import { pingIntervalMs } from "../../znodes/rules/sessions.ts";
-import { emptyStore, storeStep, storeWithLeader } from "../../znodes/rules/store.ts";
+import { emptyStore, storeStep, storeWithLeader } from "../../znodes/rules/zookeeper-store.ts";
 import { replicaStep, roleOf } from "./replica.ts";
 import {
   leaderPath,

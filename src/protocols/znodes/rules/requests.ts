@@ -1,9 +1,9 @@
 /** Handles client requests in the ZooKeeper service. */
 import type { Message } from "../../../simulation/actors/protocol.ts";
-import { type Draft, emitEvent, reply } from "./draft.ts";
 import type { ZnodeEvent } from "./events.ts";
 import type { Reply, Request } from "./messages.ts";
 import { endSession, openSession, touchSession } from "./sessions.ts";
+import { type Draft, emitEvent, reply } from "./store-state.ts";
 import {
   addWatch,
   addZnode,

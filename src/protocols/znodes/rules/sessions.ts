@@ -1,5 +1,5 @@
 /** Session tracking: a session stays alive while the service hears from its client (SessionTrackerImpl). */
-import { type Draft, emitEvent, reply, type Session, type StoreEffect } from "./draft.ts";
+import { type Draft, emitEvent, reply, type Session, type StoreEffect } from "./store-state.ts";
 import { deleteZnode } from "./tree.ts";
 import { dropWatches } from "./watches.ts";
 

@@ -1,7 +1,8 @@
 /** The znode tree and its watches (DataTree, WatchManager). */
-import { type Draft, emitEvent, reply } from "./draft.ts";
+
 import type { ZnodeEvent } from "./events.ts";
 import type { WatchEventType, Znode } from "./messages.ts";
+import { type Draft, emitEvent, reply } from "./store-state.ts";
 import { setWatch, withoutWatch } from "./watches.ts";
 
 /** Returns a znode's children, in order of creation. */

@@ -1,6 +1,6 @@
 /** Converts the accepted shorthand forms of a scenario to the form that the schema defines. */
 
-import type { Path } from "../../../errors/path.ts";
+import type { Path } from "../../../errors/field-path.ts";
 import { isMapping } from "../../../parsers/plain-data.ts";
 import type { Description } from "../../model/description.ts";
 import { hasTooManySteps } from "../../model/limits.ts";

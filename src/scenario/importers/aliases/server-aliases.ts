@@ -1,5 +1,5 @@
 /** Converts shorthand for servers: bare sids, server names, and table column names used as field names. */
-import type { Path } from "../../../errors/path.ts";
+import type { Path } from "../../../errors/field-path.ts";
 import { isMapping } from "../../../parsers/plain-data.ts";
 import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/notice.ts";
 import { findLetteredServers } from "../../model/server-names.ts";

@@ -8,8 +8,8 @@ import {
   parseKubernetesObjects,
 } from "../../../deployment/kubernetes-objects.ts";
 import { findKubernetesServers, hasKnownId } from "../../../deployment/kubernetes-servers.ts";
+import { pathToLocation } from "../../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
-import { pathToLocation } from "../../../errors/path.ts";
 import { fieldsOf } from "../../../parsers/plain-data.ts";
 import type { Property } from "../../../parsers/properties.ts";
 import { readYaml } from "../../../parsers/yaml.ts";

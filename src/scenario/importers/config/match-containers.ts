@@ -2,7 +2,7 @@
 
 import type { ComposeServer } from "../../../deployment/compose.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import type { Property } from "../../../parsers/properties.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 

@@ -5,9 +5,9 @@
 
 import { parseServerRole, serverAddressForm } from "../../../deployment/server-address.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
+import { formatPath, type Path } from "../../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../../errors/input-error.ts";
-import { formatPath, type Path } from "../../../errors/path.ts";
-import { escapeControlCharacters, quote, summarizeSids } from "../../../errors/quote.ts";
+import { escapeControlCharacters, quote, summarizeSids } from "../../../errors/quote-value.ts";
 import { type Property, readProperties } from "../../../parsers/properties.ts";
 import type { Description } from "../../model/description.ts";
 import { maxSid } from "../../model/limits.ts";

@@ -4,7 +4,7 @@
  */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import { rowFromCells } from "../../../parsers/table-rows.ts";
 import { positionAt } from "../../../text/lines.ts";
 import type { Description } from "../../model/description.ts";

@@ -1,6 +1,7 @@
 /** Parses one sentence into facts (the leader, events and their order), and detects whether it asks a question. */
-import { clauseAround, findGaps, type Gap, isInRemark, isOpaque } from "./accounting.ts";
+
 import type { Fact, Placed, ServerEventKind } from "./facts.ts";
+import { clauseAround, findGaps, type Gap, isInRemark, isOpaque } from "./find-unparsed-words.ts";
 import { parseNumberList, parseServerReference, type ServerReference } from "./parse-server-reference.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
 

@@ -3,7 +3,7 @@
  */
 
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import { isMapping } from "../../../parsers/plain-data.ts";
 import { positionAt } from "../../../text/lines.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
@@ -13,10 +13,10 @@ import { unknownZxid } from "../../model/defaults.ts";
 import type { Description } from "../../model/description.ts";
 import { findNotice, mergeNotices } from "../../model/notice.ts";
 import { parseTupleHeading, votePattern } from "../../values/vote-tuples.ts";
-import { dropOutcomes } from "./drop-outcomes.ts";
 import type { Fact } from "./facts.ts";
 import { collectFacts, factsToFlags, type KnownServers, maxProseServers } from "./facts-to-flags.ts";
 import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
+import { dropOutcomes } from "./skip-stated-results.ts";
 import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./split-prose-from-list.ts";
 import {
   boundaryPatterns,

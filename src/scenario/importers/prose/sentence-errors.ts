@@ -1,6 +1,6 @@
 /** Builds the error for a text that is not fully understood. */
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import { positionAt } from "../../../text/lines.ts";
 import type { Fact } from "./facts.ts";
 import type { Sentence, TextFragment } from "./split-sentences.ts";

@@ -1,7 +1,7 @@
 /** Separates the sentences in a text from the list of servers that they surround. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import { sidFromName } from "../../model/server-names.ts";
 import { parseStatusWords } from "../../model/server-states.ts";
 import { matchColumnName } from "../../values/field-names.ts";

@@ -1,7 +1,7 @@
 /** Splits a text into sentences and parses each one. */
 
+import { isGeneralStatement } from "./detect-general-sentences.ts";
 import type { Fact } from "./facts.ts";
-import { isGeneralStatement } from "./general-statements.ts";
 import { type ParsedSentence, parseSentence } from "./parse-sentence.ts";
 import { toSimplifiedChinese } from "./to-simplified-chinese.ts";
 import { tokenize } from "./tokenize.ts";

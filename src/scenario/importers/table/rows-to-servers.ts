@@ -2,9 +2,9 @@
 
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
+import { pathToLocation } from "../../../errors/field-path.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
-import { pathToLocation } from "../../../errors/path.ts";
-import { quote } from "../../../errors/quote.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import type { Cell, Row } from "../../../parsers/table-rows.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
 import type { Description } from "../../model/description.ts";

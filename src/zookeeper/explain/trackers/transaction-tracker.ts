@@ -10,9 +10,9 @@ import type {
 } from "../../../trace/format/events.ts";
 import { counterOf } from "../../../zxid.ts";
 import type { Fate, KeptFact, ZabFact } from "../../facts/zab-facts.ts";
-import type { Batch } from "../../rounds/batch.ts";
 import { HistoryTracker } from "../../rounds/history-tracker.ts";
 import { buildInitialDisks, findPossibleConfirmation, findServersWithRange } from "../../rounds/initial-history.ts";
+import type { Batch } from "../../rounds/transaction-batch.ts";
 import type { ZxidSet } from "../../rounds/zxid-set.ts";
 import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 

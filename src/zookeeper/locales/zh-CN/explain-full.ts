@@ -1,7 +1,7 @@
 import { formatSpan } from "../../../locales/shared/numbers.ts";
 import { zhCN as frame } from "../../../locales/zh-CN/explanation.ts";
 import { explainUnknownQuorum, formatSupport, list, servers } from "../../../locales/zh-CN/grammar.ts";
-import { maxOf } from "../../../trace/cluster/extremes.ts";
+import { maxOf } from "../../../trace/cluster/min-max.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { Criterion, Loss } from "../../facts/explanation.ts";

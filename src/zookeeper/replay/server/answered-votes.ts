@@ -1,8 +1,8 @@
 import type { Entry } from "../../../logs/model/record.ts";
 import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
 import { sameVote } from "../../election/vote.ts";
-import type { Ballot } from "./context.ts";
-import { ballotOf } from "./lookahead.ts";
+import { ballotOf } from "./log-record-cursor.ts";
+import type { Ballot } from "./replay-context.ts";
 
 type Heard = Extract<Entry, { kind: "notification" }>;
 

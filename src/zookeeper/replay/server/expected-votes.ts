@@ -1,5 +1,5 @@
 import { sameVote } from "../../election/vote.ts";
-import type { Ballot } from "./context.ts";
+import type { Ballot } from "./replay-context.ts";
 
 /**
  * The votes that a server should have sent but that have not appeared in its log yet. A server also sends each vote to

@@ -3,7 +3,7 @@ import type { ElectionEffect } from "../../election/inputs-and-effects.ts";
 import type { ServerState } from "../../election/server-state.ts";
 import type { Vote } from "../../election/vote.ts";
 import type { VoteSet } from "../../election/vote-set.ts";
-import type { Ballot } from "./context.ts";
+import type { Ballot } from "./replay-context.ts";
 
 export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 

@@ -4,8 +4,8 @@ import type { ElectionEffect } from "../../election/inputs-and-effects.ts";
 import type { Notification } from "../../election/notification.ts";
 import type { ServerState as Election } from "../../election/server-state.ts";
 import { type ReportedServer, TraceReporter } from "../../simulation/trace-reporter.ts";
-import type { ReplayContext } from "./context.ts";
 import type { Divergence } from "./divergence.ts";
+import type { ReplayContext } from "./replay-context.ts";
 
 /** Emits one replayed server's trace events, each with the log record that it comes from. */
 export class ServerReporter {

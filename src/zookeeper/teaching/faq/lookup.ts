@@ -3,7 +3,7 @@
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import { type Language, languages } from "../../../locales/languages.ts";
 import { en } from "../../locales/en/faq.ts";
 import { faqMessagesOf, glossaryMessagesOf, rulesMessagesOf } from "../../locales/messages.ts";

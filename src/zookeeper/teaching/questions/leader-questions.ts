@@ -4,7 +4,7 @@ import { majorityOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { SettledEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import {
   buildChoices,

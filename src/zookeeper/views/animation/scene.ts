@@ -3,7 +3,7 @@ import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
 import type { CaptionStatement } from "../../statements/caption-statement.ts";
 import type { CellState } from "../board/cell-state.ts";
-import type { Frame } from "../board/frames.ts";
+import type { Frame } from "../board/row-types.ts";
 import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../board/rows.ts";
 
 /** The context shared by all scenes of a step. */

@@ -3,8 +3,8 @@ import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { AdoptedVote, ElectedBy } from "../../../render/board/board.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
-import type { Frame, VoteChange } from "./frames.ts";
-import { decidingRuleOf } from "./reasons.ts";
+import type { Frame, VoteChange } from "./row-types.ts";
+import { decidingRuleOf } from "./vote-change-reasons.ts";
 
 interface Wording {
   readonly words: BoardMessages;

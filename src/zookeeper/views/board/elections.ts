@@ -1,6 +1,6 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { DecideEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/view/occurrence.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 
 /** A stretch in which servers are LOOKING together. It lasts until the next election or step begins. */

@@ -6,8 +6,8 @@ import { isQuorum, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { firstDifference, isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { DecideEvent, TraceServer, VoteEvent } from "../../../trace/format/events.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Occurrence } from "../../../trace/view/occurrence.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 
 export interface PassedOver {

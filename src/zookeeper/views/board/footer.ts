@@ -7,16 +7,16 @@ import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
 import { findPassedOverServer } from "./expected-winner.ts";
-import type { Chapter } from "./frames.ts";
 import { describeOutcome } from "./header.ts";
-import { findVoteChangeReasons, type VoteChangeReason } from "./reasons.ts";
 import {
   type FooterStatement,
   findElectionStatements,
   findIdleCluster,
   findOverlaps,
   findServiceStatements,
-} from "./statements.ts";
+} from "./header-and-footer-facts.ts";
+import type { Chapter } from "./row-types.ts";
+import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
 import { describeWrites } from "./write-notes.ts";
 
 interface Context {

@@ -1,17 +1,17 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
-import { maxSlideRows } from "../../../render/board/fold.ts";
+import { maxSlideRows } from "../../../render/board/collapse-rows.ts";
 import { buildBoardHeading } from "../../../render/board-heading.ts";
 import { buildFailedExpectationBlocks } from "../../../render/failed-expectation.ts";
 import type { Symbols } from "../../../render/style.ts";
-import { excerptStep } from "../../../trace/view/excerpt.ts";
+import { excerptStep } from "../../../trace/view/step-excerpt.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import { chooseBoardNotation } from "../common/notation.ts";
-import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse.ts";
+import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse-rows.ts";
 import { describeOverlaps, renderFooter, renderVoteReasons } from "./footer.ts";
-import { buildChapters, type Chapter, type Frame, votesIn } from "./frames.ts";
 import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
+import { buildChapters, type Chapter, type Frame, votesIn } from "./row-types.ts";
 import { buildBoard } from "./rows.ts";
 
 export interface BoardOptions {

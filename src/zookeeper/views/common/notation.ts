@@ -2,7 +2,7 @@ import type { TableMessages } from "../../../locales/index.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { counterOf, epochOf, pairZxid } from "../../../zxid.ts";
-import type { Section } from "../../rounds/model.ts";
+import type { Section } from "../../rounds/round-log-types.ts";
 import { rangeOf, toValidRanges } from "../../rounds/zxid-set.ts";
 
 /** How votes and zxids are written. Each view uses the shortest form that is unambiguous for what it shows. */

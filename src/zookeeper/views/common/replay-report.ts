@@ -1,4 +1,4 @@
-import { escapeJsonForTerminal, omitTypeAndVersion } from "../../../errors/quote.ts";
+import { escapeJsonForTerminal, omitTypeAndVersion } from "../../../errors/quote-value.ts";
 import type { FormattedAction, LogMessages } from "../../../locales/en/logs.ts";
 import type { TableMessages } from "../../../locales/index.ts";
 import { sanitize } from "../../../text/sanitize.ts";

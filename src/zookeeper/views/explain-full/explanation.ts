@@ -5,15 +5,15 @@ import { buildHeadingBlock } from "../../../render/headings.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { includesSelectedServer, stepNumbers } from "../../explain/select.ts";
+import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
+import { includesSelectedServer, stepNumbers } from "../../explain/filter-explanation.ts";
 import type { Explanation, Part, Unknown } from "../../facts/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
-import { describeAnswer, describeLoss } from "./answer.ts";
-import type { ExplanationSelection } from "./context.ts";
-import { renderPart } from "./part.ts";
-import { groupRepeatedParts } from "./repeated.ts";
+import { describeAnswer, describeLoss } from "./describe-result.ts";
+import { groupRepeatedParts } from "./group-repeated-sections.ts";
+import type { ExplanationSelection } from "./render-context.ts";
+import { renderPart } from "./render-section.ts";
 import { describeTransactionFates } from "./transactions.ts";
 
 /** Renders the full explanation: the answer, each part in turn, and why the other servers did not win. */

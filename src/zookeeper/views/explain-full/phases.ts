@@ -1,12 +1,12 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { compareZxids, counterOf, epochOf } from "../../../zxid.ts";
-import { includesSelectedServer } from "../../explain/select.ts";
+import { includesSelectedServer } from "../../explain/filter-explanation.ts";
 import type { DiscoveredFact, Fact, Part, RefusedFact, SynchronizedFact } from "../../facts/explanation.ts";
 import type { SyncDescription } from "../../locales/en/explain-phases.ts";
-import { type ExplainContext, factsOfKind } from "./context.ts";
-import type { ExplanationEntry } from "./entry.ts";
-import { describeZxidRanges, formatZxidInContext } from "./zxids.ts";
+import { describeZxidRanges, formatZxidInContext } from "./format-zxids.ts";
+import type { ExplanationEntry } from "./paragraph.ts";
+import { type ExplainContext, factsOfKind } from "./render-context.ts";
 
 /** Describes discovery and synchronization, if they did more than establish the next epoch. */
 export function describePhases(

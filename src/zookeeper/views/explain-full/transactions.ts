@@ -5,9 +5,9 @@ import { compareZxids, epochOf } from "../../../zxid.ts";
 import type { Explanation, Fact, Fate, Part } from "../../facts/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import type { ZxidListText } from "../../locales/en/explain-phases.ts";
-import { type ExplainContext, factsOfKind } from "./context.ts";
-import type { ExplanationEntry } from "./entry.ts";
-import { describeZxidRange, describeZxidRanges, formatZxidInContext } from "./zxids.ts";
+import { describeZxidRange, describeZxidRanges, formatZxidInContext } from "./format-zxids.ts";
+import type { ExplanationEntry } from "./paragraph.ts";
+import { type ExplainContext, factsOfKind } from "./render-context.ts";
 
 /** Describes the writes that are logged but not committed, and which writes survived the election or were lost. */
 export function describeTransactions(

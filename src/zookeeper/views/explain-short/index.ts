@@ -3,20 +3,20 @@ import type { Block } from "../../../render/blocks.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
-import type { Conclusion } from "../../explain/conclusion-tracker.ts";
+import type { Conclusion } from "../../explain/election-result-tracker.ts";
 import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
 import { describeAnswer } from "../../statements/answer-statements.ts";
+import { describeWhatHappened, shortenEarlierSteps } from "../../statements/event-statements.ts";
 import { describeLosses } from "../../statements/loss-statements.ts";
-import { describeWhatHappened, shortenEarlierSteps } from "../../statements/what-happened.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { describeIdleCluster } from "../board/footer.ts";
-import { buildChapters, votesIn } from "../board/frames.ts";
+import { buildChapters, votesIn } from "../board/row-types.ts";
 import { timeOfDay } from "../board/rows.ts";
 import { describeWrites } from "../board/write-notes.ts";
 import { chooseBoardNotation } from "../common/notation.ts";
-import { renderAnswerStatement, renderLossStatement } from "./answer.ts";
-import type { SentenceContext } from "./context.ts";
-import { renderStepItems, type StepItem } from "./step-items.ts";
+import { renderAnswerStatement, renderLossStatement } from "./describe-result.ts";
+import { renderStepItems, type StepItem } from "./list-of-events.ts";
+import type { SentenceContext } from "./render-context.ts";
 
 export interface ShortExplanationOptions {
   readonly words: ShortExplanationMessages;

@@ -1,9 +1,9 @@
 import { formatCsvLine } from "../../../render/csv.ts";
 import type { TallyEvent, Vote } from "../../../trace/format/events.ts";
 import { hexZxid } from "../../../zxid.ts";
-import type { RoundLog, Row } from "../../rounds/model.ts";
+import type { RoundLog, Row } from "../../rounds/round-log-types.ts";
 import { buildZabCsvRecords, zabColumns } from "../phases/csv.ts";
-import type { RoundSelection } from "./sections.ts";
+import type { RoundSelection } from "./render-message-tables.ts";
 
 const columns = [
   "section",

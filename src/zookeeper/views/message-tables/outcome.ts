@@ -4,11 +4,11 @@ import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { DecideEvent, Header } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Proposal, Section } from "../../rounds/model.ts";
+import type { Proposal, Section } from "../../rounds/round-log-types.ts";
 import { formatRoundVote, formatRoundZxid } from "../common/notation.ts";
-import { batchNotation } from "../phases/context.ts";
+import { countTransactions } from "../phases/format-zxids.ts";
+import { batchNotation } from "../phases/render-context.ts";
 import { describeSynchronization } from "../phases/write-outcomes.ts";
-import { countTransactions } from "../phases/zxids.ts";
 import { describeDecidedRoles, electionEpochsOf, observersOf, votersAmong } from "../rounds/decisions.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 

@@ -1,16 +1,16 @@
 import { serverCell } from "../../../locales/shared/lists.ts";
 import type { Block, Cell, Table } from "../../../render/blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import type { LeaderAttempt } from "../../rounds/attempts.ts";
-import { type Batch, batchOutcomeOf } from "../../rounds/batch.ts";
-import type { Section } from "../../rounds/model.ts";
+import type { LeaderAttempt } from "../../rounds/leadership-attempts.ts";
+import type { Section } from "../../rounds/round-log-types.ts";
+import { type Batch, batchOutcomeOf } from "../../rounds/transaction-batch.ts";
 import { rangeOf } from "../../rounds/zxid-set.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 import { votersAmong } from "../rounds/decisions.ts";
-import type { ZabContext } from "./context.ts";
 import { elapsedTimeColumn } from "./discovery.ts";
+import { formatZxidRange, mergeRanges } from "./format-zxids.ts";
 import { buildMemberTable, textCell } from "./member-table.ts";
-import { formatZxidRange, mergeRanges } from "./zxids.ts";
+import type { ZabContext } from "./render-context.ts";
 
 /**
  * Renders the table of when each server started serving. It is shown only for logs; simulations use a sentence instead.

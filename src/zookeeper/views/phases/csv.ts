@@ -9,7 +9,7 @@ import type {
   ZxidRange,
 } from "../../../trace/format/events.ts";
 import { hexZxid } from "../../../zxid.ts";
-import type { Section } from "../../rounds/model.ts";
+import type { Section } from "../../rounds/round-log-types.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 
 /** The CSV columns that Zab events need in addition to the election columns. */

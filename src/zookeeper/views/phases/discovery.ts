@@ -1,8 +1,8 @@
 import type { Block, Cell } from "../../../render/blocks.ts";
-import type { AttemptMember, LeaderAttempt } from "../../rounds/attempts.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/leadership-attempts.ts";
 import { formatRoundZxid } from "../common/notation.ts";
-import type { ZabContext } from "./context.ts";
 import { buildMemberTable, type Column, textCell } from "./member-table.ts";
+import type { ZabContext } from "./render-context.ts";
 
 /**
  * Renders the discovery table: each server's zxid and epochs, the resulting new epoch, and which servers are refused.

@@ -1,8 +1,8 @@
 import { serverCell } from "../../../locales/shared/lists.ts";
 import type { Cell, Table } from "../../../render/blocks.ts";
-import { condenseThreshold } from "../../../trace/view/condense-threshold.ts";
-import type { AttemptMember, LeaderAttempt } from "../../rounds/attempts.ts";
-import type { ZabContext } from "./context.ts";
+import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/leadership-attempts.ts";
+import type { ZabContext } from "./render-context.ts";
 
 /** A column of a table that has one row per server. */
 export interface Column {

@@ -1,8 +1,8 @@
 import type { Block } from "../../../render/blocks.ts";
-import { findLeaderAttempts } from "../../rounds/attempts.ts";
+import { findLeaderAttempts } from "../../rounds/leadership-attempts.ts";
 import { renderServingTable, renderWritesTable } from "./broadcast.ts";
-import type { ZabContext } from "./context.ts";
 import { renderDiscovery } from "./discovery.ts";
+import type { ZabContext } from "./render-context.ts";
 import { renderSynchronization } from "./synchronization.ts";
 import { describeSettledWrites } from "./write-outcomes.ts";
 

@@ -3,8 +3,8 @@ import type { PhaseEvent } from "../../../trace/format/events.ts";
 import type { PhaseMessages } from "../../locales/en/phases.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 import { formatRoundZxid } from "../common/notation.ts";
-import type { ZabContext } from "./context.ts";
-import { countTransactions } from "./zxids.ts";
+import { countTransactions } from "./format-zxids.ts";
+import type { ZabContext } from "./render-context.ts";
 
 /**
  * Describes a learner's sync mode and its reason, such as "DIFF, lacks 2 transactions". The text may wrap at `breakAt`,

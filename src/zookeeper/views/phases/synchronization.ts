@@ -1,14 +1,14 @@
 import type { Block, Cell } from "../../../render/blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
-import type { AttemptMember, LeaderAttempt } from "../../rounds/attempts.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/leadership-attempts.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 import { formatRoundZxid } from "../common/notation.ts";
-import type { ZabContext } from "./context.ts";
 import { elapsedTimeColumn } from "./discovery.ts";
+import { formatRangeLines } from "./format-zxids.ts";
 import { buildMemberTable, type Column, textCell } from "./member-table.ts";
+import type { ZabContext } from "./render-context.ts";
 import { describeSyncReason } from "./sync-reason.ts";
-import { formatRangeLines } from "./zxids.ts";
 
 /** Renders how and why each learner is synchronized, which servers acknowledge NEWLEADER, and which then serve. */
 export function renderSynchronization(attempt: LeaderAttempt, context: ZabContext): Block[] {

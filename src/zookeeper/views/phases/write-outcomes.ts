@@ -1,12 +1,12 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { PhaseEvent } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { type Batch, batchOutcomeOf } from "../../rounds/batch.ts";
-import type { RoundLog, Section } from "../../rounds/model.ts";
+import type { RoundLog, Section } from "../../rounds/round-log-types.ts";
+import { type Batch, batchOutcomeOf } from "../../rounds/transaction-batch.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
-import type { ZabContext } from "./context.ts";
-import { countTransactions, formatZxidRanges, mergeRanges } from "./zxids.ts";
+import { countTransactions, formatZxidRanges, mergeRanges } from "./format-zxids.ts";
+import type { ZabContext } from "./render-context.ts";
 
 /**
  * Describes the writes that a new leader commits because it has them, and those that are lost because it lacks them.

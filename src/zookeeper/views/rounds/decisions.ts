@@ -1,11 +1,11 @@
 import type { StateTransitions } from "../../../locales/en/tables.ts";
 import type { Span } from "../../../locales/shared/numbers.ts";
 import { groupByState } from "../../../render/group-by-state.ts";
-import { maxOf, minOf } from "../../../trace/cluster/extremes.ts";
+import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Header, ServerState, TraceCluster } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Section } from "../../rounds/model.ts";
+import type { Section } from "../../rounds/round-log-types.ts";
 
 /**
  * Groups servers by the state that their decisions put them in, leaders first. If they chose different leaders, each

@@ -2,7 +2,7 @@ import type { TableMessages } from "../../../locales/index.ts";
 import type { Tone } from "../../../render/blocks.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import type { ReceiveEvent, Rule, TallyEvent, Vote } from "../../../trace/format/events.ts";
-import type { ReceivedVote } from "../../rounds/model.ts";
+import type { ReceivedVote } from "../../rounds/round-log-types.ts";
 import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/notation.ts";
 
 export interface ReceivedVoteText {

@@ -5,7 +5,7 @@ import type { Symbols } from "../../../render/style.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { TallyEvent, TraceCluster, Vote } from "../../../trace/format/events.ts";
 import type { PhaseMessages } from "../../locales/en/phases.ts";
-import type { ReceivedVote, Round, Row } from "../../rounds/model.ts";
+import type { ReceivedVote, Round, Row } from "../../rounds/round-log-types.ts";
 import { formatRoundVote, type RoundNotation } from "../common/notation.ts";
 import { describeReceivedVote, type ReceivedVoteContext } from "./received-votes.ts";
 

@@ -6,7 +6,7 @@ import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import type { ChangeText, WhatIfMessages } from "../../locales/en/what-if.ts";
 import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/facts.ts";
 import { chooseVoteNotation, formatRoundVote } from "../common/notation.ts";
-import { describeAnswer, describeLoss } from "../explain-full/answer.ts";
+import { describeAnswer, describeLoss } from "../explain-full/describe-result.ts";
 import { describeChange, formatChangedValue } from "./changes.ts";
 
 /** The message catalogues that the `--why-not` and `--what-if` views need. */

@@ -2,8 +2,8 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readElections } from "../../../../src/app/logs/elections.ts";
 import { openLogs } from "../../../../src/app/logs/open-logs.ts";
+import { readElections } from "../../../../src/app/logs/read-elections.ts";
 import { readScenario } from "../../../../src/app/protocols/scenarios.ts";
 import type { Member } from "../../../../src/logs/membership/members.ts";
 import type { ElectionSummary } from "../../../../src/logs/model/election-summary.ts";

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster, Step } from "../../../../src/scenario/model/cluster.ts";
-import { traceHeader } from "../../../../src/simulation/header.ts";
+import { traceHeader } from "../../../../src/simulation/trace-header.ts";
 import type { CommitEvent } from "../../../../src/trace/format/events.ts";
 import { simulate } from "../../../../src/zookeeper/simulation/simulate.ts";
 import { property, runs } from "../../../property-runs.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { readScenario } from "../../../../src/app/protocols/scenarios.ts";
-import { traceHeader } from "../../../../src/simulation/header.ts";
+import { traceHeader } from "../../../../src/simulation/trace-header.ts";
 import { simulate } from "../../../../src/zookeeper/simulation/simulate.ts";
 import { zookeeperScenarios } from "../../../scenario/zookeeper-scenarios.ts";
 import { stories } from "../recorded/scenarios.ts";

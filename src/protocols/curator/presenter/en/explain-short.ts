@@ -1,7 +1,7 @@
 import { pluralForm, servers, serversInOrder } from "../../../../locales/en/grammar.ts";
 import { formatThousands } from "../../../../locales/shared/numbers.ts";
 import type { ServerGroupFact, ShortFactMessages } from "../../../api/presenter.ts";
-import type { Absence } from "../../../znodes/explain/absence.ts";
+import type { Absence } from "../../../znodes/explain/why-server-is-absent.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
 import type { CuratorFact } from "../../explain/facts.ts";
 

@@ -1,5 +1,5 @@
 import type { BoardCell } from "../../../../render/board/board.ts";
-import type { Occurrence } from "../../../../trace/view/occurrence.ts";
+import type { Occurrence } from "../../../../trace/view/event-position.ts";
 import type { Range } from "../../../../trace/view/trace-view.ts";
 import type { ProtocolRow } from "../../../board/board-extension.ts";
 import { listZenEvents, type ZenTrace } from "../../explain/collect-facts.ts";

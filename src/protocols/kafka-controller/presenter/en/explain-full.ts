@@ -2,7 +2,7 @@ import { capitalize, list, plural, pluralForm, servers, serversInOrder } from ".
 import { en as tables } from "../../../../locales/en/tables.ts";
 import type { FactMessages } from "../../../api/presenter.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
-import type { Selector } from "../../rules/model/selectors.ts";
+import type { Selector } from "../../rules/model/partition-leader-selectors.ts";
 import type { KafkaTableMessages } from "./table-messages.ts";
 
 const partitions = ({ count, names }: Alike) =>

@@ -3,7 +3,7 @@ import { orderedLabel } from "../../../../locales/shared/lists.ts";
 import { formatThousands } from "../../../../locales/shared/numbers.ts";
 import type { StepAction } from "../../../../trace/format/events.ts";
 import type { ShortFactMessages } from "../../../api/presenter.ts";
-import type { Absence as Away } from "../../../znodes/explain/absence.ts";
+import type { Absence as Away } from "../../../znodes/explain/why-server-is-absent.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-short.ts";
 import type { Alike, KafkaFact, ReplicaState } from "../../explain/facts.ts";
 import { words } from "./explain-full.ts";

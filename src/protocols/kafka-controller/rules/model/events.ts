@@ -1,6 +1,6 @@
 /** The trace events of Kafka brokers. Events of the ZooKeeper service are defined in `znodes/`. */
 import type { ZnodeEvent } from "../../../znodes/rules/events.ts";
-import type { Selector } from "./selectors.ts";
+import type { Selector } from "./partition-leader-selectors.ts";
 
 /** A partition's state as stored in ZooKeeper. */
 export interface PartitionEntry {

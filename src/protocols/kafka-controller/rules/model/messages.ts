@@ -1,8 +1,8 @@
 /** The messages that brokers exchange with each other and with ZooKeeper. RPCs use the names from Kafka's protocol. */
 import type { Reply, Request } from "../../../znodes/rules/messages.ts";
 import type { PartitionChangeReason } from "./events.ts";
+import type { Selector } from "./partition-leader-selectors.ts";
 import type { Batch } from "./replica-log.ts";
-import type { Selector } from "./selectors.ts";
 
 /** A partition's state in a LeaderAndIsr request. `version` is the version of its znode. */
 export interface AnnouncedPartition {

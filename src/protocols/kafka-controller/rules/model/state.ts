@@ -5,8 +5,8 @@ import { ShardedMap } from "../../../znodes/rules/sharded-map.ts";
 import type { KafkaEvent, PartitionChangeReason, PartitionKeptReason, StateEvent } from "./events.ts";
 import type { KafkaMessage, StateWriteReason } from "./messages.ts";
 import type { Options } from "./options.ts";
+import type { Selector } from "./partition-leader-selectors.ts";
 import type { ReplicaLog } from "./replica-log.ts";
-import type { Selector } from "./selectors.ts";
 import type { StoredPartition } from "./znodes.ts";
 
 /** A broker's replica of one partition. The log and the high watermark are stored on disk. */

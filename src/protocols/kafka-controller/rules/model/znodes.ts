@@ -1,5 +1,5 @@
 /** The paths and data formats of Kafka's znodes (kafka.zk.ZkData). */
-import type { PartitionState } from "./selectors.ts";
+import type { PartitionState } from "./partition-leader-selectors.ts";
 
 export const controllerPath = "/controller";
 export const controllerEpochPath = "/controller_epoch";

@@ -1,5 +1,5 @@
 import type { BoardCell } from "../../../../render/board/board.ts";
-import { maxOf, minOf } from "../../../../trace/cluster/extremes.ts";
+import { maxOf, minOf } from "../../../../trace/cluster/min-max.ts";
 import type { ProtocolRow } from "../../../board/board-extension.ts";
 import type { Candidacy, RaftRun, Step } from "../../explain/analyze-run.ts";
 import { type Round, roundsOf, votesOf } from "../../explain/rounds.ts";

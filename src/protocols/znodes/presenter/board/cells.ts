@@ -2,7 +2,7 @@ import type { BoardCell } from "../../../../render/board/board.ts";
 import type { ServerState } from "../../../../trace/format/events.ts";
 import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
 import type { TraceView } from "../../../../trace/view/trace-view.ts";
-import { absenceOf } from "../../explain/absence.ts";
+import { absenceOf } from "../../explain/why-server-is-absent.ts";
 import type { ZnodeBoardMessages } from "../en/board.ts";
 
 /**

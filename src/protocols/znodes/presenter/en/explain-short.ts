@@ -4,8 +4,8 @@ import { formatThousands } from "../../../../locales/shared/numbers.ts";
 import type { StepAction } from "../../../../trace/format/events.ts";
 import { parseSidList } from "../../../../trace/trackers/leadership-tracker.ts";
 import type { ShortFactMessages } from "../../../api/presenter.ts";
-import type { Absence } from "../../explain/absence.ts";
 import type { SessionFact } from "../../explain/facts.ts";
+import type { Absence } from "../../explain/why-server-is-absent.ts";
 
 /** The short-explanation messages about sessions, which every language must provide. */
 export interface SessionShortMessages {

@@ -1,0 +1,198 @@
+/** Extracts the elections from open logs, as a trace or as a list. */
+
+import { InputError } from "../../errors/input-error.ts";
+import { logMessagesOf, tableMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { TimeArgument } from "../../logs/time/time-argument.ts";
+import { isBefore } from "../../logs/time/time-argument.ts";
+import type { Zone } from "../../logs/time/zone.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
+import {
+  electionsToCsv,
+  electionsToJson,
+  electionsToMarkdown,
+  electionsToText,
+  electionToTextRow,
+} from "../../render/logs/election-list.ts";
+import type { TraceLine } from "../../trace/format/events.ts";
+import { ElectionFinder, type ElectionListener } from "../../zookeeper/replay/election-finder.ts";
+import { LiveElections } from "../../zookeeper/replay/live-elections.ts";
+import { ReplayTally } from "../../zookeeper/replay/replay-counters.ts";
+import { AllElections, type ElectionFilter, SelectedElections } from "../../zookeeper/replay/selected-elections.ts";
+import type { Divergence } from "../../zookeeper/replay/server/divergence.ts";
+import { renderReplayJson, renderReplayText } from "../../zookeeper/views/common/replay-report.ts";
+import type { OpenLogs } from "./open-logs.ts";
+
+export type { ElectionFilter, ReplayTally };
+
+/** Reads logs to the end and reports their elections to a listener. */
+export async function readElections(
+  { timeline, known, waits, logged }: OpenLogs,
+  listener: ElectionListener,
+  each: (timed: TimedRecord) => void = () => {},
+  paused: () => void = () => {},
+): Promise<void> {
+  const writing = new Set(logged);
+  const elections = new ElectionFinder(known, writing, waits, listener);
+  const add = (records: readonly TimedRecord[]) => {
+    for (const timed of records) each(timed);
+    // A server whose id is unknown takes no part in elections.
+    const named = records.filter(({ record }) => record.sid >= 0);
+    // In a live log, a new server can appear at any time.
+    for (const { record } of named) writing.add(record.sid);
+    elections.add(named);
+  };
+  for await (const records of timeline.read()) {
+    if (records.length === 0) {
+      elections.pause();
+      paused();
+    }
+    add(records);
+  }
+  elections.finish();
+}
+
+/** Counts from converting logs to a trace. */
+export interface TracedElections {
+  /** The number of elections in the logs. `shown` is the number included in the trace. */
+  readonly elections: number;
+  readonly shown: number;
+  /** The number of server actions that disagree with the election algorithm. */
+  readonly divergences: number;
+}
+
+/**
+ * Converts the selected elections to a single trace.
+ *
+ * @param wanted a filter, null for the last elections, or `all` to stream every election
+ * @param line called with the header, each event and the result
+ * @param check called with the counts before the first line is emitted; may throw
+ * @param paused called when a live log is idle. If given, the last elections are emitted then, and later ones are
+ * streamed.
+ */
+export async function traceElections(
+  logs: OpenLogs,
+  wanted: ElectionFilter | "all",
+  line: (line: TraceLine) => void,
+  check: (shown: number, elections: number) => void = () => {},
+  paused?: () => void,
+): Promise<TracedElections> {
+  let divergences = 0;
+  const diverged = ({ unknown }: Divergence) => {
+    if (!unknown) divergences++;
+  };
+  if (wanted === "all") {
+    const all = new AllElections(logs.known, line, diverged);
+    await readElections(logs, all, undefined, paused);
+    all.finish();
+    return { elections: all.elections, shown: all.elections, divergences };
+  }
+  if (wanted === null && paused) {
+    const live = new LiveElections(logs.known, line, diverged);
+    await readElections(logs, live, undefined, paused);
+    live.finish();
+    return { elections: live.elections, shown: live.shown, divergences };
+  }
+  const selected = new SelectedElections(wanted, diverged);
+  await readElections(logs, selected);
+  const { shown, elections } = selected;
+  check(shown, elections);
+  for (const each of selected.lines(logs.known)) line(each);
+  return { elections, shown, divergences };
+}
+
+/**
+ * Summarizes the selected elections and checks them against the election algorithm.
+ *
+ * @param told called with each election as soon as it ends, for live logs
+ */
+export async function tallyElections(
+  logs: OpenLogs,
+  wanted: ElectionFilter,
+  told: (election: ElectionSummary) => void = () => {},
+): Promise<ReplayTally> {
+  const tally = new ReplayTally(wanted ?? (() => true), told);
+  await readElections(logs, tally);
+  return tally;
+}
+
+/**
+ * Formats one election as a row of the list, preceded by the column headings if it is the first.
+ *
+ * @param width the terminal's width, if the output is a terminal
+ */
+export function formatElectionRow(
+  election: ElectionSummary,
+  isFirst: boolean,
+  language: Language,
+  width?: number,
+): string {
+  return electionToTextRow(election, isFirst, logMessagesOf(language), tableMessagesOf(language), width);
+}
+
+/**
+ * Formats the list of elections.
+ *
+ * @param format `json` for a bare array, undefined for a text table
+ * @param width the terminal's width, if the output is a terminal
+ */
+export function formatElections(
+  { elections }: ReplayTally,
+  language: Language,
+  format: "json" | "document" | "markdown" | "csv" | undefined,
+  width?: number,
+): string {
+  if (format === "json" || format === "document") return electionsToJson(elections, format === "json");
+  const list = { markdown: electionsToMarkdown, csv: electionsToCsv, words: electionsToText }[format ?? "words"];
+  return list(elections, logMessagesOf(language), tableMessagesOf(language), width);
+}
+
+/** Formats the result of `trace --replay`: the places where the logs disagree with the election algorithm. */
+export function formatDivergences(
+  tally: ReplayTally,
+  language: Language,
+  format: "json" | "document" | undefined,
+): string {
+  const replayed = { ...tally, elections: tally.elections.length };
+  return format
+    ? renderReplayJson(replayed, format === "document")
+    : renderReplayText(replayed, logMessagesOf(language), tableMessagesOf(language));
+}
+
+/** The options that select elections. */
+export interface ElectionSelection {
+  readonly election?: number | undefined;
+  readonly since?: TimeArgument | undefined;
+  readonly until?: TimeArgument | undefined;
+  readonly all?: boolean | undefined;
+}
+
+/** Returns a filter for the selected elections, or null if nothing was selected, which means the last ones. */
+export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {
+  if (election === undefined && !since && !until) return all ? () => true : null;
+  return ({ number, start, end }) => {
+    if (election !== undefined && number !== election) return false;
+    if (since && end && isBefore(end.ms, since, zone)) return false;
+    return !until || isBefore(start.ms, until, zone);
+  };
+}
+
+/**
+ * Checks that the selection matched an election.
+ *
+ * @param prefix put before the option name in the error: `--` on the command line
+ * @throws InputError if elections were selected and none of the `total` matched
+ */
+export function checkElectionsFound(
+  found: number,
+  total: number,
+  { election, since, until }: ElectionSelection,
+  prefix = "",
+): void {
+  if (found > 0) return;
+  if (election !== undefined)
+    throw new InputError([{ path: `${prefix}election`, fault: ["noElection", election, total] }]);
+  if (since || until)
+    throw new InputError([{ path: `${prefix}${since ? "since" : "until"}`, fault: ["noElectionThen", total] }]);
+}

@@ -1,0 +1,64 @@
+/**
+ * Repairs archives that passed through a terminal, as with `kubectl exec -it zk-0 -- tar cz /logs > logs.tgz`. The
+ * terminal adds a carriage return before each line feed, and tar's messages precede the data. Both changes are
+ * reversible.
+ */
+import { isCompressed } from "./detect-format.ts";
+import { looksLikeTar } from "./tar-headers.ts";
+
+const [lineFeed, carriageReturn] = [10, 13];
+const messages = /^(?:tar: [^\n]{1,300}\n)+/;
+/** If this many line feeds all follow a carriage return, a terminal must have added the returns. */
+const fewLines = 4;
+/** The length of a tar archive is always a multiple of this. */
+const blockBytes = 512;
+
+interface Changes {
+  /** The length of tar's messages before the data, in bytes. */
+  readonly said: number;
+  readonly hasReturns: boolean;
+}
+
+/**
+ * Detects the changes that a terminal made to an archive. Returns undefined if there are none, or for other files.
+ *
+ * @param head the first bytes of the file
+ * @param length the size of the whole file
+ */
+export function detectTtyChanges(head: Uint8Array, length: number): Changes | undefined {
+  const text = Buffer.from(head).toString("latin1");
+  const said = messages.exec(text)?.[0].length ?? 0;
+  const bytes = head.subarray(said);
+  const isTar = looksLikeTar(bytes);
+  if (!isTar && !isCompressed(bytes)) return undefined;
+  const lines = text.slice(said).split("\n");
+  // Text files in an uncompressed tar may have CRLF line ends of their own, so also require a wrong length.
+  const isOdd = !isTar || (length - said) % blockBytes !== 0;
+  const hasReturns = isOdd && lines.length > fewLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));
+  return said > 0 || hasReturns ? { said, hasReturns } : undefined;
+}
+
+/** Restores the original bytes of an archive that a terminal has changed. */
+export async function* undoTtyChanges(
+  pieces: AsyncIterable<Uint8Array>,
+  { said, hasReturns }: Changes,
+): AsyncGenerator<Uint8Array> {
+  let left = said;
+  let isReturn = false;
+  for await (const piece of pieces) {
+    const bytes = piece.subarray(left);
+    left = Math.max(0, left - piece.length);
+    if (!hasReturns) {
+      yield bytes;
+      continue;
+    }
+    const before = new Uint8Array(bytes.length + 1);
+    let length = 0;
+    for (const byte of bytes) {
+      if (isReturn && byte !== lineFeed) before[length++] = carriageReturn;
+      isReturn = byte === carriageReturn;
+      if (!isReturn) before[length++] = byte;
+    }
+    yield before.subarray(0, length);
+  }
+}

@@ -1,0 +1,16 @@
+import type { Io } from "../../app/files/io.ts";
+import type { Context } from "../../app/input/use-case-context.ts";
+import type { Language } from "../../locales/languages.ts";
+import { resolveLanguage } from "../options/language.ts";
+import { formatNotice } from "./notices.ts";
+/** The I/O, the language and the notice callback that every command receives. */
+export interface CommandContext extends Context {
+  /** The language from `--lang`, or else from the environment. */
+  readonly language: Language;
+}
+
+/** Creates a context that prints notices on standard error, unless `--quiet` was given. */
+export function createContext(io: Io, lang: Language | undefined): CommandContext {
+  const language = resolveLanguage(lang, io.env);
+  return { io, language, notify: (notice) => io.notes.write(`zk-elect: ${formatNotice(notice, language)}\n`) };
+}

@@ -1,0 +1,110 @@
+import type { Support } from "../trace/cluster/quorum.ts";
+import type { TwoLeadersUntil } from "./leadership-times.ts";
+import type { Row, Runs } from "./protocol-results.ts";
+
+/** A range of values: the minimum and the maximum. */
+export type Span = readonly [least: number, most: number];
+
+/** A group of protocols that share the value `is`. */
+export interface Group<T> {
+  readonly protocols: readonly string[];
+  readonly is: T;
+}
+
+/** A notable difference between the protocols, based on the measurements of this scenario. */
+export type Difference =
+  /** All protocols end with the same leader, or all end without one. */
+  | { readonly kind: "same"; readonly leader: number | null }
+  /** The protocols end with different leaders. They are grouped by leader. */
+  | { readonly kind: "leaders"; readonly groups: readonly Group<number>[] }
+  /** The protocols in `without` end with no leader. `short` is set if fewer than a majority of servers are up. */
+  | {
+      readonly kind: "nobody";
+      readonly without: readonly string[];
+      readonly short: Support | null;
+      /** True if enough servers are up, but the network ends partitioned and no side has a majority. */
+      readonly split: boolean;
+      /** The leaderless protocols in which some servers still consider themselves leader, grouped by those servers. */
+      readonly believing: readonly Group<readonly number[]>[];
+      /** The protocols that still have a leader because they use an external ZooKeeper service. */
+      readonly elsewhere: readonly string[];
+    }
+  /**
+   * Some protocols wait for a session to expire before electing a leader. The others are split by whether their time
+   * without a leader is `shorter` than that of every waiting protocol, or not (`longer`).
+   */
+  | {
+      readonly kind: "sessions";
+      readonly waiting: Group<Span>;
+      readonly shorter: Group<Span> | null;
+      readonly longer: Group<Span> | null;
+      /** The protocols that also use the ZooKeeper service but never lost their leader. */
+      readonly spared: readonly string[];
+    }
+  /** The protocols with the shortest and longest time without a leader. `all`: every protocol ends with a leader. */
+  | {
+      readonly kind: "times";
+      readonly shortest: Group<number>;
+      readonly longest: Group<number>;
+      readonly all: boolean;
+    }
+  /** In some protocols, two servers consider themselves leader at the same time. */
+  | {
+      readonly kind: "two";
+      readonly groups: readonly Group<Two>[];
+      readonly never: readonly string[];
+      /** The protocols in which nothing stops both leaders from writing to other systems. */
+      readonly unguarded: readonly string[];
+      /** The protocols in which the other servers reject the older leader. */
+      readonly refused: readonly string[];
+      /** The protocols in which both leaders keep working until a later step, or to the end. */
+      readonly both: readonly string[];
+    }
+  /** The outcome of uncommitted writes. `outside` lists the protocols that only elect and do not manage data. */
+  | {
+      readonly kind: "writes";
+      readonly fates: readonly Group<"kept" | "lost" | "split" | "committed-lost" | "open">[];
+      readonly outside: readonly string[];
+    }
+  /** The leader varies from run to run. */
+  | {
+      readonly kind: "chance";
+      readonly count: number;
+      readonly protocols: readonly { readonly protocol: string; readonly leaders: Runs["leaders"] }[];
+    }
+  /** In some protocols only one server could have been elected, and in others several. */
+  | {
+      readonly kind: "choice";
+      readonly one: readonly Group<number>[];
+      readonly several: readonly Group<readonly number[]>[];
+    }
+  /**
+   * The protocols that watch a single znode fire more watches than Curator's queue. Grouped by count, highest first.
+   */
+  | { readonly kind: "watches"; readonly groups: readonly Group<number>[] };
+
+/** How long two leaders overlapped: a duration in ms, or until a later step or the end of the run. */
+export type Two = { readonly ms: number } | { readonly until: Exclude<TwoLeadersUntil, null> };
+
+/** The kinds of difference that the tables already show. */
+const kindsInTables = ["same", "leaders", "times", "choice"] as const;
+
+/** A difference that the tables do not show, so it needs a sentence. */
+export type NarratedDifference = Exclude<Difference, { readonly kind: (typeof kindsInTables)[number] }>;
+
+export function needsSentence(difference: Difference): difference is NarratedDifference {
+  return !(kindsInTables as readonly string[]).includes(difference.kind);
+}
+
+/** Groups the rows' protocols by the value that `of` returns, in order of first appearance. */
+export function groupRows<T>(rows: readonly Row[], of: (row: Row) => T): Group<T>[] {
+  const groups = new Map<string, { protocols: string[]; is: T }>();
+  for (const row of rows) {
+    const is = of(row);
+    const key = JSON.stringify(is);
+    const group = groups.get(key) ?? { protocols: [], is };
+    group.protocols.push(row.protocol);
+    groups.set(key, group);
+  }
+  return [...groups.values()];
+}

@@ -1,0 +1,151 @@
+import type { ServerState, StepEvent } from "../trace/format/events.ts";
+import type { AnyEvent, MessageEvent, RoleEvent } from "../trace/format/protocol-events.ts";
+import { LeadershipTimes } from "./leadership-times.ts";
+import type { Run } from "./protocol-results.ts";
+import type { Summary } from "./summary.ts";
+
+/** The fields that every protocol's result line has. */
+export interface RunResult {
+  readonly leader: number | null;
+  readonly t: number;
+  /** Number of messages sent, if the result line includes it. */
+  readonly messages?: number;
+  readonly servers: readonly { readonly sid: number; readonly state: ServerState }[];
+}
+
+/** The measurements that each protocol supplies itself, in addition to those that `RunMeter` takes. */
+export type ProtocolMeasurements = Summary & {
+  /** The servers that could be elected at the end of the run. */
+  readonly eligible: readonly number[];
+};
+
+/** Measures a run from its stream of events, without storing them. */
+export class RunMeter {
+  readonly #times: LeadershipTimes;
+  /** Whether the run began without a leader. */
+  readonly #beganVacant: boolean;
+  #messages = 0;
+  #service = false;
+  #waitedForSession = false;
+  /** Whether a crashed or paused server's session expired during the current period without a leader. */
+  #expired = false;
+  /** The servers that are currently down or paused. */
+  readonly #gone = new Set<number>();
+  /** Whether there has been a leader at any time. */
+  #led: boolean;
+  #lostLeader = false;
+  /** The servers that were eligible when this step began. Undefined if there was a leader at that time. */
+  #ready: readonly number[] | undefined;
+  /** The servers that were eligible the last time there was no leader. */
+  #eligible: readonly number[] | undefined;
+  /** Whether there is currently no leader. */
+  #isVacant: boolean;
+  /** The most recent leader, unless it has stepped down. Crashing or being paused does not count as stepping down. */
+  #holding: number | null;
+
+  /** @param leader the initial leader, or null if there is none */
+  constructor(leader: number | null) {
+    this.#times = new LeadershipTimes(leader);
+    this.#holding = leader;
+    this.#led = leader !== null;
+    this.#beganVacant = leader === null;
+    this.#isVacant = leader === null;
+  }
+
+  /** Records the eligible servers when a step begins and the protocol reports no leader. */
+  vacant(eligible: readonly number[]): void {
+    this.#ready = eligible;
+    // A paused or unreachable leader still counts as leader until it steps down or another is elected.
+    if (this.#isVacant) this.#eligible = eligible;
+  }
+
+  add(event: AnyEvent): void {
+    // Skip messages, so that the times match those of repeated runs, which have no message events.
+    if (event.type !== "message") this.#times.add(event);
+    if (event.type === "send") this.#messages++;
+    else if (event.type === "message") {
+      const { from, to } = event as MessageEvent;
+      this.#messages++;
+      if (from === "zookeeper" || to === "zookeeper") this.#service = true;
+    } else if (event.type === "state") this.#became(event as RoleEvent);
+    else if (event.type === "step") this.#stepped(event as StepEvent);
+    else if (event.type === "session" && "change" in event && event.change === "expired" && "sid" in event) {
+      this.#expires(event.sid as number);
+    }
+  }
+
+  #became({ sid, from, to }: RoleEvent): void {
+    if (to === "DOWN") this.#gone.add(sid);
+    else this.#gone.delete(sid);
+    if (from === "LEADING" && to !== "LEADING") this.#lost(sid);
+    if (to === "LEADING") this.#elected(sid);
+    else if (from === "LEADING" && to !== "DOWN" && sid === this.#holding) this.#holding = null;
+  }
+
+  #lost(sid: number): void {
+    this.#lostLeader = true;
+    if (sid !== this.#holding) return;
+    this.#isVacant = true;
+    this.#eligible = this.#ready;
+  }
+
+  #elected(sid: number): void {
+    if (this.#led && sid !== this.#holding) this.#lostLeader = true;
+    if (this.#isVacant || sid !== this.#holding) this.#eligible = this.#ready;
+    this.#isVacant = false;
+    if (this.#expired) this.#waitedForSession = true;
+    this.#expired = false;
+    this.#led = true;
+    this.#holding = sid;
+  }
+
+  #stepped({ action: { pause, resume } }: StepEvent): void {
+    this.#ready = undefined;
+    if (Array.isArray(pause)) for (const sid of pause) this.#gone.add(sid);
+    if (Array.isArray(resume)) for (const sid of resume) this.#gone.delete(sid);
+  }
+
+  /**
+   * Records whether an expired session was blocking the election: that of the old leader, or of the next server in
+   * line.
+   */
+  #expires(sid: number): void {
+    if (this.#times.leaders.length > 0) return;
+    if (sid === this.#holding) this.#waitedForSession = true;
+    else this.#expired = this.#gone.has(sid);
+  }
+
+  finish({ leader, t, servers, messages = this.#messages }: RunResult, account: ProtocolMeasurements): Run {
+    const { withoutMs, lostMs, twoMs, twoUntil } = this.#times.finish(t);
+    const { leaders: leading, vacant } = this.#times;
+    const { watches, attempts, write } = account;
+    const { withoutServiceMs = leading.length === 0 ? null : lostMs, withoutServiceUntil = null } = account;
+    return {
+      leader,
+      leading,
+      eligible: this.#lostLeader || (this.#beganVacant && vacant) ? this.#eligibleOf(leader, account.eligible) : null,
+      messages,
+      watches,
+      attempts,
+      withoutLeaderMs: leading.length === 0 ? null : withoutMs,
+      withoutServiceMs,
+      withoutServiceUntil,
+      twoLeadersMs: twoUntil === null ? twoMs : null,
+      twoLeadersUntil: twoUntil,
+      write,
+      service: this.#service,
+      waitedForSession: this.#waitedForSession,
+      lostLeader: this.#lostLeader,
+      up: servers.flatMap(({ sid, state }) => (state === "DOWN" ? [] : [sid])),
+    };
+  }
+
+  /**
+   * Returns the servers that were eligible in the last election. Falls back to `atEnd` if the recorded list lacks the
+   * final leader, because eligibility can change within a step.
+   */
+  #eligibleOf(leader: number | null, atEnd: readonly number[]): readonly number[] {
+    const known = this.#eligible;
+    return known && (leader === null || known.includes(leader)) ? known : atEnd;
+  }
+}

@@ -1,0 +1,122 @@
+/** Checks of configuration files that several rules share. */
+
+import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
+import { cached } from "../facts/analysis-cache.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
+import type { Finding } from "../model/finding.ts";
+import { isLoopbackHost } from "../parse/local-addresses.ts";
+
+/** Runs a check on each configuration. `sids` holds the id of the server that reads the file, or is empty if that is unknown. */
+export function checkEachConfig<F>(
+  { configs, myids }: Facts,
+  check: (config: ConfigFile, sids: readonly number[]) => readonly F[],
+): F[] {
+  return configs.flatMap((config) => {
+    const owner = findConfigOwner(config, myids, configs);
+    return check(config, owner === undefined ? [] : [owner]);
+  });
+}
+
+/** Finds servers whose `peerType` disagrees with their server line, in logs and in configurations. */
+export function findPeerTypeMismatches(facts: Facts): Finding[] {
+  const logged = facts.tallies.of("peer-type").flatMap((tally): Finding[] => {
+    const votes = tally.args["listed"] === "PARTICIPANT";
+    // A reconfiguration may have given the server a vote since.
+    if (!votes && facts.lists.roleOf(tally.sid) === "participant") return [];
+    return [
+      findingFromLogs(votes ? "error" : "note", [tally.sid], [tally], {
+        kind: votes ? "observer-votes" : "observer-untold",
+      }),
+    ];
+  });
+  return [...logged, ...checkEachConfig(facts, (config, [owner]) => checkPeerType(config, owner))];
+}
+
+/** Returns the line with the number of servers in the values of Bitnami's or Confluent's Helm chart. */
+function findReplicaCount({ lines }: ConfigFile): ConfigLine | undefined {
+  const has = (key: string) => lines.some((line) => line.key === key);
+  const key = has("cp-zookeeper") ? "servers" : has("tickTime") || has("fourlwCommandsWhitelist") ? "replicaCount" : "";
+  return lines.find((line) => line.key === key && /^\d{1,3}$/.test(line.value));
+}
+
+export function checkEnsembleSize(config: ConfigFile, sids: readonly number[]): Finding[] {
+  const voters = [...config.servers.values()].filter(({ role }) => role === "participant");
+  const pods = config.servers.size === 0 ? findReplicaCount(config) : undefined;
+  const participants = pods ? Number(pods.value) : voters.length;
+  const evidence = pods ? [pods.evidence] : voters.map((voter) => voter.evidence);
+  if (participants === 0 || config.groups.length > 0) return [];
+  // An oracle lets one of two servers continue alone (QuorumOracleMaj).
+  if (participants === 2 && config.settings.has("oraclePath")) return [];
+  if (participants < 3 && (pods ? participants : config.servers.size) > 1) {
+    return [findingFromFiles("warning", sids, evidence, { kind: "tiny-ensemble", participants })];
+  }
+  return participants % 2 === 0
+    ? [findingFromFiles("warning", sids, evidence, { kind: "even-ensemble", participants })]
+    : [];
+}
+
+/** If `peerType` and the server list disagree, the list wins (QuorumPeerConfig.setupPeerType). */
+function checkPeerType({ settings, servers, isPartial }: ConfigFile, owner: number | undefined): Finding[] {
+  const setting = settings.get("peerType");
+  const isObserver = setting?.value.toLowerCase() === "observer";
+  const own = owner === undefined ? undefined : servers.get(owner);
+  if (servers.size === 0) return [];
+  if (isObserver && setting) {
+    const listed = own ? own.role === "observer" : [...servers.values()].some(({ role }) => role === "observer");
+    const sids = owner === undefined ? [] : [owner];
+    const evidence = [setting.evidence, ...(own ? [own.evidence] : [])];
+    return listed ? [] : [findingFromFiles("error", sids, evidence, { kind: "observer-votes" })];
+  }
+  if (own?.role !== "observer" || isPartial) return [];
+  return [findingFromFiles("note", [own.id], [own.evidence], { kind: "observer-untold" })];
+}
+
+export function ownersOf(files: readonly string[], { configs, myids }: Facts): number[] {
+  return configs
+    .filter(({ file }) => files.includes(file))
+    .flatMap((config) => findConfigOwner(config, myids, configs) ?? []);
+}
+
+/** Returns a setting's value for each server whose host is known. */
+export function settingsByHost(key: string, { configs, myids }: Facts) {
+  return configs.flatMap((config) => {
+    const owner = findConfigOwner(config, myids, configs);
+    const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
+    const setting = config.settings.get(key);
+    // `localhost` is a different host for each machine.
+    const isOwn = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
+    if (host === undefined || isWildcard(host) || isOwn || !setting) return [];
+    return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];
+  });
+}
+
+/** Returns the host that all servers share, if any. Then it does not matter which server reads the file. */
+function onlyHost({ servers }: ConfigFile): string | undefined {
+  const hosts = new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host)));
+  return servers.size > 1 && hosts.size === 1 ? [...hosts][0] : undefined;
+}
+
+/** Returns whether a configuration starts a member of an ensemble, not a standalone server (QuorumPeerConfig.isDistributed). */
+export function isEnsembleConfig({ settings, servers }: ConfigFile): boolean {
+  const mustJoin = servers.size > 0 && settings.get("standaloneEnabled")?.value.toLowerCase() === "false";
+  return servers.size > 1 || mustJoin || settings.has("dynamicConfigFile");
+}
+
+/**
+ * Returns whether the server is known to be older than a version such as "3.7". The version comes from the tag of the
+ * image, from a path, or from the logs if all of them agree.
+ */
+export function isReleaseBefore(version: string, { image, file, settings }: ConfigFile, facts: Facts): boolean {
+  const inPath = /zookeeper-(3\.\d+)\.\d/.exec(`${file} ${settings.get("dataDir")?.value}`)?.[1];
+  const own = image?.version ?? inPath;
+  const versions = own ? [own] : cached(findLoggedVersions, facts);
+  const rank = (text: string) => Number(text.split(".")[0]) * 1000 + Number(text.split(".")[1]);
+  return versions.length > 0 && versions.every((one) => rank(one) < rank(version));
+}
+
+/** Returns the last version that the end of each log shows. */
+function findLoggedVersions({ logTails, logsWithoutElections }: Facts): string[] {
+  return [...logTails, ...logsWithoutElections].flatMap(
+    ({ tail }) => [...tail.text.matchAll(/Server environment:zookeeper\.version=(\d+\.\d+)/g)].at(-1)?.[1] ?? [],
+  );
+}

@@ -1,0 +1,297 @@
+/** Summarizes the last lines of a log, including unrecognized ones: until when a server logged, and its last errors. */
+
+import type { Pattern } from "../../../logs/model/record.ts";
+import { shortenLongRuns } from "../../../logs/model/shorten-repeated-characters.ts";
+import { readLog } from "../../../logs/read/read-log.ts";
+import type { Zone } from "../../../logs/time/zone.ts";
+import { decodeBytes } from "../../../text/encoding.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { unknownSid } from "../../model/server-id.ts";
+
+/** Number of bytes that are kept from the end of a log. */
+const tailBytes = 32 << 10;
+
+/** Errors that follow each other within this time, in ms, form one burst. */
+const burstGapMs = 1000;
+const maxBurstErrors = 20;
+const maxErrors = 200;
+
+/** An error near the end of a log, with the innermost exception below it. */
+export interface LastError {
+  readonly said: Evidence;
+  readonly reason: string | null;
+  /** Whether ZooKeeper logged it, and not another program that shares the log. */
+  readonly isOurs: boolean;
+}
+
+/** Matches ZooKeeper's packages, its class names before a line number, and the myid in its log layouts. */
+const zooKeeperMarker =
+  /org\.apache\.zookeeper|\bo\.a\.z\.|\[myid[:=]|\b(?:Quorum|Leader|Learner|Follower|Observer|File|ZooKeeper|ZK)\w*[@:]\d/;
+
+export function isZooKeeperLine(line: string): boolean {
+  return zooKeeperMarker.test(line);
+}
+
+export interface TailSummary {
+  /** The time of the last line, in ms since 1970. */
+  readonly ms: number;
+  /** Whether there are lines below level WARN. */
+  readonly isFull: boolean;
+  /** Whether the last line is one of the environment lines of a starting server. */
+  readonly isStarting: boolean;
+  /** When a process last read its configuration, which is its first action, in ms since 1970. */
+  readonly beganMs: number;
+  /** The last burst of errors. Its first error is closest to the cause. */
+  readonly lastErrors: readonly LastError[];
+  /** All errors in the tail. */
+  readonly errors: readonly LastError[];
+  /** The name in the line prefix, such as "zoo1_1  | ", if the file mixes several containers. */
+  readonly name: string | undefined;
+  /** The number of lines, or undefined if the log is long. */
+  readonly length: number | undefined;
+  /** Whether the output of a start script or an image precedes the log. */
+  readonly begins: boolean;
+  /** When the server last established a client session, in ms since 1970. */
+  readonly servedMs: number;
+  /** Whether all messages share a word, as in the output of grep. */
+  readonly isSought: boolean;
+}
+
+/** Keeps the end of a log while its bytes are streamed. */
+export class TailBuffer {
+  /** The last bytes, at most `tailBytes`. */
+  #bytes = new Uint8Array(0);
+  #text: string | undefined;
+  /** The total number of bytes seen. */
+  #length = 0;
+
+  async *watch(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    for await (const chunk of chunks) {
+      this.#add(chunk);
+      yield chunk;
+    }
+  }
+
+  #add(chunk: Uint8Array): void {
+    this.#length += chunk.length;
+    const end = chunk.subarray(-tailBytes);
+    this.#text = undefined;
+    const before = this.#bytes;
+    const length = Math.min(this.#length, tailBytes);
+    if (length > before.length) this.#bytes = new Uint8Array(length);
+    this.#bytes.set(before.subarray(before.length - (length - end.length)));
+    this.#bytes.set(end, length - end.length);
+  }
+
+  /** The complete lines of the tail. For a short log, this is the whole text. */
+  get text(): string {
+    if (this.#text === undefined) {
+      const text = shortenLongRuns(decodeBytes(this.#bytes));
+      this.#text = this.isWhole ? text : text.slice(text.indexOf("\n") + 1);
+    }
+    return this.#text;
+  }
+
+  /**
+   * The number of lines per line prefix, if it is the same for all prefixes. null if it differs, undefined if the log
+   * is long.
+   */
+  get linesOfEach(): number | null | undefined {
+    if (!this.isWhole) return undefined;
+    const counts = new Map<string, number>();
+    for (const line of this.text.split("\n").filter(Boolean)) {
+      const prefix = prefixOf(line);
+      counts.set(prefix, (counts.get(prefix) ?? 0) + 1);
+    }
+    const [first, ...others] = new Set(counts.values());
+    return others.length === 0 ? (first ?? null) : null;
+  }
+
+  /** Whether the tail is the whole log. */
+  get isWhole(): boolean {
+    return this.#length <= tailBytes;
+  }
+}
+
+/** ZooKeeperServer.finishSessionInit. */
+const sessionEstablished = /\bEstablished session 0x[1-9a-f]/;
+
+/** QuorumPeerConfig.parse. */
+const begins = /^Reading configuration from: /;
+
+/** Returns the prefix that Docker Compose or kubectl adds to a line. */
+function prefixOf(line: string): string {
+  return /^(?:\[pod\/[^\]]*\]|[\w.-]+ +\|)/.exec(line)?.[0] ?? "";
+}
+
+/** Matches what zkServer.sh and the Bitnami and Confluent images print at a start, at any log level. */
+const scriptStartMessage = /ZooKeeper JMX enabled by default|\*\* Starting ZooKeeper \*\*|===> Launching zookeeper/;
+
+/** @param first the number of the server's first line */
+function beginsAbove(first: number, lines: readonly string[]): boolean {
+  const prefix = prefixOf(lines[first - 1] ?? "");
+  return lines.slice(0, first).some((line) => scriptStartMessage.test(line) && prefixOf(line) === prefix);
+}
+
+/** A log to summarize: its server, and its last recognized line. */
+interface KnownLog {
+  readonly sid: number;
+  readonly last: Evidence;
+}
+
+/** Matches every line that has a level. */
+const any: Pattern = {
+  words: ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"],
+  parse: (text) => ({ kind: "failure", signature: "any", args: { text } }),
+};
+
+const anyLine = [any];
+
+interface TailLine {
+  readonly sid: number;
+  readonly ms: number;
+  readonly at: string;
+  /** 1-based, within the tail. */
+  readonly line: number;
+  readonly text: string;
+}
+
+/** Summarizes the tail of a file for each server that logs into it. */
+export async function summarizeTail<K extends KnownLog>(
+  file: string,
+  tail: TailBuffer,
+  zone: Zone,
+  logs: readonly K[],
+): Promise<{ readonly log: K; readonly signs: TailSummary }[]> {
+  const { text, isWhole } = tail;
+  const lines = text.split("\n");
+  const tailLines: TailLine[] = [];
+  let streams = 0;
+  const chunks = (async function* () {
+    yield new TextEncoder().encode(text);
+  })();
+  const reading = { patterns: anyLine, zone, unnamed: unknownSid, nextStream: () => streams++, warn: () => {} };
+  for await (const records of readLog({ file, chunks }, reading)) {
+    for (const { sid, ms, at, line, entry } of records) {
+      if (entry.kind === "failure") tailLines.push({ sid, ms, at, line, text: entry.args["text"] ?? "" });
+    }
+  }
+  return logs.flatMap((log) => {
+    const own = logs.length === 1 ? tailLines : tailLines.filter(({ sid }) => sid === log.sid);
+    // The messages may have been copied without their levels.
+    if (own.length === 0)
+      return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
+    const offset = isWhole ? 0 : findLineOffset(log.last, lines);
+    // The clock of this server may differ from the clock by which all logs are merged.
+    const known = own.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
+    const aheadMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
+    const ms = own.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - aheadMs;
+    const lastMs = (pattern: RegExp) =>
+      (own.findLast((one) => pattern.test(one.text))?.ms ?? Number.NEGATIVE_INFINITY) - aheadMs;
+    const isFull = own.some((one) => /\b(?:INFO|DEBUG|TRACE)\b/.test(headOf(one, lines)));
+    const all = offset === undefined ? [] : own.filter((one) => isError(one, lines));
+    const read = (errors: readonly TailLine[]) =>
+      errors.map((error) => readError(file, error, offset ?? 0, lines, aheadMs));
+    return [
+      {
+        log,
+        signs: {
+          ms,
+          isFull,
+          isStarting: /^Server environment:/.test(own.at(-1)?.text ?? ""),
+          beganMs: lastMs(begins),
+          lastErrors: read(lastBurst(all)),
+          errors: read(all.slice(-maxErrors)),
+          name: nameOf(log.last, offset, lines),
+          length: isWhole ? lengthOf(logs.length, lines, own) : undefined,
+          servedMs: lastMs(sessionEstablished),
+          begins: isWhole && beginsAbove(own[0]?.line ?? 0, lines),
+          isSought: shareWord(own.map((one) => one.text)),
+        },
+      },
+    ];
+  });
+}
+
+/** Returns the last error, and the errors that precede it without a pause. */
+function lastBurst(errors: readonly TailLine[]): readonly TailLine[] {
+  const isBegin = ({ ms }: TailLine, at: number) => at === 0 || ms - (errors[at - 1]?.ms ?? ms) > burstGapMs;
+  const begin = errors.findLastIndex(isBegin);
+  return begin < 0 ? [] : errors.slice(Math.max(begin, errors.length - maxBurstErrors));
+}
+
+function summarizeBareMessages({ ms }: Evidence, lines: readonly string[]): TailSummary {
+  const length = lengthOf(1, lines, []);
+  return {
+    ms: ms ?? Number.NEGATIVE_INFINITY,
+    isFull: false,
+    isStarting: false,
+    beganMs: Number.NEGATIVE_INFINITY,
+    lastErrors: [],
+    errors: [],
+    name: undefined,
+    length,
+    begins: false,
+    servedMs: Number.NEGATIVE_INFINITY,
+    isSought: false,
+  };
+}
+
+/** Returns whether all messages share a word. Case and spaces are ignored, so "time out" matches "timeoutMs". */
+function shareWord([first = "", ...others]: readonly string[]): boolean {
+  const rest = others.map((text) => text.replace(/ /g, "").toLowerCase());
+  const words = first.match(/[A-Z]?[a-z]{3,}|[A-Z]{4,}/g) ?? [];
+  return rest.length > 0 && words.some((word) => rest.every((text) => text.includes(word.toLowerCase())));
+}
+
+/** Returns the pod or container in the prefix of a line. */
+function nameOf({ line }: Evidence, offset: number | undefined, lines: readonly string[]): string | undefined {
+  const whole = offset === undefined ? "" : (lines[line - offset - 1] ?? "");
+  const [, pod, container] = /^(?:\[pod\/([\w.-]+)\/|([\w.-]+) +\|)/.exec(whole) ?? [];
+  return pod ?? container;
+}
+
+/** Counts the lines of a server. If several share a file, only lines with a level can be attributed. */
+function lengthOf(servers: number, lines: readonly string[], own: readonly TailLine[]): number {
+  return servers === 1 ? lines.filter((line) => line !== "").length : own.length;
+}
+
+/** Returns the part of a line before its message, which contains the level. */
+function headOf({ line, text }: TailLine, lines: readonly string[]): string {
+  const whole = lines[line - 1] ?? "";
+  const at = text === "" ? -1 : whole.indexOf(text);
+  return at < 0 ? whole.slice(0, 200) : whole.slice(0, at);
+}
+
+/** Returns whether a line is an error. Excludes "Exiting JVM", which gives no reason. */
+function isError(one: TailLine, lines: readonly string[]): boolean {
+  return /\b(?:ERROR|FATAL)\b/.test(headOf(one, lines)) && !/^Exiting JVM with code/.test(one.text);
+}
+
+function readError(
+  file: string,
+  { line, at, ms, text }: TailLine,
+  offset: number,
+  lines: readonly string[],
+  aheadMs: number,
+): LastError {
+  let reason: string | null = null;
+  for (const below of lines.slice(line, line + 100)) {
+    if (/\b(?:INFO|WARN|ERROR|DEBUG)\b/.test(below)) break;
+    reason =
+      /(?<![\w$]\.?)((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/.exec(
+        /^\s*at |\(\w+\.java/.test(below) ? "" : below,
+      )?.[1] ?? reason;
+  }
+  return {
+    said: { file, line: line + offset, at, ms: ms - aheadMs, text },
+    reason,
+    isOurs: isZooKeeperLine(lines[line - 1] ?? ""),
+  };
+}
+
+/** Returns the offset from line numbers in the tail to those in the whole log, by finding a known line. */
+function findLineOffset({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
+  const here = lines.findLastIndex((one) => at !== null && one.includes(at) && one.includes(text.slice(0, 12)));
+  return here < 0 ? undefined : line - (here + 1);
+}

@@ -1,0 +1,364 @@
+import { parseServerAddress } from "../../deployment/server-address.ts";
+import { MemberTracker } from "../../logs/membership/member-tracker.ts";
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { LogRecord } from "../../logs/model/record.ts";
+import { MonotonicClock } from "../../logs/time/monotonic-clock.ts";
+import type { Zone } from "../../logs/time/zone.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
+import { groupBy } from "../../trace/view/group-by.ts";
+import { findCheckableManifests } from "../analysis/pod-names.ts";
+import type { ClientLog } from "../evidence/clients/client-log.ts";
+import { type ExpiredSession, readExpiredSessions } from "../evidence/clients/expired-sessions.ts";
+import { selectActiveConfigs } from "../evidence/config/zoo-cfg.ts";
+import type { Document } from "../evidence/document/document.ts";
+import { mergeObservations, type Observations, sourceFilesOf } from "../evidence/readers.ts";
+import { FailureCounts } from "../evidence/server-log/failure-counts.ts";
+import { summarizeTail, type TailBuffer } from "../evidence/server-log/last-lines-summary.ts";
+import { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
+import { ServerLog } from "../evidence/server-log/server-log.ts";
+import { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
+import { assignResponsesToServers, readStatusResponses } from "../evidence/status/four-letter-words.ts";
+import type { StatusResponse } from "../evidence/status/status-response.ts";
+import { findDuplicateLogs, findDuplicateServerLogs } from "../facts/duplicate-logs.ts";
+import { groupLogsByEnsemble } from "../facts/ensemble-groups.ts";
+import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
+import { determineLeadership, isServerGone } from "../facts/leadership.ts";
+import { determineMembers, findLatestMemberList, type Members } from "../facts/membership.ts";
+import { beginsProcess, continuesLog, repeatsPreviousFile } from "../facts/rolled-logs.ts";
+import { collectServerNames } from "../facts/server-names.ts";
+import { identifyNonServingLeader, mergeHostAliases } from "../facts/status-by-server.ts";
+import type { Assumed, Diagnosis } from "../model/diagnosis.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import type { Member } from "../model/member.ts";
+import { isKnownSid, placeholderSid } from "../model/server-id.ts";
+import { arrangeForReport, runRules, runRulesOnMixedLogs } from "../pipeline.ts";
+import { envVariablesBySetting } from "../report/env-variable-names.ts";
+import { findLeaderChanges } from "../report/leader-changes.ts";
+import { decideVerdict } from "../report/verdict.ts";
+import { ConfigStore } from "./config-store.ts";
+
+/** Returns the server ids in the `[myid:N]` prefixes of the lines. */
+function writersIn({ text }: TailBuffer): Set<number> {
+  return new Set(Array.from(text.matchAll(/\[myid[:=](\d{1,15})\]/g), ([, id]) => Number(id)));
+}
+
+/**
+ * Collects log records, configurations and other input, and then runs the diagnosis. It keeps only the first and last
+ * line of each kind, so logs may have any length. The records of one server must be added in order; those of different
+ * servers may be interleaved.
+ */
+export class Collector {
+  /** Maps each piece of a rolled log to the stream of its first piece. Any other stream maps to itself. */
+  readonly #streams = new Map<number, number>();
+  /** The server logs by stream. `#lives` and `#clocks` use the same keys. */
+  readonly #logs = new Map<number, ServerLog>();
+  /** For each sid, the log that has the server's most recent record. */
+  readonly #latest = new Map<number, ServerLog>();
+  /** The logs by the file in which they end; built on demand, and dropped when a record is added. */
+  #byLastFile: Map<string, ServerLog[]> | undefined;
+  readonly #lives = new Map<number, ProcessTracker>();
+  readonly #clocks = new Map<number, MonotonicClock>();
+  readonly #files = new Set<string>();
+  readonly #tallies = new FailureCounts();
+  readonly #data = new Map<number, ZxidTracker>();
+  readonly #echoed = new Map<number, Member>();
+  readonly #lists = new MemberTracker();
+  /** The input other than logs: configurations, myid files and data files. */
+  readonly given = new ConfigStore();
+  readonly #answers: StatusResponse[] = [];
+  readonly #clients: ClientLog[] = [];
+  readonly #expired: ExpiredSession[] = [];
+  readonly #besides: Observations[] = [];
+  /** The positions (`file:line`) of lines that another program or a shell wrote into a server's log. */
+  readonly #foreign = new Set<string>();
+  #isFromWindows = false;
+  readonly #assumed: Assumed[] = [];
+  /** The logs that have no election messages, with their last lines. */
+  readonly #quiet: { readonly file: string; readonly tail: TailBuffer; readonly sid: number | undefined }[] = [];
+  /** The last lines of the logs that have election messages. */
+  readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
+  /** The sids that appear in the line prefixes of any log. */
+  readonly #writers = new Set<number>();
+  #endMs = Number.NEGATIVE_INFINITY;
+  #isExcerpt = false;
+
+  /**
+   * Adds one log record.
+   *
+   * @param isRival whether another log of the same server covers the same time
+   */
+  add(read: LogRecord, isRival = false): void {
+    this.#byLastFile = undefined;
+    const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, isRival);
+    // An inferred start is not evidence of a restart: the server may have been down before.
+    if (read.entry.kind === "start" && read.entry.isInferred) {
+      this.#logs.get(stream)?.presence.add(read);
+      return;
+    }
+    this.#files.add(read.file);
+    if (this.#foreign.size > 0 && this.#foreign.has(`${read.file}:${read.line}`)) return;
+    const ms = this.#steady(stream, read);
+    const sid = isKnownSid(read.sid) ? read.sid : placeholderSid(read.stream);
+    const record = sid === read.sid && ms === read.ms && stream === read.stream ? read : { ...read, stream, sid, ms };
+    const log = this.#logs.get(stream) ?? this.#begin(record);
+    this.#latest.set(sid, log);
+    if (repeatsPreviousFile(read, log)) return;
+    this.#lives.get(stream)?.add(record);
+    log.add(record);
+    this.#tallies.add(record, log.last);
+    this.#data.get(sid)?.add(record, log.last);
+    this.#endMs = Math.max(this.#endMs, record.ms);
+    this.#lists.add(record, log.state);
+    const { entry } = record;
+    if (entry.kind !== "member") return;
+    const role = parseServerAddress(entry.value)?.role;
+    if (role) this.#echoed.set(entry.sid, { sid: entry.sid, role });
+  }
+
+  /** Returns the stream that a new file belongs to: that of the log that it continues, or else its own. */
+  #streamOf(first: LogRecord, isRival: boolean): number {
+    const before =
+      isRival || beginsProcess(first)
+        ? undefined
+        : [...this.#logs.values()].findLast((log) => continuesLog(log, first));
+    this.#streams.set(first.stream, before?.stream ?? first.stream);
+    return before?.stream ?? first.stream;
+  }
+
+  /** Creates the state of a log from its first record. */
+  #begin(record: LogRecord): ServerLog {
+    const { stream, sid } = record;
+    const log = new ServerLog(record, this.#latest.get(sid));
+    this.#logs.set(stream, log);
+    this.#lives.set(stream, new ProcessTracker(record));
+    if (!this.#data.has(sid)) this.#data.set(sid, new ZxidTracker());
+    return log;
+  }
+
+  /**
+   * Returns the record's time, corrected if the clock was set back while the server was LOOKING. Any other backward
+   * jump starts a new clock.
+   */
+  #steady(stream: number, { ms, entry }: LogRecord): number {
+    const before = this.#clocks.get(stream);
+    const goesOn = entry.kind === "unreachable" || entry.kind === "timeout";
+    const isBack = before !== undefined && ms + before.putBackMs < before.last - graceMs;
+    const clock = before && (goesOn || !isBack) ? before : new MonotonicClock(graceMs);
+    if (clock !== before) this.#clocks.set(stream, clock);
+    clock.last = clock.next(ms);
+    return ms + clock.putBackMs;
+  }
+
+  /** Adds the log of a client. */
+  addClient(log: ClientLog): void {
+    this.#clients.push(log);
+  }
+
+  addAnswers(document: Document): void {
+    this.#answers.push(...readStatusResponses(document));
+  }
+
+  /** Adds what the readers found in text other than log lines. */
+  addObservations(besides: Observations): void {
+    this.#besides.push(besides);
+    for (const { evidence } of [...besides.neighbours, ...besides.lostSettings])
+      this.#foreign.add(`${evidence.file}:${evidence.line}`);
+  }
+
+  /** Records that a file was attributed to a server only by a name. */
+  assume(assumed: Assumed): void {
+    this.#assumed.push(assumed);
+  }
+
+  /** Records that lines were omitted from a log. */
+  addExcerpt(): void {
+    this.#isExcerpt = true;
+  }
+
+  /** Adds a server log that has no election messages. */
+  addQuiet(file: string, tail: TailBuffer): void {
+    const [sid, ...others] = writersIn(tail);
+    this.#isFromWindows ||= tail.text.includes("\r\n");
+    this.#quiet.push({ file, tail, sid: others.length === 0 ? sid : undefined });
+    this.#expired.push(...readExpiredSessions(file, tail));
+  }
+
+  /**
+   * Adds the last lines of a log. Call this after all records of the log have been added.
+   *
+   * @param isCut whether the log is longer than the tail
+   */
+  async addTail(file: string, tail: TailBuffer, zone: Zone, isCut: boolean): Promise<void> {
+    this.#byLastFile ??= new Map(
+      groupBy([...this.#logs.values()], ({ last }) => last.file).map((logs) => [logs[0].last.file, logs]),
+    );
+    const logs = this.#byLastFile.get(file) ?? [];
+    this.#tails.push({ file, tail, sid: undefined });
+    for (const sid of writersIn(tail)) this.#writers.add(sid);
+    this.#expired.push(...readExpiredSessions(file, tail));
+    this.#isFromWindows ||= tail.text.includes("\r\n");
+    if (logs.length === 0) return;
+    for (const { log, signs } of await summarizeTail(file, tail, zone, logs)) {
+      log.addSigns(signs);
+      log.isCut = isCut;
+      this.#endMs = Math.max(this.#endMs, signs.ms);
+    }
+  }
+
+  /**
+   * Runs the rules on everything that was added.
+   *
+   * @param elections the elections in the same logs; without them, repeated elections are not reported
+   * @param isWanted returns whether to report a finding; `lasts` tells whether the problem lasts until the end. The
+   * symptoms of an omitted finding are omitted too.
+   */
+  diagnose(
+    elections: readonly ElectionSummary[],
+    isWanted: (finding: Finding, lasts: () => boolean) => boolean = () => true,
+  ): Diagnosis {
+    for (const lives of this.#lives.values()) lives.finish();
+    const copies = findDuplicateLogs([...this.#logs.values()]);
+    const copied = new Set(copies.map(({ copy }) => copy));
+    const logs = [...this.#logs.values()].filter((log) => !copied.has(log));
+    // If every log looks like grep output, assume that lines are missing from all of them.
+    if (logs.every(({ isSought }) => isSought)) for (const log of logs) log.leavesOut();
+    const ensembles = groupLogsByEnsemble(logs);
+    const repeated = new Set(copies.map(({ copy }) => copy.stream));
+    const misnamed = this.#misnamedIn(logs);
+    const besides = mergeObservations(this.#besides);
+    const { machines } = besides;
+    const answers = assignResponsesToServers([...this.#answers, ...besides.processes], this.given.configs, logs);
+    const facts: Facts = {
+      logs,
+      lives: [...this.#lives.values()].filter(({ stream }) => !repeated.has(stream)),
+      tallies: this.#tallies.without(repeated),
+      data: this.#data,
+      copies,
+      misnamed,
+      assumed: this.#assumed,
+      members: this.#members(),
+      lists: this.#lists,
+      configs: selectActiveConfigs(this.given.configs),
+      formerMembers: this.given.formerMembers,
+      myids: this.given.myids,
+      containers: this.given.containers,
+      objects: this.given.objects,
+      epochs: this.given.epochs,
+      dataFiles: this.given.dataFiles,
+      clients: this.#clients,
+      expired: this.#expired,
+      ...besides,
+      isFromWindows: this.#isFromWindows,
+      machines,
+      answers: identifyNonServingLeader(
+        mergeHostAliases(answers, this.given.configs, machines.addresses),
+        this.given.configs,
+      ),
+      elections,
+      quiet: this.#quietOnes,
+      logsWithoutElections: this.#quiet,
+      logTails: this.#tails,
+      isExcerpt: this.#isExcerpt || logs.some(({ hasGaps, lacksCause }) => hasGaps || lacksCause),
+      endMs: this.#endMs,
+    };
+    const servers = sidsOf(logs).filter((sid) => isKnownSid(sid) && !misnamed.has(sid));
+    const linked = ensembles ? runRulesOnMixedLogs(facts) : runRules(facts);
+    const select = (sorted: Finding[]) =>
+      sorted
+        .filter((one) => isWanted(one, () => lasts(one, facts)))
+        .map(this.#renamed, this)
+        .map((one) => ({ ...one, sids: one.sids.filter((sid) => !misnamed.has(sid)) }));
+    const service = determineLeadership(facts);
+    const { findings, explained } = arrangeForReport(linked, select);
+    const quiet = this.#quiet.map(({ tail }) => tail);
+    const fileOf = ({ evidence }: { readonly evidence: Evidence }) => evidence.file;
+    const telling = new Set([
+      ...[
+        ...besides.kills,
+        ...besides.supervised,
+        ...besides.processes,
+        ...besides.vainStarts,
+        ...besides.refusedCommands,
+      ].map(fileOf),
+      ...sourceFilesOf(facts.machines),
+    ]);
+    const variables = envVariablesBySetting(facts);
+    // Files that show only addresses count as checked input only if there is no other input.
+    const starts = besides.thrown.filter(({ from }) => from === "start");
+    const addressed = new Set([...besides.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
+    return {
+      verdict: ensembles
+        ? { kind: "undecided", doubt: { why: "mixed", groups: ensembles } }
+        : decideVerdict(facts, findings, service, quiet),
+      service,
+      names: collectServerNames(facts),
+      ...(variables && { variables }),
+      ...(this.given.unchecked.length > 0 && { unchecked: this.given.unchecked }),
+      looked: {
+        logs: new Set([
+          ...this.#files,
+          ...[...this.#quiet, ...this.#clients.map(({ evidence }) => evidence)].map(({ file }) => file),
+        ]).size,
+        configs: this.given.configs.length + findCheckableManifests(this.given.objects, this.given.configs).size,
+        myids: this.given.myids.length,
+        answers:
+          this.#answers.length +
+          (hasNoServerEvidence(facts) && telling.size + quiet.length === 0 ? addressed : telling).size,
+        dataFiles: this.given.epochs.length + this.given.dataFiles.length,
+        servers: sortUnique([...servers, ...facts.quiet]),
+        elections: elections.length,
+      },
+      findings,
+      explained,
+      changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers)),
+    };
+  }
+
+  /** The time of the last log line, in ms since 1970. */
+  get endMs(): number {
+    return this.#endMs;
+  }
+
+  /** The servers that wrote log lines, but no election messages. */
+  get #quietOnes(): number[] {
+    const known = new Set(sidsOf([...this.#logs.values()]));
+    const all = [...this.#quiet.flatMap(({ sid }) => sid ?? []), ...this.#writers];
+    return [...new Set(all)].filter((sid) => !known.has(sid));
+  }
+
+  /**
+   * Returns the sids that several servers' logs share only because of their names, for example after a number was
+   * appended to one file name.
+   */
+  #misnamedIn(logs: readonly ServerLog[]): Set<number> {
+    const isAssumed = ({ first, sid }: ServerLog) =>
+      this.#assumed.some((one) => one.file === first.file && one.sid === sid);
+    const twins = findDuplicateServerLogs(logs).filter((pair) => pair.every(isAssumed));
+    return new Set(twins.map(([{ sid }]) => sid));
+  }
+
+  /**
+   * Replaces a sid that came from the log's name with the id in the myid file, if there is exactly one log and one myid
+   * file.
+   */
+  #renamed(finding: Finding): Finding {
+    const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;
+    const id = this.given.myids[0]?.id;
+    if (this.#files.size !== 1 || this.given.myids.length !== 1 || id === undefined || !this.#files.has(file))
+      return finding;
+    return { ...finding, sids: finding.sids.map((one) => (one === sid ? id : one)) };
+  }
+
+  #members(): Members {
+    const logs = [...this.#logs.values()];
+    // Logs show that there are groups or weights, but not their values.
+    const isWeighted = this.#tallies.of("hierarchical").length > 0;
+    const known = { echoed: this.#echoed, lists: this.#lists, logs, quiet: this.#quietOnes, isWeighted };
+    return determineMembers(findLatestMemberList(this.given.configs), known);
+  }
+}
+
+/** Returns whether the finding is about a server that is still down at the end. */
+function lasts({ severity, past, sids }: Finding, facts: Facts): boolean {
+  return severity !== "note" && !past && sids.some((sid) => isServerGone(sid, facts));
+}

@@ -1,0 +1,78 @@
+/** Opens the files that a caller of the library passes in memory, as the command opens files on disk. */
+import { formatUnpackCommand, looksLikeGzip, rejectUnreadableFormats } from "../archives/detect-format.ts";
+import { exceedsSizeLimit } from "../archives/unpack-limit.ts";
+import { InputError } from "../errors/input-error.ts";
+import type { LogWarning } from "../logs/model/record.ts";
+import type { LogSource } from "../logs/read/read-log.ts";
+import { withMinFirstChunk } from "../text/encoding.ts";
+
+type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
+
+/** File contents, keyed by file name. The names help to identify myid files and the server that wrote each log. */
+export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<Uint8Array>>>;
+
+/** Opens one of the files. Reading it throws an InputError if there is no such file, or if it is not text or gzipped text. */
+export function openFile(file: string, files: Files, warn: (warning: LogWarning) => void): LogSource {
+  return { file, chunks: rejectUnreadableFormats(file, bytesOf(file, files, warn)) };
+}
+
+/** Returns whether the content is a stream, which can be read only once. */
+export function isStream(content: Content): content is AsyncIterable<Uint8Array> {
+  return typeof content !== "string" && !(content instanceof Uint8Array);
+}
+
+async function* bytesOf(file: string, files: Files, warn: (warning: LogWarning) => void): AsyncGenerator<Uint8Array> {
+  if (!Object.hasOwn(files, file)) throw new InputError([{ file, fault: ["refused", ["ENOENT"]] }]);
+  const chunks = withMinFirstChunk(chunksOf(files[file] ?? ""), 2);
+  for await (const first of chunks) {
+    if (looksLikeGzip(first)) yield* gunzip(file, first, chunks, warn);
+    else {
+      yield first;
+      yield* chunks;
+    }
+  }
+}
+
+async function* chunksOf(content: Content): AsyncGenerator<Uint8Array> {
+  if (isStream(content)) yield* content;
+  else yield typeof content === "string" ? new TextEncoder().encode(content) : content;
+}
+
+/** Compressed bytes per step. Small, so that the output of one step fits in memory. */
+const stepBytes = 16 << 10;
+
+/** Unpacks gzip as far as it is intact. It avoids node:zlib, because the library is also bundled for browsers. */
+async function* gunzip(
+  file: string,
+  first: Uint8Array,
+  rest: AsyncIterable<Uint8Array>,
+  warn: (warning: LogWarning) => void,
+): AsyncGenerator<Uint8Array> {
+  const { readable, writable } = new DecompressionStream("gzip");
+  const writer = writable.getWriter();
+  let [packed, unpacked] = [0, 0];
+  const write = async (chunk: Uint8Array) => {
+    for (let at = 0; at < chunk.length; at += stepBytes) {
+      const step = new Uint8Array(chunk.subarray(at, at + stepBytes));
+      packed += step.length;
+      await writer.write(step);
+    }
+  };
+  const feed = async () => {
+    await write(first);
+    for await (const chunk of rest) await write(chunk);
+    await writer.close();
+  };
+  feed().catch((error: unknown) => writer.abort(error).catch(() => {}));
+  try {
+    for await (const piece of readable) {
+      unpacked += piece.length;
+      if (exceedsSizeLimit(unpacked, packed)) break;
+      yield piece;
+    }
+  } catch {
+    warn({ file, kind: "broken-archive", args: [] });
+  }
+  if (exceedsSizeLimit(unpacked, packed))
+    throw new InputError([{ file, fault: ["unpacksToMore", formatUnpackCommand("gzip -dk", file)] }]);
+}

@@ -1,0 +1,15 @@
+import { plainStyle } from "../app/run/plain-style.ts";
+import { InputError } from "../errors/input-error.ts";
+import { quote } from "../errors/quote-value.ts";
+import { languages, parseLanguageName } from "../locales/languages.ts";
+import type { Style } from "../render/style.ts";
+import type { TextOptions } from "./options.ts";
+
+/** @throws InputError for a language that there is not */
+export function createStyle({ language, width, ascii }: TextOptions): Style {
+  const spoken = language === undefined ? undefined : parseLanguageName(String(language));
+  if (language !== undefined && !spoken) {
+    throw new InputError([{ path: "language", fault: ["unknownOf", "language", quote(String(language)), languages] }]);
+  }
+  return plainStyle(spoken, width, ascii);
+}

@@ -1,0 +1,290 @@
+/** Determines which server wrote each line of a log. */
+
+import { parseSid } from "../layout/layouts.ts";
+import type { Line } from "../model/parsed-line.ts";
+import { YearAndZoneResolver } from "../time/year-and-zone.ts";
+import type { Zone } from "../time/zone.ts";
+import { serverLabelFromName, sidFromName } from "./id-from-name.ts";
+
+/** The maximum number of writers in one log. More than this means that the names are not real server names. */
+export const maxWriters = 1000;
+
+/** A line's timestamp. The fields have the same meaning as in `LogRecord`. */
+export interface LineTime {
+  readonly at: string;
+  readonly ms: number;
+  readonly tickMs: number;
+}
+
+/** One server that writes to a log. It remains the same writer after a restart. */
+export interface Writer {
+  /** See `LogRecord.stream`. Undefined while this may still turn out to be the previous writer. */
+  stream: number | undefined;
+  readonly clock: YearAndZoneResolver;
+  /** The server's id, or undefined until a line reveals it. */
+  sid: number | undefined;
+  /** The time of the writer's last line that had a timestamp. */
+  last: LineTime | undefined;
+  /** True if the writer's lines have a layout header, so a line without one continues the previous entry. */
+  headed: boolean;
+  /** The latest time so far, in ms. */
+  latestMs: number;
+  /** The sids that it failed to connect to while its own id was unknown. It cannot be one of those servers. */
+  readonly called: Set<number>;
+  /** The writer's first lines. If one of them appears again, a duplicate of the log begins there. */
+  readonly early: Set<string>;
+  /** Lines up to this time, in ms, are duplicates. */
+  repeatedMs: number;
+  /** The previous writer, if this one began at a process start or at the start of a concatenated log. */
+  readonly before: Writer | undefined;
+  /** True if this cannot be the previous writer, because it started before that one's last line. */
+  readonly isOther: boolean;
+  /** The known writer that this one turned out to be. */
+  same: Writer | undefined;
+}
+
+/** The writers that share one line prefix in a log. `current` wrote the most recent line. */
+interface Group {
+  readonly prefix: string;
+  readonly pod: boolean;
+  readonly writers: Writer[];
+  current: Writer;
+  /** The writers after the first whose id is still unknown. */
+  nameless: Writer[];
+}
+
+/**
+ * Matches a server stating its own id: "My id = 1", "my id = 5", "myId: 1", "(myId:1 --> sid:3)", "myid=1", "3 (myid)",
+ * "Zookeeper ID 3" or "EXISTING_ID=3".
+ */
+const ownIdMessage =
+  /\b(?:my ?id ?[=:] {0,2}|Detected Zookeeper ID |EXISTING_ID=)(\d{1,16})\b|\b(\d{1,16}) (?:\(myid\)|is accepting connections now)/i;
+/**
+ * Extra keywords for lines that match no pattern but help to identify the writer. They reveal its id, or give the
+ * server and time for the exception below them. None is shorter than the shortest pattern keyword, which would slow the
+ * search.
+ */
+export const idKeywords: readonly string[] = [
+  "my id = ",
+  ". myId: ",
+  " --> sid:",
+  "Close of session 0x",
+  "Detected Zookeeper ID ",
+  "EXISTING_ID=",
+  "Writing myid: ",
+  "Reading configuration from: ",
+];
+/** The first message that a server logs, before it knows its id (QuorumPeerConfig.parse). */
+const firstMessage = "Reading configuration from: ";
+/** Threads log slightly out of order, so only a larger step backwards than this counts as a clock change. */
+export const maxClockJitterMs = 1000;
+/** Matches the heading that `head` and `tail` print before each file: "==> zk1/zookeeper.log <==". */
+const fileHeading = /^==> (\S.*) <==$/;
+/** The parts of a file heading that are long enough to be search keywords. */
+export const fileHeadingKeywords: readonly string[] = [".log <==", ".out <==", ".log.1 <=="];
+
+/** Tracks the servers that write to one log, and attributes each line to one of them. */
+export class Writers {
+  private readonly groups = new Map<string, Group>();
+  private count = 0;
+  private loose: Writer | undefined;
+  /** The name in the last file heading, if several files were concatenated. */
+  private heading = "";
+  private readonly nextStream: () => number;
+  private readonly zone: Zone;
+  private readonly year: number;
+
+  constructor(nextStream: () => number, zone: Zone, year: number) {
+    this.nextStream = nextStream;
+    this.zone = zone;
+    this.year = year;
+  }
+
+  /**
+   * Returns the writer of a line: the server whose id it shows, or else the last writer with the same prefix. Lines
+   * before the first id belong to the server with that id.
+   */
+  of(line: Line): Writer {
+    const group = this.groupOf(line);
+    const sid = line.myid ?? idIn(line.message) ?? idOfThread(`${line.thread} ${line.message}`);
+    if (sid === undefined && group.current.sid === undefined) noteCalled(group.current, line.message);
+    if (sid === undefined || group.current.sid === sid) return group.current;
+    if (group.current.sid === undefined) {
+      this.name(group, sid);
+      return group.current;
+    }
+    const known = group.writers.find((writer) => writer.sid === sid);
+    if (!known && this.count >= maxWriters) return group.current;
+    group.current = known ?? this.add(sid);
+    if (!known) group.writers.push(group.current);
+    return group.current;
+  }
+
+  /**
+   * Starts a provisional new writer if a process starts or the time goes backwards, as in concatenated logs. The next
+   * id shows whether it is really another server. Otherwise returns `writer`.
+   *
+   * @param writer the result of `of` for this line
+   * @param ms the line's time, if it has one
+   */
+  next(writer: Writer, line: Line, ms: number | undefined): Writer {
+    if (line.myid !== undefined) return writer;
+    const backMs = ms === undefined ? 0 : writer.latestMs - ms;
+    const isBegin = line.message.startsWith(firstMessage);
+    const isOther = isBegin && backMs > 0;
+    if (!isOther && !(writer.sid !== undefined && (isBegin || backMs > maxClockJitterMs))) return writer;
+    if (this.count >= maxWriters) return writer;
+    const group = this.groupOf(line);
+    const latestMs = backMs > 0 ? Number.NEGATIVE_INFINITY : writer.latestMs;
+    const fresh = { stream: undefined, sid: undefined, called: new Set<number>(), same: undefined };
+    group.current = { ...writer, ...fresh, latestMs, before: writer, isOther };
+    group.nameless.push(group.current);
+    return group.current;
+  }
+
+  /** Returns the placeholder writer for lines that cannot be attributed to any server. */
+  nobody(): Writer {
+    if (!this.loose) {
+      this.loose = this.add(undefined);
+      this.groups.set("\n", { prefix: "", pod: false, writers: [this.loose], current: this.loose, nameless: [] });
+    }
+    return this.loose;
+  }
+
+  /** Assigns an id to the current writer, merging it with a known writer that has the same id. */
+  private name(group: Group, sid: number): void {
+    const { current } = group;
+    const known = group.writers.find((writer) => writer.sid === sid);
+    group.nameless = group.nameless.filter((one) => one !== current);
+    if (known) this.unite(group, current, known);
+    else {
+      current.sid = sid;
+      if (current.stream !== undefined) return;
+      this.number(group, current);
+    }
+  }
+
+  private number(group: Group, writer: Writer): void {
+    this.count++;
+    writer.stream = this.nextStream();
+    group.writers.push(writer);
+  }
+
+  private unite(group: Group, writer: Writer, known: Writer): void {
+    writer.same = known;
+    known.last = writer.last;
+    // If the server's clock was set back, continue from the new time.
+    known.latestMs = known === writer.before ? writer.latestMs : Math.max(known.latestMs, writer.latestMs);
+    known.repeatedMs = Math.max(known.repeatedMs, writer.repeatedMs);
+    if (group.current === writer) group.current = known;
+  }
+
+  /** Merges each writer without an id into the previous one, unless they must be different servers. */
+  settle(): void {
+    for (const group of this.groups.values()) this.settleIn(group);
+    const all = [...this.groups.values()].flatMap(({ writers }) => writers).filter((writer) => writer !== this.loose);
+    // If the log has only one server, the unattributed lines belong to it.
+    if (this.loose && all.length === 1) this.loose.same = all[0];
+  }
+
+  private settleIn(group: Group): void {
+    for (const writer of group.nameless) {
+      const before = writer.before?.same ?? writer.before;
+      const isSame = !writer.isOther && before && !(before.sid !== undefined && writer.called.has(before.sid));
+      if (isSame) this.unite(group, writer, before);
+      else this.number(group, writer);
+    }
+    group.nameless = [];
+  }
+
+  /**
+   * As a last resort, derives the ids that are still unknown from file names and line prefixes.
+   *
+   * @param file the name of the log
+   * @param isFromZero true if the logs' names number servers from 0, as pod names do
+   * @param pods the names that are known to be pods
+   * @param unnamed the fallback id if the name has no number
+   * @param said the writers that have records; the others are skipped
+   * @returns each name tried and the sid derived from it, which is undefined if there is none
+   */
+  resolve(
+    file: string,
+    isFromZero: boolean,
+    pods: ReadonlySet<string>,
+    unnamed: number | undefined,
+    said: ReadonlySet<Writer>,
+  ): { name: string; sid: number | undefined }[] {
+    const resolved = [];
+    // If one prefix has the number 0, all are numbered from 0, like pods.
+    const isZero = [...this.groups.values()].some(({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0);
+    const all = [...this.groups.values()].flatMap((group) => group.writers.map((writer) => ({ ...group, writer })));
+    for (const { prefix, pod, writers, writer: current } of all) {
+      if (current.sid !== undefined || !said.has(current)) continue;
+      const name = prefix === "" ? file : prefix;
+      const isPod = pods.has(serverLabelFromName(name) ?? "");
+      const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || isZero));
+      // A server never connects to itself. If it dials the number in its own name, the names must be numbered from 0.
+      const isNext = shown !== undefined && current.called.has(shown) && !current.called.has(shown + 1);
+      const isCalled = shown !== undefined && current.called.has(shown);
+      const sid = isNext ? shown + 1 : isCalled ? undefined : shown;
+      // A file's name identifies only one of the servers in it.
+      const isFree = !writers.some((writer) => writer.sid === sid);
+      current.sid = isFree ? (sid ?? unnamed) : unnamed;
+      resolved.push({ name, sid: isFree ? sid : undefined });
+    }
+    return resolved;
+  }
+
+  private groupOf({ prefix: shown, pod, message }: Line): Group {
+    if (shown === "") this.heading = fileHeading.exec(message)?.[1] ?? this.heading;
+    const prefix = shown === "" ? this.heading : shown;
+    const known = this.groups.get(prefix);
+    if (known) return known;
+    if (this.count >= maxWriters) return [...this.groups.values()].at(-1) as Group;
+    const current = this.add(undefined);
+    const isPod = pod || prefix.startsWith("pod/");
+    const group = { prefix, pod: isPod, writers: [current], current, nameless: [] };
+    this.groups.set(prefix, group);
+    return group;
+  }
+
+  private add(sid: number | undefined): Writer {
+    this.count++;
+    const clock = new YearAndZoneResolver(this.zone, this.year);
+    return {
+      stream: this.nextStream(),
+      clock,
+      sid,
+      last: undefined,
+      headed: false,
+      latestMs: Number.NEGATIVE_INFINITY,
+      called: new Set(),
+      early: new Set(),
+      repeatedMs: Number.NEGATIVE_INFINITY,
+      before: undefined,
+      isOther: false,
+      same: undefined,
+    };
+  }
+}
+
+/** The maximum number of dialled sids to record. No real ensemble is larger. */
+const maxCalled = 100;
+
+function noteCalled({ called }: Writer, message: string): void {
+  const to = message.startsWith("Cannot open")
+    ? /^Cannot open (?:secure )?channel to (\d{1,3})\b/.exec(message)?.[1]
+    : "";
+  if (to && called.size < maxCalled) called.add(Number(to));
+}
+
+/** Returns the sid in the name of the SyncThread. A standalone server's "SyncThread:0" is ignored. */
+function idOfThread(text: string): number | undefined {
+  const digits = /\bSyncThread:([1-9]\d{0,15})\b/.exec(text)?.[1];
+  return digits ? parseSid(digits) : undefined;
+}
+
+function idIn(message: string): number | undefined {
+  const match = ownIdMessage.exec(message);
+  return match ? parseSid((match[1] ?? match[2]) as string) : undefined;
+}

@@ -1,0 +1,255 @@
+/**
+ * Detects and repairs logs in an unusual form: exported, wrapped, duplicated, newest first, or with two lines per
+ * entry.
+ */
+
+import { InputError } from "../../errors/input-error.ts";
+import { parsePromptCommand } from "../../text/shell-prompt.ts";
+import { csvToJsonLines, detectSeparator } from "../exports/csv.ts";
+import { type ExportedRecords, isJsonDocument, parseJsonDocument, readWholeText } from "../exports/json-document.ts";
+import { isYamlExport, parseYamlExport } from "../exports/yaml.ts";
+import { shortenLongRuns } from "../model/shorten-repeated-characters.ts";
+import { findTimestamps } from "../time/timestamp.ts";
+import { hasBrokenLines, type LineInterpreter, rejoinBrokenLines } from "./broken-lines.ts";
+import { detectDuplication, removeDuplicatedLines } from "./duplicated-lines.ts";
+import { hasFoldedHeaders, unfoldHeaders } from "./email-wrapped-lines.ts";
+import { isGrepExcerpt, normalizeGrepPrefixes } from "./grep-context.ts";
+import { isJavaUtilLogging, joinTwoLineEntries } from "./java-util-logging.ts";
+import { hasServerHeadings, normalizeServerHeadings } from "./server-headings.ts";
+import { findTruncatedDates, restoreTruncatedDates } from "./truncated-dates.ts";
+import { hasSplitHeaders, joinSplitHeaders } from "./two-line-entries.ts";
+import { detectWrapWidth, unwrapLines } from "./word-wrapped.ts";
+
+/** How many lines at the start of a log are examined to detect its form. */
+const maxLines = 400;
+/** The minimum width of a terminal. */
+const minWidth = 40;
+/** The maximum size in bytes of a newest-first log, which has to be reversed in memory. */
+export const maxReversed = 256 << 20;
+
+/** A log with its lines restored to the form in which the server wrote them. */
+export interface RepairedLog {
+  readonly pieces: AsyncIterable<Uint8Array>;
+  /** Maps a line number in `pieces` to its number in the original file. */
+  readonly numberOf: (line: number) => number;
+  /** Set if lines are missing from the middle of the log, as in grep output. */
+  readonly isExcerpt?: true;
+}
+
+/**
+ * Detects the form of a log from its first chunk, and applies the matching repairs.
+ *
+ * @param pieces the chunks; each is consumed before the next is requested
+ * @param file the name for messages
+ * @throws InputError if the log has the newest line first and is too large to reverse
+ */
+export async function repairLog(
+  pieces: AsyncIterable<Uint8Array>,
+  says: LineInterpreter,
+  file: string,
+): Promise<RepairedLog> {
+  const rest = pieces[Symbol.asyncIterator]();
+  const first = await rest.next();
+  const all = first.done ? none() : joined(first.value, rest);
+  if (first.done) return repairLines(all, says, file);
+  const head = latin1(first.value);
+  const separator = detectSeparator(head);
+  if (separator !== undefined) return repairExport(all, says, file, (text) => csvToJsonLines(text, separator));
+  if (isYamlExport(head)) return repairExport(all, says, file, parseYamlExport);
+  return isJsonDocument(head) ? repairExport(all, says, file, parseJsonDocument) : repairLines(all, says, file);
+}
+
+/** Repairs a line-based log, as opposed to a CSV, YAML or JSON export. */
+async function repairLines(
+  pieces: AsyncIterable<Uint8Array>,
+  says: LineInterpreter,
+  file: string,
+): Promise<RepairedLog> {
+  const rest = pieces[Symbol.asyncIterator]();
+  const first = await rest.next();
+  const all = first.done ? none() : joined(first.value, rest);
+  const head = first.done ? [] : linesOf(latin1(first.value)).slice(0, maxLines).map(shortenLongRuns);
+  if (isGrepExcerpt(head)) return { ...(await repairLines(normalizeGrepPrefixes(all), says, file)), isExcerpt: true };
+  const cutDates = findTruncatedDates(head);
+  if (cutDates.size > 0) return repairLines(restoreTruncatedDates(all, cutDates), says, file);
+  const doubled = detectDuplication(head, startsEntry);
+  if (doubled) return repairLines(removeDuplicatedLines(all, doubled, startsEntry), says, file);
+  if (isNewestFirst(head)) return reverseLog(all, file);
+  if (isJavaUtilLogging(head)) return { pieces: joinTwoLineEntries(all), numberOf: (line) => line };
+  const whole = rejoinLines(all, head, says);
+  return { pieces: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
+}
+
+/** Rejoins lines that were wrapped or split, keeping the line numbers. */
+function rejoinLines(
+  all: AsyncGenerator<Uint8Array>,
+  head: readonly string[],
+  says: LineInterpreter,
+): AsyncGenerator<Uint8Array> {
+  const isWhole = (line: string) => says(line) !== undefined;
+  const width = detectTerminalWidth(head, isWhole);
+  if (width !== undefined) return unwrapAtWidth(all, width);
+  const wrap = detectWrapWidth(head, isOwn);
+  if (wrap !== undefined) return unwrapLines(all, wrap, isOwn);
+  if (hasFoldedHeaders(head)) return unfoldHeaders(all);
+  if (hasSplitHeaders(head, startsEntry, isWhole)) return joinSplitHeaders(all, startsEntry);
+  return hasBrokenLines(head, { isOwn, says }) ? rejoinBrokenLines(all, { isOwn, says }) : all;
+}
+
+/** Converts an exported document or table into one line per record, then repairs those lines. */
+async function repairExport(
+  pieces: AsyncIterable<Uint8Array>,
+  says: LineInterpreter,
+  file: string,
+  read: (text: string) => ExportedRecords | undefined,
+): Promise<RepairedLog> {
+  const { held, isWhole: isAll, rest } = await readWholeText(pieces);
+  const found = isAll ? read(held.toString("utf8")) : undefined;
+  if (!found) return repairLines(joined(held, rest), says, file);
+  const lines = found.lines.map((line) => Buffer.from(`${line}\n`, "utf8"));
+  const { pieces: arrangedLines, numberOf } = await repairLines(inBuffers(lines), says, file);
+  return { pieces: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1 };
+}
+
+async function* inBuffers(lines: readonly Buffer[]): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < lines.length; at += 10_000) yield Buffer.concat(lines.slice(at, at + 10_000));
+}
+
+async function* none(): AsyncGenerator<Uint8Array> {}
+
+async function* joined(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield first;
+  for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
+}
+
+/** Decodes one character per byte. The detection looks only at ASCII, which all supported encodings share. */
+function latin1(bytes: Uint8Array): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
+}
+
+function linesOf(text: string): string[] {
+  const lines = text.split("\n");
+  // The last line is either empty or continued in the next chunk.
+  if (lines.length > 1) lines.pop();
+  return lines.map((line) => line.replace(/\r$/, ""));
+}
+
+/** A line's timestamp must be within this many characters of its start. */
+const frontLength = 120;
+const below = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d|Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
+
+function startsEntry(line: string): boolean {
+  return /\d:\d\d:\d\d|^\s*\{"/.test(line.slice(0, frontLength));
+}
+
+/** Matches a prefix or status line from docker compose or kubectl. Such a line is never a wrapped continuation. */
+const named = /^(?:(?:[\w.-]+ +\||\[pod\/[^\]\s]+\]) |[\w.-]+ exited with code \d)/;
+
+/** Matches a command that was copied between logs without its prompt. */
+const command = /^(?:sudo )?(?:kubectl|oc|docker|podman|journalctl) \S/;
+
+function isOwn(line: string): boolean {
+  return (
+    startsEntry(line) || below.test(line) || named.test(line) || command.test(line) || Boolean(parsePromptCommand(line))
+  );
+}
+
+/**
+ * Returns the column at which a terminal wrapped the lines, or undefined if they are not wrapped. In a wrapped log, no
+ * line is longer than that width, and most full lines are followed by a continuation. Prose above the log is ignored.
+ */
+function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) => boolean): number | undefined {
+  const width = Math.max(0, ...lines.slice(Math.max(0, lines.findIndex(startsEntry))).map((line) => line.length));
+  const full = [...lines.keys()].filter((at) => lines[at]?.length === width && at + 1 < lines.length);
+  if (width < minWidth || full.length < Math.max(2, lines.length / 20) || !lines.some(startsEntry)) return undefined;
+  const goOn = full.filter((at) => !isOwn(lines[at + 1] as string));
+  const halves = goOn.filter((at) => !isWhole(lines[at] as string));
+  return goOn.length * 5 >= full.length * 4 && halves.length * 2 > goOn.length ? width : undefined;
+}
+
+/** Rejoins lines wrapped at `width`, adding an empty line for each removed break to keep the line numbers. */
+async function* unwrapAtWidth(pieces: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
+  let rest = "";
+  let [line, breaks, isOpen] = ["", 0, false];
+  const take = (next: string): string => {
+    const bare = next.replace(/\r$/, "");
+    const goesOn = isOpen && !isOwn(bare);
+    const done = goesOn ? "" : `${line}${"\n".repeat(breaks)}`;
+    line = goesOn ? line + bare : bare;
+    breaks = goesOn ? breaks + 1 : 1;
+    isOpen = bare.length === width;
+    return done;
+  };
+  for await (const piece of pieces) {
+    const lines = (rest + latin1(piece)).split("\n");
+    rest = lines.pop() ?? "";
+    yield Buffer.from(lines.map(take).join(""), "latin1");
+  }
+  const last = rest === "" ? "" : take(rest);
+  yield Buffer.from(`${last}${line}${"\n".repeat(rest === "" ? breaks : breaks - 1)}`, "latin1");
+}
+
+/** The minimum number of backward time steps in a newest-first log. A clock that was set back causes fewer. */
+const minBackwardSteps = 4;
+
+/** Checks whether the timestamps mostly decrease from line to line. */
+function isNewestFirst(lines: readonly string[]): boolean {
+  let [back, forth, last] = [0, 0, Number.NaN];
+  for (const [at, line] of lines.entries()) {
+    // The remaining lines cannot change the answer.
+    if (forth * 10 > back + lines.length - at) return false;
+    const stamp = findTimestamps(line.slice(0, frontLength))[0]?.stamp;
+    if (!stamp) continue;
+    if (stamp.local < last) back++;
+    if (stamp.local > last) forth++;
+    last = stamp.local;
+  }
+  return back >= minBackwardSteps && forth * 10 <= back;
+}
+
+async function reverseLog(pieces: AsyncIterable<Uint8Array>, file: string): Promise<RepairedLog> {
+  const held: Buffer[] = [];
+  let length = 0;
+  for await (const piece of pieces) {
+    held.push(Buffer.from(piece));
+    length += piece.length;
+    if (length > maxReversed) throw new InputError([{ file, fault: ["newestFirstTooLarge", maxReversed >> 20] }]);
+  }
+  const log = Buffer.concat(held).toString("latin1");
+  // linesOf drops an unfinished last line, but here that line is the oldest entry.
+  const lines = linesOf(log.endsWith("\n") ? log : `${log}\n`);
+  const order = orderOf(lines);
+  const text = order.map((at) => `${lines[at]}\n`);
+  return { pieces: inPieces(text), numberOf: (line) => (order[line - 1] ?? line - 1) + 1 };
+}
+
+async function* inPieces(lines: readonly string[]): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < lines.length; at += 10_000) yield Buffer.from(lines.slice(at, at + 10_000).join(""), "latin1");
+}
+
+const thrown = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
+const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
+
+/** Returns the line indexes in oldest-first order, keeping each stack trace below its entry. */
+function orderOf(lines: readonly string[]): number[] {
+  const begins = lines.map(startsEntry);
+  const all = [...lines.keys()].reverse();
+  if (isWholeReversed(lines, begins)) return all;
+  const order: number[] = [];
+  for (const at of all) {
+    if (!begins[at]) continue;
+    for (let line = at; line === at || (line < lines.length && !begins[line]); line++) order.push(line);
+  }
+  return order;
+}
+
+/**
+ * Checks whether the log was reversed line by line rather than entry by entry, so that stack traces are upside down.
+ */
+function isWholeReversed(lines: readonly string[], begins: readonly boolean[]): boolean {
+  if (!begins[0]) return true;
+  if (!begins.at(-1)) return false;
+  // Stack frames normally follow the exception's name. If they do not, the lines are reversed.
+  const name = lines.findIndex((line, at) => begins[at] === false && thrown.test(line));
+  return name >= 0 && !frame.test(lines[name + 1] ?? "");
+}

@@ -1,0 +1,50 @@
+import type { BoardMessages } from "../../locales/en/board.ts";
+import type { BoardRow } from "../../render/board/board.ts";
+import { foldChapters } from "../../render/board/collapse-rows.ts";
+import type { OwnEvent } from "../../trace/format/protocol-events.ts";
+import type { Chapter } from "./chapters.ts";
+
+/** Maximum number of board rows that fit on a screen together with the text above and below. */
+export const maxScreenRows = 20;
+/** Number of leading steps that are kept when the middle of a long run is omitted. */
+const leadingStepCount = 3;
+
+/** Collapses steps to fit the row limit. The last election stays in full, and each other step takes one row. */
+export function collapseChapters<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  words: BoardMessages,
+  most: number,
+): readonly Chapter<E>[] {
+  return foldChapters(chapters, most, {
+    countRows: ({ rows }) => rows.length,
+    electsLeader: ({ elected }) => elected.length > 0,
+    toOneRow: (chapter) => collapseToOneRow(chapter, words),
+    leaveOut: (folded) => omitMiddleSteps(folded, words, most),
+  });
+}
+
+function countRows<E extends OwnEvent>(chapters: readonly Chapter<E>[]): number {
+  return chapters.reduce((sum, { rows }) => sum + rows.length, 0);
+}
+
+function collapseToOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: BoardMessages): Chapter<E> {
+  const { rows, elected, label, segment } = chapter;
+  const end = rows.at(-1);
+  if (!end || !segment.step || rows.length < 2) return chapter;
+  const [leader] = elected;
+  return { ...chapter, rows: [{ label: leader === undefined ? label : words.wins(label, leader), cells: end.cells }] };
+}
+
+function omitMiddleSteps<E extends OwnEvent>(
+  chapters: readonly Chapter<E>[],
+  words: BoardMessages,
+  most: number,
+): Chapter<E>[] {
+  const head = chapters.slice(0, leadingStepCount);
+  let from = chapters.length - 1;
+  while (from > leadingStepCount + 1 && countRows([...head, ...chapters.slice(from - 1)]) < most) from--;
+  const [next, end] = [chapters[leadingStepCount], chapters[from - 1]];
+  if (!next || !end) return [...chapters];
+  const leftOut: BoardRow = { label: words.moreSteps(next.segment.number, end.segment.number), cells: [] };
+  return [...head, { ...next, rows: [leftOut], elected: [] }, ...chapters.slice(from)];
+}

@@ -1,0 +1,13 @@
+/** Types for Kafka traces and their events. */
+
+import type { ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
+import type { TraceView } from "../../../trace/view/trace-view.ts";
+import type { KafkaEvent } from "../rules/model/events.ts";
+
+export type TracedEvent = KafkaEvent & { readonly t: number };
+export type AnyEvent = ProtocolEvent<TracedEvent>;
+export type KafkaTrace = ProtocolTrace<TracedEvent>;
+export type KafkaView = TraceView<AnyEvent>;
+export type EventOf<T extends KafkaEvent["type"]> = Extract<TracedEvent, { type: T }>;
+export type IndexedEvent<T extends KafkaEvent["type"]> = Occurrence<EventOf<T>>;

@@ -1,0 +1,9 @@
+import { buildCsvColumns } from "../../../render/protocol/csv.ts";
+import { znodeColumns } from "../../znodes/presenter/csv-columns.ts";
+
+/** The CSV columns of a Kafka trace. */
+export const csvColumns =
+  buildCsvColumns(`${znodeColumns} partitions ends epoch winner live gone back controllerEpoch partition
+  replicas leader was isr isrWas selector rpc current leads follows end highWatermark remaining content.because.selector
+  content.because.reason content.controllerEpoch content.partitions content.live content.remove content.rpc content.epoch
+  content.remaining content.refused action.command.preferred-election action.command.shut-down`);

@@ -1,5 +1,0 @@
-import { buildCsvColumns } from "../../../render/protocol/csv.ts";
-import { znodeColumns } from "../../znodes/presenter/columns.ts";
-
-/** The CSV columns of a znode-race trace. */
-export const csvColumns = buildCsvColumns(`${znodeColumns} partition leader watches`);

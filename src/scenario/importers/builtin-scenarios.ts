@@ -1,0 +1,32 @@
+/** The built-in scenarios, bundled from fixtures/scenarios by src/build/builtins.mjs. */
+import scenarios from "virtual:builtin-scenarios";
+import { pathToLocation } from "../../errors/field-path.ts";
+import type { LocalizedText } from "../model/cluster.ts";
+import type { Description } from "../model/description.ts";
+
+/** Lists the built-in scenarios by name. `text` is the YAML source with its comments. */
+export function builtinScenarios(): { name: string; title: LocalizedText; text: string; protocol: string }[] {
+  return scenarios.map(({ name, text, description }) => {
+    const { title, protocol = "zookeeper" } = description as { title: LocalizedText; protocol?: string };
+    return { name, title, text, protocol };
+  });
+}
+
+/** Returns a built-in scenario before validation. Errors show the scenario's name in place of a file name. */
+export function builtinDescription(name: string): Description | undefined {
+  const found = scenarios.find((scenario) => scenario.name === name);
+  if (!found) return undefined;
+  return { data: found.description, faults: [], place: (path) => ({ file: name, ...pathToLocation(path) }) };
+}
+
+/**
+ * The scenarios recommended to new users. They show who wins, why a leader stays, why a majority is needed, and what
+ * happens to writes.
+ */
+export const starterScenarios: readonly string[] = [
+  "five-server-restart",
+  "five-server-cold-start",
+  "five-server-zxid-wins",
+  "split-in-half",
+  "deposed-leader",
+];

@@ -1,0 +1,46 @@
+/** Reads a scenario that is described only in sentences, such as an exercise or an interview question. */
+
+import { InputError } from "../../../errors/input-error.ts";
+import { quote } from "../../../errors/quote-value.ts";
+import { positionAt } from "../../../text/lines.ts";
+import { applyFlags } from "../../flags/apply-flags.ts";
+import { flagsToArgv } from "../../flags/to-argv.ts";
+import type { Description } from "../../model/description.ts";
+import { mergeNotices } from "../../model/notice.ts";
+import { collectFacts, factsToFlags } from "./facts-to-flags.ts";
+import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
+import { dropOutcomes } from "./skip-stated-results.ts";
+import {
+  boundaryPatterns,
+  maxProseLength,
+  maxSentenceLength,
+  readSentence,
+  splitAtBoundaries,
+} from "./split-sentences.ts";
+
+/**
+ * Reads a text that consists only of sentences.
+ *
+ * @throws {InputError} if any part of it is not understood, or if it does not say which servers there are
+ */
+export function readProseOnly(text: string, file: string): Description {
+  const plain = text.normalize("NFKC");
+  if (plain.length > maxProseLength) throw new InputError([{ file, fault: ["tooWordy", maxProseLength] }]);
+  const parts = splitAtBoundaries(plain, 0, boundaryPatterns.sentence);
+  const sentences = dropOutcomes(parts.filter((part) => part.text.length <= maxSentenceLength).map(readSentence));
+  const conversion = factsToFlags(sentences, collectFacts(sentences, plain, file));
+  if (!conversion) {
+    const [line = ""] = text.trim().split("\n", 1);
+    throw new InputError([
+      { file, ...positionAt(text, text.search(/\S/)), fault: ["noDescription", quote(line.trim())] },
+    ]);
+  }
+  const unclear =
+    findUnaccounted(sentences, conversion.unused) ??
+    parts.find((part) => part.text.length > maxSentenceLength) ??
+    sentences.find(({ parsed }) => parsed.hasNumbers || parsed.hasUnreadEvent);
+  if (unclear) throw notUnderstood(unclear, plain, file);
+  const description = applyFlags(undefined, conversion.flags);
+  const args = ["simulate", ...flagsToArgv(conversion.flags, {})];
+  return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
+}

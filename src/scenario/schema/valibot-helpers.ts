@@ -1,0 +1,99 @@
+/**
+ * Helpers for building the scenario schema with valibot. A schema can have two forms: one for generating JSON Schema,
+ * and one for validation. The second inspects the input first, so it gives a specific error instead of a union error.
+ */
+import * as v from "valibot";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { describeValue } from "../../errors/quote-value.ts";
+import { isMapping } from "../../parsers/plain-data.ts";
+import { maxMs, maxSid } from "../model/limits.ts";
+
+type Schema = v.GenericSchema;
+
+/** Returns a schema that appears as `documented` in JSON Schema, but validates with the schema that `choose` picks. */
+export function either<Documented extends Schema>(documented: Documented, choose: (input: unknown) => Schema) {
+  // JSON Schema conversion calls the getter with undefined, which no JSON or YAML value is.
+  return v.lazy<Documented>((input) => (input === undefined ? documented : (choose(input) as Documented)));
+}
+
+/** Returns a valibot message function that encodes an error code as JSON, because valibot messages must be strings. */
+export function issueMessage<Issue>(fault: (issue: Issue) => ErrorCode): (issue: Issue) => string {
+  return (issue) => JSON.stringify(fault(issue));
+}
+
+/** Decodes the error code that `issueMessage` stored in an issue's message. */
+export function errorCodeOfIssue(issue: v.BaseIssue<unknown>): ErrorCode {
+  return JSON.parse(issue.message) as ErrorCode;
+}
+
+/** Returns a schema that rejects every input with the given error. */
+export function reject(fault: (input: unknown) => ErrorCode): Schema {
+  return v.custom<never>(
+    () => false,
+    issueMessage((issue) => fault(issue.input)),
+  );
+}
+
+/** Returns a valibot message function for errors like "expected an integer from 0 to 10, found …". */
+export function expectedMessage(what: MessagePart) {
+  return issueMessage((issue: { input: unknown }) => ["expected", what, describeValue(issue.input)]);
+}
+
+/**
+ * Returns a schema for an object that allows only the given fields. `required` maps each mandatory field to the
+ * description of its expected value, used in the error if the field is missing.
+ */
+export function objectSchema<Entries extends v.ObjectEntries>(
+  what: MessagePart,
+  entries: Entries,
+  required: Partial<Record<keyof Entries, MessagePart>> = {},
+) {
+  // strictObject would stop at the first unknown field. The unknown name is not available here, so the message carries
+  // the valid names to `check-shape.ts`, which builds the error.
+  const known = v.never(
+    Object.keys(entries)
+      .filter((name) => !name.startsWith("$"))
+      .join(" "),
+  );
+  const missing = issueMessage((issue: v.BaseIssue<unknown>) => {
+    const key = String(issue.path?.[0]?.key);
+    return ["missingField", required[key] ?? ["value"]];
+  });
+  const shape = v.objectWithRest(entries, known, missing);
+  const other = reject((input) => ["expected", what, describeValue(input)]);
+  return either(v.strictObject(entries), (input) => (isMapping(input) ? shape : other));
+}
+
+type RangePhrase = "integer" | "sid" | "sidOrNull" | "serverCount" | "transactions" | "milliseconds" | "ticks";
+
+/** Returns a schema for an integer from `min` to `max`. `what` selects the noun in the error message. */
+export function integer(min: number, max: number, what: RangePhrase = "integer") {
+  const message = expectedMessage([what, min, max]);
+  return v.pipe(v.number(message), v.integer(message), v.minValue(min, message), v.maxValue(max, message));
+}
+
+export const sid = integer(0, maxSid, "sid");
+export const ms = integer(0, maxMs, "milliseconds");
+
+/** Returns a schema for a list of `min` to `max` items. `what` describes the list in error messages. */
+export function listSchema<Item extends Schema>(item: Item, what: MessagePart, max: number, min = 1) {
+  return v.pipe(
+    v.array(item, expectedMessage(what)),
+    v.minLength(min, expectedMessage(what)),
+    v.maxLength(
+      max,
+      issueMessage((issue: { input: unknown[] }) => ["tooManyItems", max, issue.input.length]),
+    ),
+  );
+}
+
+/** Adds a description to the schema of a mandatory field. */
+export function required<S extends Schema>(schema: S, description: string) {
+  return v.pipe(schema, v.description(description));
+}
+
+/** Makes a field optional and adds its description. */
+export function optional<S extends Schema>(schema: S, description: string) {
+  return v.exactOptional(v.pipe(schema, v.description(description)));
+}

@@ -1,0 +1,81 @@
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
+import type { Explanation, Loss, Unknown } from "../facts/explanation.ts";
+import { ElectionTracker } from "../timeline/election-tracker.ts";
+import { buildAnswer } from "./why-leader-won.ts";
+import { explainLosses } from "./why-others-lost.ts";
+
+/** How an election ended, without the facts of each round. Both explanations start from it. */
+export type Conclusion = Pick<Explanation, "answer" | "others" | "unknown" | "expect">;
+
+/** Reads a trace event by event. Its memory grows with the number of servers, not with the length of the trace. */
+export class ConclusionTracker {
+  readonly elections: ElectionTracker;
+  /** Servers that have an event of their own. */
+  readonly seen = new Set<number>();
+  readonly #header: Header;
+  readonly #heardFrom = new Set<number>();
+  #hasSends = false;
+  #hasReceives = false;
+  /** The server of the last event. A large election has millions of events, mostly in runs from one server. */
+  #lastSid = -1;
+
+  constructor(header: Header) {
+    this.#header = header;
+    this.elections = new ElectionTracker(header);
+  }
+
+  /** @param line the event's line in the trace; the header is line 1 */
+  add(event: TraceEvent, line: number): void {
+    if (event.type === "receive") {
+      // A claimed notification was received by another process with the same sid.
+      if (event.claimed) return;
+      // A server receives its own vote without sending it.
+      if (event.from !== event.sid) this.#hasReceives = true;
+      if (this.seen.size < this.#header.cluster.servers.length) this.#heardFrom.add(event.from);
+    } else if (event.type === "send") {
+      this.#hasSends = true;
+      if (event.lost) this.elections.add(event, line);
+    } else this.elections.add(event, line);
+    if ("sid" in event && event.sid !== this.#lastSid) {
+      this.#lastSid = event.sid;
+      this.seen.add(event.sid);
+    }
+  }
+
+  /**
+   * @param result undefined if the trace is truncated
+   * @param line the line of the result, or the last line that could be read
+   */
+  finish(result: ResultEvent | undefined, line: number): Conclusion {
+    if (result) this.elections.finish(result, line);
+    const answer = buildAnswer(this.elections);
+    const silent = this.#findSilentServers();
+    const unknown: Unknown[] = [
+      ...(result ? [] : [{ kind: "cut", line } as const]),
+      ...(silent.length > 0 ? [{ kind: "silent", sids: silent } as const] : []),
+      ...(this.#hasReceives && !this.#hasSends ? [{ kind: "no-sends" } as const] : []),
+    ];
+    return {
+      answer,
+      others: explainLosses(this.elections, answer).map((loss) => (silent.includes(loss.sid) ? unseen(loss) : loss)),
+      unknown,
+      ...(result?.expect && { expect: { leader: expectedLeader(this.#header), met: result.expect === "met" } }),
+    };
+  }
+
+  /** Returns the servers that have no event, although they were running or may have been. */
+  #findSilentServers(): number[] {
+    const isLog = this.#header.source === "log";
+    const missing = this.#header.cluster.servers.filter(({ sid, state, inferred = [] }) => {
+      const isKnown = state !== undefined && !inferred.includes("state");
+      return !this.seen.has(sid) && ((isLog && !isKnown) || this.#heardFrom.has(sid));
+    });
+    return missing.map(({ sid }) => sid);
+  }
+}
+
+/** The trace shows neither the server's vote nor whether it was down. */
+function unseen({ sid, winner }: Loss): Loss {
+  return { sid, criterion: "unknown", own: null, winner, comparison: undefined, events: [] };
+}

@@ -1,0 +1,211 @@
+import { linkLatency } from "../../trace/cluster/links.ts";
+import { firstDifference, isBetterVote } from "../../trace/cluster/vote-order.ts";
+import type { Header, TraceServer, Vote } from "../../trace/format/events.ts";
+import type { Answer, Criterion, Loss } from "../facts/explanation.ts";
+import type { ElectionTracker, NetworkReach, WonElection } from "../timeline/election-tracker.ts";
+import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
+import { comparisonOf } from "./trackers/vote-comparison.ts";
+import { findBestSupportedVote } from "./why-leader-won.ts";
+
+/** Returns, for each configured server except the leader, the first criterion on which it lost. */
+export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
+  const leader = answer.kind === "none" ? undefined : answer.leader;
+  const won = leader === undefined ? undefined : ledger.electionOf(leader);
+  // Use the members at the time of the election, including any that were removed later.
+  const { servers } = won?.cluster ?? ledger.header.cluster;
+  const others = servers.filter(({ sid }) => sid !== leader);
+  return others
+    .map((server) =>
+      won ? lossTo(server, won, isBack(server, ledger), ledger.header) : lossWithoutWinner(server, ledger, answer),
+    )
+    .map((loss): Loss => {
+      // A server that the logs do not show yet is listed as DOWN, but it may have been running.
+      const isUnknown = ledger.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
+      return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
+    })
+    .sort((a, b) => a.sid - b.sid);
+}
+
+/**
+ * Checks whether a server is LOOKING at the end of the logs. The user then sees it running, so it should not be called
+ * down.
+ */
+function isBack({ sid }: TraceServer, { header, standings }: ElectionTracker): boolean {
+  return header.source === "log" && standings.get(sid)?.state === "LOOKING";
+}
+
+/** A loss without its criterion: only the two votes that are compared. */
+type Against = Omit<Loss, "criterion">;
+
+/**
+ * Returns the loss of a server that could not win with any vote: a non-member, an observer, or a server that is down or
+ * has weight 0.
+ */
+function findDisqualification(
+  { role, weight, member }: TraceServer,
+  standing: VoteTracker | undefined,
+  isDown: boolean,
+  against: Against,
+) {
+  if (member === false) return { ...against, criterion: "member", events: [] } as const;
+  if (isDown)
+    return { ...against, criterion: "down", events: standing?.changed ? [standing.changed.line] : [] } as const;
+  if (role === "observer") return { ...against, criterion: "observer", events: [] } as const;
+  return weight === 0 ? ({ ...against, criterion: "weight", events: [] } as const) : undefined;
+}
+
+/** Explains why a server lost to the elected leader: its vote was worse, or did not arrive in time. */
+function lossTo(
+  server: TraceServer,
+  { decide, standings, later, reach }: WonElection,
+  isBack: boolean,
+  { cluster }: Header,
+): Loss {
+  const { sid } = server;
+  const { vote: winner, leader, supporters, t } = decide.event;
+  const standing = standings.get(sid);
+  const { decision, state } = standing ?? {};
+  // A server that had crashed counts as down, even if it votes later. One that first starts afterwards counts as late.
+  const crashed = state === "DOWN" && standing?.changed !== undefined && !(isBack && later.has(sid));
+  // A vote from a different election was never compared with the winner's vote.
+  const { electionEpoch } = decide.event;
+  const last = (decision ?? standing?.vote)?.event;
+  const isOfIt = decision?.event.leader === leader || last?.electionEpoch === electionEpoch;
+  const cast = state === "LOOKING" || isOfIt ? standing?.initial : undefined;
+  const initial = crashed ? undefined : (cast ?? later.get(sid));
+  const own = ownVote(initial);
+  const events = sortLines(decide.line, ...(initial ? [initial.line] : []));
+  const against = { sid, own, winner, comparison: comparisonOf(own, winner), events };
+  const unable = findDisqualification(server, standing, state === "DOWN" && !initial, against);
+  if (unable) return unable;
+  const cut = standing && findCut(standing, leader, supporters, reach);
+  const isCompared =
+    !cut || supporters.includes(sid) || wasHeard(sid, cut, initial?.line ?? 0, { leader, standings, reach });
+  if (own && !isBetterVote(own, winner) && isCompared) return { ...against, criterion: lostBy(own, winner) };
+  // A server that voted for the winner or follows it was not cut off, even if the trace lacks its initial vote.
+  if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
+    return { ...against, criterion: "unknown" };
+  if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
+  if (!initial || !own) return { ...against, criterion: "unknown" };
+  const latency = linkLatency(cluster, sid, leader);
+  const began = initial.event.t;
+  const leaderBegan = standings.get(leader)?.initial?.event.t;
+  const isEarly = !latency && leaderBegan !== undefined && began < leaderBegan;
+  return {
+    ...against,
+    criterion: "late",
+    began,
+    decided: t,
+    ...(latency && { latency }),
+    ...(isEarly && { leaderBegan }),
+  };
+}
+
+function lostBy(own: Vote, winner: Vote): Criterion {
+  const rule = firstDifference(own, winner);
+  return rule === "equal" ? "unknown" : rule;
+}
+
+interface Cut {
+  readonly how: NonNullable<Loss["how"]>;
+  /** The trace line that shows the server being cut off. */
+  readonly line: number;
+}
+
+/**
+ * Checks whether a cut-off server's vote was still compared with others: it was cast before the cut, or it reached a
+ * server that can reach the leader.
+ */
+function wasHeard(
+  sid: number,
+  { how, line }: Cut,
+  cast: number,
+  { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
+): boolean {
+  if (how === "loss" || cast < line) return true;
+  // A server that was following or leading at the time has voted only since then.
+  if (how === "pause" || how === "away") return false;
+  return [...standings.values()].some((other) => {
+    const isUp = other.state !== "DOWN" && !reach.paused.has(other.sid);
+    return isUp && other.sid !== sid && hears(other.sid, sid, reach) && hears(leader, other.sid, reach);
+  });
+}
+
+function hears(to: number, from: number, { groups, links }: NetworkReach): boolean {
+  return isOnOneSide(groups, from, to) && !links.isCut(from, to);
+}
+
+function isOnOneSide(groups: NetworkReach["groups"], a: number, b: number): boolean {
+  return a === b || !groups || groups.some((group) => group.includes(a) && group.includes(b));
+}
+
+/** Returns how a running server was prevented from reaching the leader, or undefined if it was not. */
+function findCut(
+  standing: VoteTracker,
+  leader: number,
+  supporters: readonly number[],
+  reach: NetworkReach,
+): Cut | undefined {
+  const { sid, state, lost } = standing;
+  if (state === "DOWN") return undefined;
+  const { groups, partitioned, links, linksCut, paused } = reach;
+  if (!isOnOneSide(groups, sid, leader)) {
+    return { how: "partition", line: partitioned };
+  }
+  if (links.isCut(sid, leader)) return { how: "link", line: linksCut };
+  const since = paused.get(sid);
+  if (since !== undefined) return { how: "pause", line: since };
+  if (state !== "LOOKING") return { how: "away", line: standing.changed?.line ?? 0 };
+  const lostTo = supporters.find((supporter) => lost.has(supporter));
+  return lostTo === undefined ? undefined : { how: "loss", line: lost.get(lostTo) ?? 0 };
+}
+
+/** Explains a server's loss if the trace shows no election of the final leader, or ends without a leader. */
+function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer: Answer): Loss {
+  const { sid } = server;
+  const standing = ledger.standings.get(sid);
+  const best = answer.kind === "none" ? findBestSupportedVote(ledger) : null;
+  // In logs, a server that still follows a vanished leader has not voted in this election.
+  const isVoting = standing?.state === "LOOKING" || ledger.header.source !== "log";
+  const own = (isVoting && standing?.own) || null;
+  const winner = best?.vote ?? null;
+  const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
+  const against = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
+  const isLed = ledger.header.source === "log" && answer.kind !== "none";
+  // The selected part of the logs may continue after the last decision. A server that stops then was not down for the
+  // election.
+  const hasGone = isLed && (standing?.changed?.line ?? 0) > ledger.lastDecision && ledger.lastDecision > 0;
+  const unable = findDisqualification(server, standing, standing?.state === "DOWN" && !hasGone, against);
+  if (unable) return unable;
+  const joined = isLed ? explainLateJoin(standing, answer.leader) : undefined;
+  if (joined) return joined;
+  const tookOver = answer.kind === "unseen" && answer.tookOver && standing?.state !== "LOOKING";
+  if (answer.kind === "in-office" || tookOver) return { ...against, criterion: "no-election" };
+  if (answer.kind !== "none") return { ...against, criterion: "unknown" };
+  if (!winner || own?.leader === winner.leader) return { ...against, criterion: "short" };
+  const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], ledger.reach);
+  // Votes were never compared across a partition or a cut link.
+  if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
+    return { ...against, criterion: lostBy(own, winner) };
+  if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };
+  return { ...against, criterion: own ? "short" : "unknown" };
+}
+
+/**
+ * Explains the loss of a server that joined a leader whose election is not in the logs. Its vote is compared with the
+ * vote that the other servers reported.
+ */
+function explainLateJoin(standing: VoteTracker | undefined, leader: number): Loss | undefined {
+  const { sid, own, initial, decision } = standing ?? {};
+  if (sid === undefined || !own || !initial || decision?.event.via !== "joined") return undefined;
+  if (decision.event.leader !== leader) return undefined;
+  const { vote } = decision.event;
+  const events = sortLines(initial.line, decision.line);
+  const against = { sid, own, winner: vote, comparison: comparisonOf(own, vote), events };
+  return { ...against, criterion: "late", began: initial.event.t };
+}
+
+/** Sorts and deduplicates line numbers. It drops 0, which means "no line". */
+function sortLines(...lines: number[]): number[] {
+  return [...new Set(lines)].filter((line) => line > 0).sort((a, b) => a - b);
+}

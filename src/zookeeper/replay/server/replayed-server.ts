@@ -1,0 +1,521 @@
+import type { Entry, LogRecord } from "../../../logs/model/record.ts";
+import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
+import { maskSecrets } from "../../../text/mask-secrets.ts";
+import type { PeerState, PhaseEvent, StateReason } from "../../../trace/format/events.ts";
+import { epochOf } from "../../../zxid.ts";
+import { stepElection } from "../../election/fast-leader-election.ts";
+import type { ElectionEffect } from "../../election/inputs-and-effects.ts";
+import type { Notification } from "../../election/notification.ts";
+import { reportRules } from "../../election/release-rules.ts";
+import { newServer, proposalNotification, type ServerConfig, type ServerState } from "../../election/server-state.ts";
+import { compareVotes, sameVote } from "../../election/vote.ts";
+import { AnsweredVotes } from "./answered-votes.ts";
+import type { Act } from "./divergence.ts";
+import { ExpectedVotes } from "./expected-votes.ts";
+import { findLeaveReason } from "./leave-reason.ts";
+import { ballotOf, type Lookahead } from "./log-record-cursor.ts";
+import { type DecidedEffect, inferLoggedDecision } from "./logged-decision.ts";
+import { PhaseReporter } from "./phase-reporter.ts";
+import type { Ballot, ReplayContext } from "./replay-context.ts";
+import { ServerReporter } from "./server-reporter.ts";
+
+type LoggedNotification = Extract<Entry, { kind: "notification" }>;
+
+/**
+ * Replays one server's log. It feeds the logged inputs to the election state machine, emits the resulting events, and
+ * checks them against the votes and decisions in the log.
+ */
+export class Replica {
+  readonly sid: number;
+  self: ServerConfig;
+  /** The FastLeaderElection state, or null while nothing is known about the process. */
+  fle: ServerState | null = null;
+  /** The vote that the server last decided on, with the values it had at the decision. */
+  decided: Ballot | null = null;
+  currentEpoch: number | undefined;
+  /** The server's last logged zxid at the start of its latest election. */
+  zxid: bigint | undefined;
+  readonly #context: ReplayContext;
+  readonly #reporter: ServerReporter;
+  readonly #votes = new ExpectedVotes();
+  readonly #phases: PhaseReporter;
+  /** True if the logical clock is known, because the log shows the server starting or voting. */
+  #clockKnown = false;
+  /** True while the server is in lookForLeader. */
+  #looking = false;
+  /** Set if the state machine has joined a leader but the log has not confirmed it yet. */
+  #joined: DecidedEffect | null = null;
+  /** The reason for the next election, if the server has just stopped leading or following. */
+  #leaving: { readonly reason: StateReason; readonly detail: string } | null = null;
+  /** The last vote received from a FOLLOWING or LEADING server in this election. */
+  #reportedLeader: Ballot | null = null;
+  /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
+  #early: TimedRecord[] = [];
+  readonly #answered = new AnsweredVotes();
+  /** The time of the last notification passed to the state machine, in ms since 1970. */
+  #heardMs = Number.NEGATIVE_INFINITY;
+  /** True if the log has any vote in the current election, including the server's own. */
+  #hasVotes = false;
+  /** True if the log has only state changes, so the server's votes are unknown. */
+  #hasOnlyStates = false;
+  /** True after a reconfiguration. From then on, the server's membership list is unknown. */
+  #reconfigured = false;
+  /** The ZooKeeper release, detected from the format of the logged notifications. */
+  #release: LoggedNotification["release"] = "3.6.0";
+  /** Whether this election's FOLLOWING and LEADING notifications had a version. Has both values if they were mixed. */
+  readonly #versioned = new Set<boolean>();
+  #isMixed = false;
+  #logsPhases = false;
+  /** For logs without phase lines: true once the leader has synchronized this server. */
+  #isSynchronized = false;
+
+  /** @param silent true for a second process that claims another server's sid; only its `receive` events are emitted */
+  constructor(sid: number, context: ReplayContext, silent: boolean) {
+    this.sid = sid;
+    this.#context = context;
+    this.self = { sid, ...context.electorateOf(sid), ...context.timing };
+    this.#reporter = new ServerReporter(sid, context, silent);
+    this.#phases = new PhaseReporter(sid, (event) => this.#reporter.event(event));
+  }
+
+  handle(timed: TimedRecord, ahead: Lookahead): void {
+    const { record, ms } = timed;
+    this.#reporter.at = record;
+    const { entry } = record;
+    switch (entry.kind) {
+      case "start":
+        this.#start(ms);
+        break;
+      case "look":
+        this.#startElection(entry.zxid, ms, ahead);
+        break;
+      case "notification":
+        this.#handleNotification(timed, entry, ahead);
+        break;
+      case "timeout":
+        this.#timeOut(entry.next, ms);
+        break;
+      case "reconfigured":
+        this.#reconfigured = true;
+        if (this.fle) this.fle = { ...this.fle, logicalClock: 0 };
+        break;
+      case "state":
+        this.#takeState(entry.state, ms);
+        break;
+      case "phase":
+        this.#logsPhases = true;
+        this.#takeState(entry.state, ms);
+        if (entry.phase) this.#enterPhase(entry.phase, entry.mode, ms);
+        break;
+      case "sync":
+        this.#phases.sync(entry.zxid);
+        if (this.#lacksPhaseLines) this.#synchronize(entry.mode, ms);
+        break;
+      case "loaded":
+        this.#phases.loaded(entry.zxid);
+        break;
+      case "quorum":
+        this.#context.established.set(this.sid, epochOf(entry.zxid));
+        if (this.#lacksPhaseLines) this.#enterPhase("broadcast", null, ms);
+        break;
+      case "left":
+        // If several lines report this, use the first one that gives a reason.
+        if (!this.#leaving || (this.#leaving.reason === "left" && this.#leaving.detail === "")) {
+          const { cause = "" } = record;
+          this.#leaving = {
+            reason: findLeaveReason(entry, cause, this.#phases.isServing),
+            detail: maskSecrets(cause || entry.reason),
+          };
+        }
+        break;
+      case "exit":
+        this.die(ms, record, "exited");
+        break;
+      case "sending":
+        this.#reporter.sending(entry, ms);
+        break;
+    }
+    if (this.#looking && !this.#hasOnlyStates) this.#reporter.tally(ms, this);
+  }
+
+  /** Applies a membership change. A LOOKING server keeps the old membership until its next election. */
+  learnMembers(): void {
+    if (this.#looking) return;
+    this.self = { ...this.self, ...this.#context.electorateOf(this.sid) };
+    if (this.fle) this.fle = { ...this.fle, self: this.self };
+  }
+
+  /** True if the log has no lines for the Zab phases, as in releases before 3.6. */
+  get #lacksPhaseLines(): boolean {
+    return this.#release !== "3.6.0" && !this.#logsPhases;
+  }
+
+  /** Marks the process as DOWN, citing `record` as the evidence. */
+  die(ms: number, record: LogRecord, reason: StateReason): void {
+    this.#flushEarly();
+    this.#reporter.at = record;
+    const from = this.#reporter.state;
+    const electionEpoch = this.fle?.logicalClock ?? 0;
+    this.fle = null;
+    this.#looking = false;
+    this.#joined = null;
+    this.#leaving = null;
+    this.#clockKnown = false;
+    this.#votes.forget();
+    if (from !== "DOWN") this.#reporter.changeState(ms, electionEpoch, from, "DOWN", reason);
+  }
+
+  #start(ms: number): void {
+    const { at } = this.#reporter;
+    if (at) this.die(ms, at, "crash");
+    this.fle = newServer(this.self, 0);
+    this.#clockKnown = true;
+  }
+
+  #startElection(logged: bigint | null, ms: number, ahead: Lookahead): void {
+    this.#hasOnlyStates = logged === null;
+    const zxid = logged ?? this.zxid ?? 0n;
+    const initial = ahead.initialVote(this.sid);
+    const from = this.#reporter.state;
+    const hasStarted = this.fle !== null;
+    this.self = { ...this.self, ...this.#context.electorateOf(this.sid) };
+    let before = this.fle ? { ...this.fle, self: this.self } : newServer(this.self, 0);
+    if (initial && !this.#clockKnown) before = { ...before, logicalClock: initial.electionEpoch - 1 };
+    this.#clockKnown ||= initial !== undefined;
+    const currentEpoch = initial?.vote.peerEpoch ?? this.currentEpoch ?? epochOf(zxid);
+    this.#votes.loosen();
+    this.#versioned.clear();
+    this.#reporter.forget(this);
+    this.zxid = this.self.votes && !this.#hasOnlyStates ? zxid : undefined;
+    this.currentEpoch = currentEpoch;
+    const { state, effects } = stepElection(before, { kind: "look", zxid, currentEpoch });
+    this.fle = state;
+    this.#looking = true;
+    this.#joined = null;
+    this.#reportedLeader = null;
+    // It is a start if the log shows the process starting or exiting, or if this is its first election.
+    const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
+    const { reason, detail } = this.#leaving ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
+    this.#leaving = null;
+    if (from !== "LOOKING") this.#reporter.changeState(ms, state.logicalClock, from, "LOOKING", reason, detail);
+    if (!this.#hasOnlyStates) this.#perform(ms, before, effects);
+    const early = this.#early;
+    this.#early = [];
+    this.#hasVotes = early.length > 0;
+    for (const { record, ...timed } of early) {
+      this.#reporter.at = record;
+      const entry = record.entry as LoggedNotification;
+      const cast = this.#context.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? ms;
+      this.#feed({ ...timed, record, ms: Math.max(ms, cast) }, entry);
+    }
+  }
+
+  #startReason(): StateReason {
+    return this.decided ? "restart" : "start";
+  }
+
+  #handleNotification(timed: TimedRecord, entry: LoggedNotification, ahead: Lookahead): void {
+    this.#learnRules(entry);
+    this.#hasVotes = true;
+    if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
+    if (entry.myState !== "LOOKING") {
+      if (this.#looking && ahead.looksStill()) {
+        // The notification arrived before the election began, but the receiver thread logged it later.
+        this.#answered.add(entry, timed);
+        this.#answer(timed.ms, entry);
+        return;
+      }
+      if (this.#looking) this.#decide(timed.ms, entry.myState);
+      this.#answered.add(entry, timed);
+      this.#feed(timed, entry);
+    } else if (!this.#looking) {
+      if (this.#leaving || !this.fle || this.fle.round === 0 || ahead.looksNext()) this.#early.push(timed);
+      else this.#ignore(timed, entry);
+    } else if (this.#joined || this.#hasDecided(entry, ahead)) this.#ignore(timed, entry);
+    else this.#feed(timed, entry);
+  }
+
+  /** Checks whether finalizeWait ended before the server read this notification, which would have changed its vote. */
+  #hasDecided({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
+    if (!this.fle?.finalizing || state !== "LOOKING" || vote.leader === null) return false;
+    const index = this.self.verifier.indexOf(vote.leader);
+    const weight = index === undefined ? 0 : this.self.verifier.weightOf(index);
+    return compareVotes(vote, this.fle.proposal, weight).wins && ahead.decidesBefore(this.sid, vote.leader);
+  }
+
+  /**
+   * Selects the counting rules for the release that the notification's format reveals. If notifications with and
+   * without a version are mixed, only the leader is compared (Vote.equals). That lets a server join during a rolling
+   * upgrade.
+   */
+  #learnRules({ release, state, unversioned }: LoggedNotification): void {
+    if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
+    const isMixed = this.#versioned.size > 1;
+    if (release === this.#release && isMixed === this.#isMixed) return;
+    this.#release = release;
+    this.#isMixed = isMixed;
+    const rules = reportRules[release];
+    this.self = { ...this.self, reports: isMixed ? { ...rules, outofelection: "leader" } : rules };
+    if (this.fle) this.fle = { ...this.fle, self: this.self };
+  }
+
+  /** Passes the notification to the election state machine. */
+  #feed({ ms }: TimedRecord, entry: LoggedNotification): void {
+    const notification = this.#notificationOf(entry);
+    const before = this.fle;
+    this.#heardMs = ms;
+    if (entry.state === "LEADING" || entry.state === "FOLLOWING") this.#reportedLeader = notification;
+    if (!before) {
+      this.#answer(ms, entry);
+      return;
+    }
+    const { state, effects } = stepElection(before, { kind: "receive", notification });
+    this.fle = state;
+    this.#joined = effects.find((effect) => effect.kind === "decided") ?? this.#joined;
+    const others = this.#joined ? effects.filter((effect) => effect.kind !== "decided") : effects;
+    this.#perform(ms, before, others, notification);
+  }
+
+  /**
+   * Emits the `receive` event for a server that is not LOOKING: it replies to a LOOKING sender and ignores the rest.
+   */
+  #answer(ms: number, entry: LoggedNotification): void {
+    const replied = entry.state === "LOOKING";
+    const [outcome, by] = replied ? (["replied", "looking"] as const) : (["ignored", "decided"] as const);
+    this.#reporter.receive(ms, this.#notificationOf(entry), outcome, by);
+  }
+
+  #notificationOf(heard: LoggedNotification): Notification {
+    const { from, state } = heard;
+    const ballot = ballotOf(heard);
+    const { casts } = this.#context;
+    const round = state === "LOOKING" ? casts.roundOf(from, ballot) : casts.roundOfDecision(from, ballot);
+    return { from, state, round, vote: ballot.vote, electionEpoch: ballot.electionEpoch };
+  }
+
+  #perform(ms: number, before: ServerState, effects: readonly ElectionEffect[], notification?: Notification): void {
+    this.#reporter.effects(ms, this, before, effects, notification);
+    for (const { kind } of effects) {
+      if (!this.fle || kind !== "broadcast") continue;
+      const proposal = proposalNotification(this.fle);
+      const isNewer = notification && before.logicalClock < proposal.electionEpoch;
+      if (isNewer && this.self.votes && !sameVote(before.proposal, proposal.vote)) {
+        // The server may reply to itself with its old proposal and the new clock, because lookForLeader updates the
+        // clock before the proposal (WorkerReceiver.run).
+        this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
+      }
+      if (!this.#reporter.silent) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
+      if (this.self.votes) this.#votes.add(proposal, false);
+    }
+  }
+
+  /**
+   * Counts a vote that was logged while the server was not LOOKING, if the server's own vote shows that it was counted.
+   * The election can begin between the log line and the next state check (FastLeaderElection.WorkerReceiver.run).
+   */
+  #countLateVote(own: Ballot, ms: number): void {
+    const before = this.fle;
+    if (!before || !this.#looking || this.#joined || sameVote(own.vote, before.proposal)) return;
+    const late = this.#answered.take(own, ms);
+    if (!late) return;
+    const notification = this.#notificationOf(late);
+    const { state, effects } = stepElection(before, { kind: "receive", notification });
+    this.fle = state;
+    // The `receive` event has already been emitted.
+    this.#perform(
+      ms,
+      before,
+      effects.filter(({ kind }) => kind !== "handled"),
+    );
+  }
+
+  /** Reports a notification as ignored because the server has already decided. */
+  #ignore({ ms }: TimedRecord, entry: LoggedNotification): void {
+    this.#reporter.receive(ms, this.#notificationOf(entry), "ignored", "decided");
+  }
+
+  /** Checks the server's logged vote against the vote that the state machine expects. */
+  #checkVote({ record, ms }: TimedRecord, entry: LoggedNotification): void {
+    const ballot = ballotOf(entry);
+    if (!this.fle || this.fle.round === 0) return;
+    this.#countLateVote(ballot, ms);
+    const expected = this.#votes.found(ballot);
+    if (expected === undefined) return;
+    const act = expected ? voteAct(expected) : ({ kind: "none" } as const);
+    const unknown = this.#reconfigured;
+    this.#context.diverge({ sid: this.sid, record, expected: act, found: voteAct(ballot), unknown });
+    if (this.#looking && !this.#joined) this.#correctVote(ms, ballot);
+  }
+
+  /** Replaces the state machine's proposal with the logged vote, so that the replay can continue. */
+  #correctVote(t: number, { vote, electionEpoch }: Ballot): void {
+    const before = this.fle;
+    if (!before) return;
+    const { by } = compareVotes(vote, before.proposal, 1);
+    const round = before.round + 1;
+    this.fle = { ...before, proposal: vote, round, logicalClock: electionEpoch, finalizing: false };
+    this.#context.casts.cast(this.sid, { vote, electionEpoch }, round, t);
+    this.#reporter.event({ type: "vote", t, sid: this.sid, electionEpoch, round, vote, was: before.proposal, by });
+  }
+
+  #timeOut(next: number, ms: number): void {
+    if (!this.fle || !this.#looking || this.#joined) return;
+    // The timeout fired before the server read the votes that gave it a quorum, but another thread logged them first.
+    const isLate = this.fle.finalizing && ms - this.#heardMs < this.self.finalizeWait;
+    if (this.fle.finalizing && !isLate) {
+      const { proposal } = this.fle;
+      const state: PeerState = proposal.leader === this.sid ? "LEADING" : "FOLLOWING";
+      const expected = { kind: "decide", state, leader: proposal.leader } as const;
+      this.#reporter.diverge(expected, { kind: "none" }, this.#reconfigured);
+    }
+    this.fle = { ...this.fle, finalizing: false };
+    const { maxNotificationInterval } = this.self;
+    if (Math.min(this.fle.notTimeout * 2, maxNotificationInterval) !== next) {
+      this.fle = { ...this.fle, notTimeout: next / 2 };
+    }
+    const before = this.fle;
+    const { state, effects } = stepElection(before, { kind: "timeout", delivered: false });
+    this.fle = { ...state, finalizing: isLate };
+    this.#perform(ms, before, effects);
+    if (this.self.votes) this.#votes.add(proposalNotification(state), true);
+  }
+
+  #takeState(state: PeerState, ms: number): void {
+    if (state === "LOOKING") {
+      this.#leaving ??= this.#looking || !this.fle || this.fle.round === 0 ? null : { reason: "left", detail: "" };
+    } else if (this.#looking) this.#decide(ms, state);
+    else {
+      this.#flushEarly();
+      if (!this.fle) this.#adoptState(ms, state);
+      else if (this.decided && (state !== this.#reporter.state || this.#leaving)) this.#handOver(ms, state);
+    }
+  }
+
+  /**
+   * Handles a new LEADING or FOLLOWING state without an election. This happens when a reconfiguration removes the
+   * leader, which then names its successor (QuorumPeer.updateServerState).
+   */
+  #handOver(ms: number, state: PeerState): void {
+    const before = this.fle;
+    if (!before || !this.decided) return;
+    const leader =
+      state === "LEADING" ? this.sid : (this.#context.leaderBesides(this.sid, ms) ?? this.decided.vote.leader);
+    const vote = { ...this.decided.vote, leader };
+    this.decided = { ...this.decided, vote };
+    this.fle = { ...before, peerState: state, current: { ...before.current, vote } };
+    this.#leaving = null;
+    this.#phases.begin();
+    const from = this.#reporter.state;
+    if (from !== state) this.#reporter.changeState(ms, before.logicalClock, from, state, "reconfigured");
+    if (state === "LEADING" && this.#reporter.at) this.#context.handedOver(this.sid, ms, this.#reporter.at);
+  }
+
+  /** Points a follower's vote at the new leader after a change of leader without an election. */
+  follow(leader: number): void {
+    if (!this.decided || this.#looking || this.#reporter.state === "LEADING" || !this.fle) return;
+    const vote = { ...this.decided.vote, leader };
+    this.decided = { ...this.decided, vote };
+    this.fle = { ...this.fle, current: { ...this.fle.current, vote } };
+  }
+
+  /** Emits the remaining events at the end of the log. */
+  finish(): void {
+    this.#flushEarly();
+  }
+
+  /** Reports the queued notifications as ignored. They belong to an election whose start is missing from the log. */
+  #flushEarly(): void {
+    const [now, early] = [this.#reporter.at, this.#early];
+    this.#early = [];
+    for (const timed of early) {
+      this.#reporter.at = timed.record;
+      this.#ignore(timed, timed.record.entry as LoggedNotification);
+    }
+    this.#reporter.at = now;
+  }
+
+  /** Sets the state of a server whose log begins when it is already following or leading. */
+  #adoptState(ms: number, state: PeerState): void {
+    const from = this.#reporter.state;
+    if (from !== state) this.#reporter.changeState(ms, 0, from, state, "heard");
+  }
+
+  /** Handles a logged decision, and reports a divergence if the state machine did not reach the same state. */
+  #decide(ms: number, state: PeerState): void {
+    const before = this.fle;
+    if (!before) return;
+    let decided = this.#joined;
+    if (!decided && before.finalizing) {
+      const result = stepElection(before, { kind: "timeout", delivered: true });
+      this.fle = result.state;
+      decided = result.effects.find((effect) => effect.kind === "decided") ?? null;
+    }
+    if (!decided || this.fle?.peerState !== state) {
+      const expected = decided && this.fle ? this.fle.current.vote.leader : undefined;
+      this.#reporter.diverge(
+        expected === undefined || !this.fle
+          ? { kind: "none" }
+          : { kind: "decide", state: this.fle.peerState, leader: expected },
+        { kind: "decide", state, leader: state === "LEADING" ? this.sid : null },
+        this.#reconfigured || !this.#hasVotes,
+      );
+      const leading = this.#context.leaderBesides(this.sid, ms);
+      const forced = inferLoggedDecision(this.sid, before, state, this.#reportedLeader, leading, this.#hasVotes);
+      this.fle = forced.state;
+      decided = forced.decided;
+    }
+    this.#joined = null;
+    this.#looking = false;
+    this.#leaving = null;
+    this.#phases.begin();
+    this.#isSynchronized = false;
+    if (state === "LEADING") this.#context.established.delete(this.sid);
+    const { fle } = this;
+    if (!fle) return;
+    const { vote, electionEpoch, round } = fle.current;
+    this.decided = { vote, electionEpoch };
+    const { at, silent } = this.#reporter;
+    if (silent) return;
+    this.#context.casts.decide(this.sid, this.decided, round, ms);
+    if (at) this.#context.decided(this.decided, ms, at);
+    // The leader is unknown for an observer that logged no notifications.
+    if (vote.leader !== null) this.#reporter.effects(ms, this, before, [decided]);
+    const reason = decided.via === "quorum" ? "elected" : "joined";
+    this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
+  }
+
+  /** Handles a DIFF, TRUNC or SNAP line. The server is assumed to serve as soon as its leader is established. */
+  #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
+    this.#isSynchronized = true;
+    this.#enterPhase("synchronization", mode ?? null, ms);
+    const leader = this.fle?.current.vote.leader;
+    if (leader != null && this.#context.established.has(leader)) this.#enterPhase("broadcast", null, ms);
+  }
+
+  /**
+   * Called when `leader` logs that it has a quorum. A synchronized follower without phase lines starts serving then.
+   */
+  established(leader: number, ms: number, record: LogRecord): void {
+    const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;
+    if (!follows || !this.#lacksPhaseLines) return;
+    this.#reporter.at = record;
+    this.#enterPhase("broadcast", null, ms);
+  }
+
+  /** Enters a Zab phase. Only broadcast affects later elections, because it raises the vote's peerEpoch. */
+  #enterPhase(phase: PhaseEvent["phase"], mode: PhaseEvent["detail"]["mode"] | null, ms: number): void {
+    const leader = this.fle?.current.vote.leader;
+    if (!this.fle || leader == null || this.#looking) return;
+    const epoch = this.#context.established.get(leader);
+    if (!this.#reporter.silent) this.#phases.enter(phase, mode ?? undefined, leader, epoch, ms);
+    if (phase !== "broadcast" || epoch === undefined) return;
+    this.currentEpoch = epoch;
+    // QuorumPeer.updateElectionVote was added in 3.4.6.
+    if (this.#release !== "3.4.0") this.fle = stepElection(this.fle, { kind: "established", epoch }).state;
+  }
+}
+
+/** Converts a ballot into an `Act`, dropping any extra fields. */
+function voteAct({ vote, electionEpoch }: Ballot): Extract<Act, { kind: "vote" }> {
+  return { kind: "vote", vote, electionEpoch };
+}

@@ -1,0 +1,288 @@
+import { initialServerStates } from "../../trace/cluster/initial-states.ts";
+import { applyMembershipToCluster } from "../../trace/cluster/members.ts";
+import type {
+  Header,
+  PhaseEvent,
+  ReceiveEvent,
+  ResultEvent,
+  StateEvent,
+  StepEvent,
+  TraceCluster,
+  TraceEvent,
+} from "../../trace/format/events.ts";
+import { condenseThreshold } from "../../trace/view/large-cluster-threshold.ts";
+import { HistoryTracker } from "./history-tracker.ts";
+import { type RoundLog, type Section, simultaneousCrashMs } from "./round-log-types.ts";
+import { groupIntoRounds } from "./rounds.ts";
+import { type OnDiscard, ServerProgress } from "./server-progress.ts";
+import type { Batch } from "./transaction-batch.ts";
+
+/** The section to which a server's Zab events belong, and that section's sequence number. */
+interface Home {
+  readonly section: Section;
+  readonly number: number;
+}
+
+/**
+ * Groups the events of a trace into sections and rounds, one event at a time. For a large ensemble it keeps only what
+ * the tables show, so memory grows with the number of servers and not with the length of the trace.
+ */
+export class RoundLogBuilder {
+  readonly #header: Header;
+  /** The cluster with its current membership. */
+  #cluster: TraceCluster;
+  readonly #condensed: boolean;
+  readonly #onDiscard: OnDiscard | undefined;
+  readonly #history: HistoryTracker;
+  readonly #progress = new Map<number, ServerProgress>();
+  readonly #sections: Section[] = [];
+  /**
+   * The section that receives each server's Zab events. Normally it is the one in which the server entered discovery,
+   * even if a new election has begun since. If its leader entered discovery in another section, it is that one.
+   */
+  readonly #homes = new Map<number, Home>();
+  /** The sids of the leaders that are serving. */
+  readonly #served = new Set<number>();
+  #opened = 0;
+  #section: Section;
+
+  /** @param condenses if true, the notifications of a large ensemble are counted instead of kept */
+  constructor(header: Header, condenses: boolean, onDiscard?: OnDiscard) {
+    this.#onDiscard = onDiscard;
+    this.#header = header;
+    this.#cluster = header.cluster;
+    this.#history = new HistoryTracker(header);
+    this.#condensed = condenses && header.cluster.servers.length > condenseThreshold;
+    for (const [sid, state] of initialServerStates(header.cluster))
+      this.#progress.set(sid, new ServerProgress(sid, state, onDiscard));
+    this.#section = this.#newSection(0, undefined);
+  }
+
+  /** The current state of all transactions that were not known to be committed when the trace began. */
+  get batches(): readonly Batch[] {
+    return this.#history.batches();
+  }
+
+  add(line: TraceEvent): void {
+    this.#section.end = line.t;
+    this.#section.at ??= line.at;
+    switch (line.type) {
+      case "step":
+        this.#open(line, line);
+        break;
+      case "state":
+        this.#addState(line);
+        break;
+      case "vote":
+        this.#server(line.sid).cast(line, !this.#condensed);
+        break;
+      case "receive":
+        this.#addReceive(line);
+        break;
+      case "tally":
+        this.#server(line.sid).count(line);
+        break;
+      case "timeout":
+        this.#addTimeout(line.sid, line.wait);
+        break;
+      case "decide":
+        this.#section.decisions.push(line);
+        break;
+      case "phase":
+        this.#addPhase(line);
+        break;
+      case "epoch":
+        this.#follow(line.sid, line.leader);
+        this.#home(line.sid).epochs.push(line);
+        break;
+      case "refuse":
+        this.#home(line.from).refusals.push(line);
+        break;
+      case "propose":
+      case "logged":
+        this.#section.written.push(line);
+        break;
+      case "commit":
+        this.#section.commits.push(line);
+        break;
+      case "members":
+        this.#cluster = applyMembershipToCluster(this.#cluster, line);
+        if (this.#section.decisions.length === 0) this.#section.cluster = this.#cluster;
+        break;
+      case "settled":
+        if (line.repeats !== undefined) this.#section.repeats = line.repeats;
+        break;
+    }
+    // This must come after any section change, so that the event's effects belong to the section that contains it.
+    this.#history.add(line);
+  }
+
+  /** Closes the last section and returns the complete round log. */
+  finish(result: ResultEvent): RoundLog {
+    return { header: this.#header, sections: this.close(result.t), batches: this.batches, result };
+  }
+
+  /**
+   * Closes the last section and returns all sections. Also works for a trace that has no result event.
+   *
+   * @param end the end time in ms, if it is later than the last event
+   */
+  close(end = 0): Section[] {
+    this.#section.end = Math.max(this.#section.end, end);
+    this.#close();
+    return this.#sections;
+  }
+
+  #server(sid: number): ServerProgress {
+    const progress = this.#progress.get(sid) ?? new ServerProgress(sid, "DOWN", this.#onDiscard);
+    this.#progress.set(sid, progress);
+    return progress;
+  }
+
+  #addPhase(event: PhaseEvent): void {
+    const { sid, phase, detail } = event;
+    if (phase === "discovery") this.#begin(sid, detail.leader);
+    else this.#follow(sid, detail.leader);
+    if (phase === "broadcast" && sid === detail.leader) {
+      this.#section.serving.push(event);
+      this.#served.add(sid);
+    }
+    this.#home(sid).phases.push(event);
+  }
+
+  /**
+   * Assigns a server that enters discovery to its leader's section, or to the current one if the leader is already
+   * serving.
+   */
+  #begin(sid: number, leader: number): void {
+    const there = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
+    this.#homes.set(sid, there ?? { section: this.#section, number: this.#opened });
+  }
+
+  /** Moves a server to its leader's section if the leader entered discovery in a later one. */
+  #follow(sid: number, leader: number): void {
+    const [own, there] = [this.#homes.get(sid), this.#homes.get(leader)];
+    if (there && own && there.number > own.number) this.#homes.set(sid, there);
+  }
+
+  #home(sid: number): Section {
+    return this.#homes.get(sid)?.section ?? this.#section;
+  }
+
+  #looking(): ServerProgress[] {
+    return [...this.#progress.values()].filter((server) => server.state === "LOOKING");
+  }
+
+  #newSection(start: number, step: StepEvent | undefined): Section {
+    return {
+      step,
+      cluster: this.#cluster,
+      start,
+      at: undefined,
+      end: start,
+      looking: [],
+      stillLooking: this.#looking().map((server) => server.proposal),
+      crashed: [],
+      rounds: [],
+      waits: [],
+      decisions: [],
+      phases: [],
+      serving: [],
+      epochs: [],
+      refusals: [],
+      written: [],
+      commits: [],
+      batches: [],
+      standings: new Map(),
+      states: new Map(),
+      proposals: [],
+    };
+  }
+
+  /** Returns true if the current section has a decision and no server is still LOOKING. */
+  #isOver(): boolean {
+    return this.#section.decisions.length > 0 && this.#looking().length === 0;
+  }
+
+  /**
+   * Returns true if a server that decided in this section is LOOKING again. In real logs, elections can overlap like
+   * this.
+   */
+  #looksAgain({ sid }: StateEvent): boolean {
+    if (this.#header.source !== "log") return false;
+    return this.#section.decisions.some((decision) => decision.sid === sid);
+  }
+
+  /** Opens a section for a leader's crash. Servers that went down just before it are treated as crashing with it. */
+  #openCrash(event: StateEvent): void {
+    const { crashed, decisions } = this.#section;
+    const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));
+    const first = crashed.findIndex(({ t }) => t > since);
+    const withIt = first < 0 ? [] : crashed.splice(first);
+    this.#open(withIt[0] ?? event);
+    this.#section.crashed.push(...withIt);
+  }
+
+  #open({ t, at }: StateEvent | StepEvent, step?: StepEvent): void {
+    this.#close();
+    this.#section = this.#newSection(t, step);
+    this.#opened++;
+    this.#section.at = at;
+  }
+
+  #close(): void {
+    const section = this.#section;
+    const servers = [...this.#progress.values()];
+    section.rounds = groupIntoRounds(servers.flatMap((server) => server.takeRows()));
+    section.states = new Map(servers.map((server) => [server.sid, server.state]));
+    section.proposals = this.#looking().map((server) => server.proposal);
+    section.standings = this.#history.standings;
+    if (!section.step && section.looking.length === 0) {
+      // Drop a section that has neither a step nor an election.
+      for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
+      return;
+    }
+    section.batches = this.#history.takeChanged();
+    this.#sections.push(section);
+  }
+
+  #addState(event: StateEvent): void {
+    const server = this.#server(event.sid);
+    if (event.to === "LOOKING") {
+      // An election that starts after the previous one has ended gets its own section.
+      if (this.#isOver() || this.#looksAgain(event)) this.#open(event);
+      this.#section.looking.push(event);
+    }
+    if (event.to === "DOWN") {
+      // Logs have no step events, so a leader's crash opens the new section.
+      if (this.#header.source === "log" && event.from === "LEADING" && this.#isOver()) this.#openCrash(event);
+      this.#section.crashed.push(event);
+    }
+    if (event.to === "LOOKING" || event.to === "DOWN") {
+      server.begin(event.electionEpoch);
+      this.#homes.delete(event.sid);
+      this.#served.delete(event.sid);
+    }
+    server.state = event.to;
+  }
+
+  #addReceive(event: ReceiveEvent): void {
+    // Skip the server's own vote, and notifications that arrived after it had decided. They had no effect.
+    if (event.from === event.sid || event.claimed || event.by === "decided") return;
+    const server = this.#server(event.sid);
+    if (server.state !== "LOOKING") return;
+    if (!this.#condensed && !server.isNews(event)) return;
+    const castHere = event.state === "LOOKING" && this.#server(event.from).hasCast(event.round);
+    server.hear(event, castHere, !this.#condensed);
+  }
+
+  #addTimeout(sid: number, ms: number): void {
+    const waits = this.#section.waits.find((known) => known.sid === sid);
+    if (!waits) {
+      this.#section.waits.push({ sid, least: ms, most: ms });
+      return;
+    }
+    waits.least = Math.min(waits.least, ms);
+    waits.most = Math.max(waits.most, ms);
+  }
+}

@@ -1,0 +1,150 @@
+import type { CommitEvent, PhaseEvent, ProposeEvent, ZxidRange } from "../../trace/format/events.ts";
+import { epochOf } from "../../zxid.ts";
+import type { Batch } from "./transaction-batch.ts";
+
+/** The mutable state of a batch while a trace is processed. The servers that have it are computed on demand. */
+interface Entry {
+  first: bigint;
+  last: bigint;
+  readonly proposed: ProposeEvent | undefined;
+  committed: CommitEvent | PhaseEvent | undefined;
+  lost: PhaseEvent | undefined;
+  dropped: readonly PhaseEvent[];
+}
+
+type Holders = (range: ZxidRange) => number[];
+
+/** The transaction batches of a trace, in zxid order. A batch is split when an event affects only part of it. */
+export class Batches {
+  readonly #entries: Entry[] = [];
+  /** The batches that are neither committed nor lost. This set stays small even in a long trace. */
+  readonly #open = new Set<Entry>();
+  #changed = new Set<Entry>();
+
+  /** @param before the zxid ranges that predate the trace and are not known to be committed */
+  constructor(before: readonly ZxidRange[]) {
+    for (const range of before) this.propose(range, undefined, undefined);
+    this.#changed.clear();
+  }
+
+  /**
+   * Returns all batches in zxid order.
+   *
+   * @param logged returns the servers that have a range in their log
+   * @param inTree returns the servers that have a range only in their data tree
+   */
+  all(logged: Holders, inTree: Holders): Batch[] {
+    return this.#entries.map((entry) => batchOf(entry, logged, inTree));
+  }
+
+  takeChanged(logged: Holders, inTree: Holders): Batch[] {
+    const changed = [...this.#changed].sort((a, b) => (a.first < b.first ? -1 : 1));
+    this.#changed = new Set();
+    return changed.map((entry) => batchOf(entry, logged, inTree));
+  }
+
+  propose([first, last]: ZxidRange, proposed: ProposeEvent | undefined, lost: PhaseEvent | undefined): void {
+    const entry = { first, last, proposed, committed: undefined, lost, dropped: [] };
+    this.#entries.splice(this.#indexAfter(first), 0, entry);
+    if (!lost) this.#open.add(entry);
+    this.#changed.add(entry);
+  }
+
+  logged(range: ZxidRange): void {
+    for (const entry of this.#within(range)) if (!entry.committed) this.#changed.add(entry);
+  }
+
+  dropped(range: ZxidRange, event: PhaseEvent): void {
+    for (const entry of this.#within(range)) {
+      entry.dropped = [...entry.dropped, event];
+      this.#changed.add(entry);
+    }
+  }
+
+  keptInTree(range: ZxidRange): void {
+    for (const entry of this.#within(range)) this.#changed.add(entry);
+  }
+
+  /** Marks a range as committed. Returns false if no known batch overlaps it. */
+  commit(range: ZxidRange, event: CommitEvent): boolean {
+    const entries = this.#within(range);
+    for (const entry of entries) this.#settle(entry, event, undefined);
+    return entries.length > 0;
+  }
+
+  /**
+   * Handles a leader that begins to serve. Open batches that it has are committed. Those of earlier epochs that it
+   * lacks are lost.
+   */
+  settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
+    for (const entry of this.#open) {
+      if (has([entry.first, entry.last])) this.#settle(entry, event, undefined);
+      else if (epochOf(entry.last) < epoch) this.#settle(entry, undefined, event);
+    }
+    this.#undo(event, epoch, has);
+  }
+
+  /**
+   * Marks committed batches as lost if the new leader lacks them. Stops at the newest one it has, since it then has all
+   * older ones.
+   */
+  #undo(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
+    for (let at = this.#entries.length - 1; at >= 0; at--) {
+      const entry = this.#entries[at];
+      if (!entry?.committed || entry.lost || epochOf(entry.last) >= epoch) continue;
+      if (has([entry.first, entry.last])) return;
+      entry.lost = event;
+      this.#changed.add(entry);
+    }
+  }
+
+  #settle(entry: Entry, committed: Entry["committed"], lost: Entry["lost"]): void {
+    entry.committed ??= committed;
+    entry.lost = entry.committed ? undefined : lost;
+    this.#open.delete(entry);
+    this.#changed.add(entry);
+  }
+
+  /** Returns the entries in a range, after splitting any that cross its boundaries. */
+  #within([first, last]: ZxidRange): Entry[] {
+    this.#cut(first - 1n);
+    this.#cut(last);
+    const from = this.#indexAfter(first - 1n);
+    const found: Entry[] = [];
+    for (let at = from; at < this.#entries.length; at++) {
+      const entry = this.#entries[at];
+      if (!entry || entry.first > last) break;
+      found.push(entry);
+    }
+    return found;
+  }
+
+  /** Splits the entry that contains this zxid, so that it ends there. */
+  #cut(zxid: bigint): void {
+    const at = this.#indexAfter(zxid);
+    const entry = this.#entries[at - 1];
+    if (!entry || entry.last <= zxid) return;
+    const rest = { ...entry, first: zxid + 1n };
+    entry.last = zxid;
+    this.#entries.splice(at, 0, rest);
+    if (this.#open.has(entry)) this.#open.add(rest);
+    if (this.#changed.has(entry)) this.#changed.add(rest);
+  }
+
+  /** Returns the index of the first entry that starts after this zxid (binary search). */
+  #indexAfter(zxid: bigint): number {
+    let low = 0;
+    let high = this.#entries.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.#entries[middle]?.first ?? 0n) <= zxid) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+function batchOf({ first, last, proposed, committed, lost, dropped }: Entry, logged: Holders, inTree: Holders): Batch {
+  const range: ZxidRange = [first, last];
+  return { range, proposed, servers: logged(range), inTree: inTree(range), dropped, committed, lost };
+}

@@ -1,0 +1,49 @@
+import type { Notification } from "../election/notification.ts";
+import { decisionNotification, observerReply, proposalNotification } from "../election/server-state.ts";
+import { sameVote } from "../election/vote.ts";
+import type { Network } from "./network.ts";
+import type { Node } from "./simulated-server.ts";
+
+/**
+ * Checks whether the election can make no more progress, assuming that nothing is in flight. This holds if no decision
+ * is pending and every LOOKING server has resent its vote since the last change. On a lossy network, each LOOKING
+ * server must also have exchanged its latest notification with every server it can reach.
+ */
+export function isSettled(
+  nodes: readonly Node[],
+  network: Network,
+  heard: (node: Node, sender: Node) => Notification | undefined,
+  sentAgain: (node: Node) => boolean,
+): boolean {
+  const looking = nodes.filter((node) => node.fle?.peerState === "LOOKING" && !node.paused);
+  if (!looking.every((node) => !node.fle?.finalizing && sentAgain(node))) return false;
+  return !network.lossy || looking.every((node) => allHeard(node));
+
+  function allHeard(node: Node): boolean {
+    return nodes.every((other) => {
+      if (other === node || !other.fle || other.paused) return true;
+      return hasHeard(other, node) && hasHeard(node, other);
+    });
+  }
+
+  function hasHeard(node: Node, sender: Node): boolean {
+    const newest = newestFor(node, sender);
+    if (!newest || !network.carries(sender.index, node.index)) return true;
+    // A server that has decided only sends replies, so it must be reachable too.
+    if (sender.fle?.peerState !== "LOOKING" && !network.carries(node.index, sender.index)) return true;
+    const last = heard(node, sender);
+    return (
+      last?.state === newest.state && last.electionEpoch === newest.electionEpoch && sameVote(last.vote, newest.vote)
+    );
+  }
+}
+
+/** Returns the notification that `sender` would send to `node` now, or undefined if it would send none. */
+function newestFor(node: Node, sender: Node): Notification | undefined {
+  if (!sender.fle) return undefined;
+  // An observer receives notifications only as replies to its own.
+  if (node.voter === undefined && node.fle?.peerState !== "LOOKING") return undefined;
+  if (node.voter === undefined) return sender.voter === undefined ? undefined : observerReply(sender.fle);
+  if (sender.fle.peerState === "LOOKING") return proposalNotification(sender.fle);
+  return sender.voter === undefined ? undefined : decisionNotification(sender.fle);
+}

@@ -1,0 +1,91 @@
+import { foldChapters } from "../../../render/board/collapse-rows.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { findElectedLeader } from "./elections.ts";
+import { type Chapter, type Frame, splitFirstRound } from "./row-types.ts";
+
+/** Maximum number of rows that fit a screen, with the text above and below them. */
+export const maxScreenRows = 20;
+
+/** Collapses steps to fit the row limit, keeping the last election in full. */
+export function collapseChapters(chapters: readonly Chapter[], most: number): readonly Chapter[] {
+  return foldChapters(chapters, most, {
+    countRows,
+    electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
+    toOneRow: inOneRow,
+    leaveOut: (folded, last) => withGaps(folded, last, most),
+  });
+}
+
+/**
+ * Returns the rows of the chapters. Round 1 gets a row of its own in every election if the row limit allows that, and
+ * otherwise only in the last election, or in none.
+ */
+export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
+  const frames = chapters.flatMap((chapter) => chapter.frames);
+  const firstRounds = frames.filter(({ isFirstRound }) => isFirstRound);
+  const spare = maxRows - rowsIn(chapters);
+  const split = new Set(firstRounds.length <= spare ? firstRounds : spare > 0 ? firstRounds.slice(-1) : []);
+  return frames.flatMap((frame) => (split.has(frame) ? splitFirstRound(frame) : frame));
+}
+
+function countRows({ frames }: Chapter): number {
+  return frames.length + frames.filter(({ lastWrites }) => lastWrites).length;
+}
+
+function rowsIn(chapters: readonly Chapter[]): number {
+  return chapters.reduce((sum, chapter) => sum + countRows(chapter), 0);
+}
+
+function inOneRow(chapter: Chapter): Chapter {
+  // A reconfiguration stays, because it decides whose votes count in all later rows.
+  const changes = chapter.frames.filter(({ cause }) => cause.kind === "members");
+  const frames = chapter.frames.filter((frame) => !changes.includes(frame));
+  const [first, end] = [frames[0], frames.at(-1)];
+  const before = first?.cause.kind === "first" ? [first] : [];
+  const cause = frames[before.length]?.cause;
+  if (!end || !cause || !("joins" in cause)) return chapter;
+  if (frames.length === before.length + 1) return chapter;
+  const causes = frames.map((frame) => frame.cause);
+  const wins = causes.findLast((one) => one.kind === "elected")?.leader;
+  const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
+  const { moment, holdings, counts, election } = end;
+  const row: Frame = {
+    ...{ moment, holdings, counts, changes: [], ...(election && { election }) },
+    cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
+  };
+  return { ...chapter, frames: [...before, row, ...changes].sort((a, b) => a.moment - b.moment) };
+}
+
+/** Leaves steps out. It keeps the first step, the last step and the last election, and as many others as fit. */
+function withGaps(chapters: readonly Chapter[], last: number, most: number): readonly Chapter[] {
+  const end = chapters.length - 1;
+  const kept = new Set([0, Math.max(last, 0), end]);
+  // Add the second and third step first, and then the steps nearest to the end.
+  const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
+  for (const at of next) {
+    const more = new Set([...kept, at]);
+    if (rowsIn(only(more, chapters)) > most) break;
+    kept.add(at);
+  }
+  return only(kept, chapters);
+}
+
+/** Returns the kept chapters, with one row for each gap between them. */
+function only(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
+  const found: Chapter[] = [];
+  let before = -1;
+  for (const at of [...kept].sort((a, b) => a - b)) {
+    const [from, to, chapter] = [chapters[before + 1], chapters[at - 1], chapters[at]];
+    if (at - before === 2 && from) found.push(from);
+    else if (at - before > 2 && from && to) found.push(gap(from, to));
+    if (chapter) found.push(chapter);
+    before = at;
+  }
+  return found;
+}
+
+function gap(from: Chapter, to: Chapter): Chapter {
+  const holdings = to.frames.at(-1)?.holdings ?? new Map();
+  const cause = { kind: "left-out", from: from.segment.number, to: to.segment.number } as const;
+  return { ...from, frames: [{ cause, moment: to.segment.to, holdings, counts: [], changes: [] }] };
+}

@@ -1,0 +1,90 @@
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { firstDifference, isBetterVote } from "../../../trace/cluster/vote-order.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { isEpochStart } from "../../../zxid.ts";
+import type { Chapter, VoteChange } from "./row-types.ts";
+
+/** What the zxids of some votes stand for: writes, no data at all, or the start of an epoch. */
+export type ZxidKind = "writes" | "nothing" | "epoch";
+
+function classifyZxids(zxids: readonly bigint[]): ZxidKind {
+  if (zxids.every((zxid) => zxid === 0n)) return "nothing";
+  return zxids.some(isEpochStart) ? "epoch" : "writes";
+}
+
+/** Servers that changed their votes by the same rule, as the cells of the board show it. */
+export interface VoteChangeReason {
+  readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
+  readonly sids: readonly number[];
+  /** The new candidate. Undefined if there are several, or if this is a summary. */
+  readonly to: number | undefined;
+  /** The new and the old vote, if the deciding numbers are the same for all these servers. */
+  readonly votes: readonly [Vote, Vote] | undefined;
+  readonly held: ZxidKind;
+  /** This is the only reason, and it applies to several elections. */
+  readonly always?: true;
+  /** The trace lines of the new votes. */
+  readonly events: readonly number[];
+}
+
+/** If there are more reasons than this, they are summarized by rule. */
+const most = 4;
+
+/** Returns the reasons why votes changed, or a single reason if it was the same in several elections. */
+export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeReason[] {
+  const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ changes }) => changes.length > 0);
+  const changes = frames.flatMap((frame) => frame.changes);
+  const rules = groupBy(changes, decidingRuleOf);
+  if (rules.length === 1 && new Set(frames.map(({ election }) => election)).size > 1) {
+    return rules.map((same) => ({ ...reasonOf(same), always: true }));
+  }
+  const each = groupInOrder(changes).map(reasonOf);
+  return each.length <= most ? each : rules.map((same) => ({ ...reasonOf(same), to: undefined }));
+}
+
+/** Groups equal changes, but never lists a server's later change before its earlier one. */
+function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChange[]][] {
+  const groups: [VoteChange, ...VoteChange[]][] = [];
+  const placeByKey = new Map<string, number>();
+  const placeBySid = new Map<number, number>();
+  for (const change of changes) {
+    const key = `${decidingRuleOf(change)} ${change.vote.leader} ${numberOf(change)}`;
+    const known = placeByKey.get(key);
+    const place = known !== undefined && known >= (placeBySid.get(change.sid) ?? 0) ? known : groups.length;
+    if (place === groups.length) groups.push([change]);
+    else groups[place]?.push(change);
+    placeByKey.set(key, place);
+    placeBySid.set(change.sid, place);
+  }
+  return groups;
+}
+
+/** Returns the field in which the new vote is better. `restart`: it is not better, and a newer election began. */
+export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
+  const field = firstDifference(vote, was);
+  return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
+}
+
+/** Returns a key for the two epochs or zxids that decided. */
+function numberOf(change: VoteChange): string {
+  const { was, vote } = change;
+  const rule = decidingRuleOf(change);
+  if (rule === "peerEpoch") return `${vote.peerEpoch} ${was.peerEpoch}`;
+  return rule === "zxid" ? `${vote.zxid} ${was.zxid}` : "";
+}
+
+function reasonOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChangeReason {
+  const [first] = changes;
+  const rule = decidingRuleOf(first);
+  const same = (key: (change: VoteChange) => unknown) => new Set(changes.map(key)).size === 1;
+  const isOne = rule === "sid" ? same(({ was, vote }) => `${vote.leader} ${was.leader}`) : same(numberOf);
+  return {
+    rule,
+    sids: sidsOf(changes),
+    to: same(({ vote }) => vote.leader) ? (first.vote.leader ?? undefined) : undefined,
+    votes: isOne ? [first.vote, first.was] : undefined,
+    held: classifyZxids(changes.map(({ vote }) => vote.zxid)),
+    events: changes.map(({ line }) => line),
+  };
+}

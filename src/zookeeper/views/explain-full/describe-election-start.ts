@@ -1,0 +1,162 @@
+import { extractNumbers } from "../../../locales/shared/steps.ts";
+import { sanitize } from "../../../text/sanitize.ts";
+import { minOf } from "../../../trace/cluster/min-max.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { StateReason } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import type { CrashedFact, Fact, LookingFact, Part } from "../../facts/explanation.ts";
+import { spanOf } from "../rounds/decisions.ts";
+import { type ExplainContext, factsOfKind, formatVote } from "./render-context.ts";
+
+/**
+ * Describes how a part starts: the step, the crashes, which servers became LOOKING and why, and the size of a quorum.
+ */
+export function describePartStart(
+  part: Part,
+  facts: readonly Fact[],
+  before: readonly Part[],
+  context: ExplainContext,
+): string[] {
+  const { words, explanation, selection } = context;
+  const looking = factsOfKind(facts, "looking");
+  const everybody = looking.length > 0 && selection.server === undefined;
+  const texts = [
+    ...stepTexts(part, context),
+    ...crashes(part, facts, context),
+    ...lookingTexts(part, looking, before, context),
+    ...describeRejectedFollowers(part, looking, before, context),
+    ...stillLooking(facts, context),
+  ];
+  const isElection = factsOfKind(part.facts, "joined").length < factsOfKind(part.facts, "looking").length;
+  if (everybody && isElection) {
+    const voters = explanation.servers.filter(({ role }) => role === "participant");
+    const later = findCrashesAfterDecision(part).map(({ sid }) => sid);
+    const running = voters.filter(({ sid }) => later.includes(sid) || !part.down.includes(sid)).length;
+    const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
+    const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
+    const count = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
+    // With groups, the number of running servers is not meaningful, so the text may be empty.
+    texts.push(...(count === "" ? [] : [count]), ...epochTexts(part, before, context));
+  }
+  return texts;
+}
+
+/** Checks whether a step paused the server, and no later step has resumed, failed or restarted it. */
+function isPaused(sid: number, parts: readonly Part[]): boolean {
+  const names = (value: unknown) => extractNumbers(value).includes(sid);
+  const last = parts.findLast(({ step }) => {
+    const { pause, resume, fail, restart } = step?.action ?? {};
+    return [pause, resume, fail, restart].some(names);
+  });
+  return names(last?.step?.action["pause"]);
+}
+
+/** Describes which servers became LOOKING, and why. */
+function lookingTexts(
+  part: Part,
+  looking: readonly LookingFact[],
+  before: readonly Part[],
+  { words, messages, signs, explanation }: ExplainContext,
+): string[] {
+  // The other names of the election epoch are printed only once.
+  let also = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
+  // Log lines rarely have equal timestamps, so events from logs are not grouped by time.
+  const time = (t: number) => (part.at === undefined ? t : "");
+  const same = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
+    `${time(t)} ${reason} ${lost} ${electionEpoch} ${detail}`;
+  return groupBy(looking, same).map((group) => {
+    const [{ reason, lost, electionEpoch, detail = "" }] = group;
+    const epoch = messages.election(electionEpoch, also);
+    also = "";
+    // The heading already says that the step starts these servers.
+    const said = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
+    if (said) return words.goesLooking(sidsOf(group), epoch);
+    const after = spanOf(group.map(({ t }) => t - part.start));
+    return words.looking(sidsOf(group), sanitize(reason) as StateReason, lost, epoch, after, sanitize(detail));
+  });
+}
+
+/**
+ * Describes servers that cannot follow their leader because their acceptedEpoch is higher. Servers that are refused for
+ * newer data are described with the phases.
+ */
+function describeRejectedFollowers(
+  part: Part,
+  looking: readonly LookingFact[],
+  before: readonly Part[],
+  { words }: ExplainContext,
+): string[] {
+  if (part.at !== undefined) return [];
+  const [last] = before.slice(-1);
+  const refused = factsOfKind([...(last?.facts ?? []), ...part.facts], "refused");
+  const earlier = before.flatMap(({ facts }) => factsOfKind(facts, "looking"));
+  const behind = looking.filter(
+    ({ sid, reason, lost }) =>
+      reason === "leader-behind" &&
+      !refused.some(({ from }) => from === sid) &&
+      !earlier.some((other) => other.sid === sid && other.reason === reason && other.lost === lost),
+  );
+  return groupBy(behind, ({ lost }) => String(lost)).flatMap((group) => {
+    const [{ lost }] = group;
+    return lost === null ? [] : [words.zab.acceptedAhead(sidsOf(group), lost)];
+  });
+}
+
+/** Describes the step, unless its heading or its facts already do. */
+function stepTexts({ step, facts }: Part, { explanation, messages, words }: ExplainContext): string[] {
+  if (!step || explanation.parts.length > 1) return [];
+  const shown = facts.some(({ kind }) => kind === "crashed") || step.action["start"] !== undefined;
+  return shown ? [] : [words.sentence(sanitize(messages.step(1, 1, step.action)))];
+}
+
+/** Returns the time of the first decision in a part, in ms. */
+export function firstDecisionTime({ facts }: Part): number | undefined {
+  const times = facts.flatMap((fact) => (fact.kind === "decided" || fact.kind === "joined" ? [fact.t] : []));
+  return times.length === 0 ? undefined : minOf(times);
+}
+
+/** Returns the crashes that logs show after a part's first decision. These servers still took part in the election. */
+export function findCrashesAfterDecision(part: Part): CrashedFact[] {
+  const decided = firstDecisionTime(part);
+  if (part.at === undefined || decided === undefined) return [];
+  return factsOfKind(part.facts, "crashed").filter(({ t }) => t > decided);
+}
+
+/** Describes the servers that crashed, the leader first, and those that could not start. */
+function crashes(part: Part, facts: readonly Fact[], { words }: ExplainContext): string[] {
+  const later = findCrashesAfterDecision(part);
+  const crashed = factsOfKind(facts, "crashed").filter((fact) => !later.includes(fact));
+  if (crashed.length === 0) return [];
+  const leader = crashed.find(({ from }) => from === "LEADING")?.sid;
+  const others = crashed.filter(({ sid, from }) => sid !== leader && from !== "DOWN");
+  const unable = sidsOf(crashed.filter(({ from }) => from === "DOWN"));
+  return [
+    ...(others.length > 0 || leader !== undefined ? [words.crashed(leader, sidsOf(others))] : []),
+    ...(unable.length > 0 ? [words.unable(unable)] : []),
+  ];
+}
+
+function stillLooking(facts: readonly Fact[], context: ExplainContext): string[] {
+  const groups = groupBy(factsOfKind(facts, "still-looking"), ({ vote, electionEpoch }) =>
+    [electionEpoch, vote?.leader, vote?.zxid, vote?.peerEpoch].join(" "),
+  );
+  return groups.map((group) => {
+    const [{ vote, electionEpoch }] = group;
+    const text = vote && vote.leader !== null ? formatVote(vote, context) : undefined;
+    return context.words.stillLooking(sidsOf(group), text, electionEpoch);
+  });
+}
+
+/** States the epoch of the votes, if it is the epoch that the previous leader established. */
+function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
+  const epochOf = (facts: readonly Fact[]) => {
+    const epochs = new Set(
+      factsOfKind(facts, "initial-vote").flatMap(({ vote }) => (vote.leader === null ? [] : [vote.peerEpoch])),
+    );
+    return epochs.size === 1 ? [...epochs][0] : undefined;
+  };
+  const last = before.findLast(({ facts }) => facts.some(({ kind }) => kind === "established"));
+  const established = last && factsOfKind(last.facts, "established").at(-1)?.epoch;
+  const epoch = epochOf(part.facts);
+  return epoch !== undefined && epoch === established ? [words.epochNow(epoch)] : [];
+}

@@ -1,0 +1,125 @@
+import type { TableMessages } from "../../../locales/index.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
+import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
+import type { Answer, Comparison, Explanation, Loss, Part } from "../../facts/explanation.ts";
+import type { ExplainMessages } from "../../locales/en/explain-full.ts";
+import { chooseVoteNotation, formatRoundVote, formatRoundZxid } from "../common/notation.ts";
+import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparison } from "./render-context.ts";
+
+/**
+ * Describes in one or two sentences which server leads and why, or why none does.
+ *
+ * @param parts the parts of the explanation; without them, only one of several tied votes is named
+ */
+export function describeAnswer(
+  answer: Answer,
+  messages: TableMessages,
+  words: ExplainMessages,
+  parts: readonly Part[] = [],
+): string {
+  switch (answer.kind) {
+    case "elected": {
+      const { leader, support, supporters, field, vote, by, inOffice } = answer;
+      const zxid = formatRoundZxid(vote.zxid, chooseVoteNotation([vote]));
+      const winner = { leader, support, supporters, ...findWinnerSupporters(answer), field, zxid };
+      return words.leads({ ...winner, epoch: vote.peerEpoch }, by, inOffice);
+    }
+    case "reported":
+      return words.leadsAgain(answer.leader, answer.told);
+    case "in-office":
+      return words.inOffice(answer.leader, answer.ofLog === true);
+    case "unseen":
+      return answer.tookOver ? words.tookOver(answer.leader) : words.unseen(answer.leader);
+    case "none":
+      return describeNoLeader(answer, parts, messages, words);
+  }
+}
+
+/**
+ * Returns all servers that ended up voting for the winner. The winner's own tally may have fewer, because it stops
+ * counting at a quorum.
+ */
+export function findWinnerSupporters({ support, supporters, field }: Extract<Answer, { kind: "elected" }>): {
+  voters: number[];
+  voted: Support;
+} {
+  const uncounted = support.unit === "votes" ? field.sids.filter((sid) => !supporters.includes(sid)) : [];
+  return {
+    voters: sortUnique([...supporters, ...uncounted]),
+    voted: { ...support, have: support.have + uncounted.length },
+  };
+}
+
+function describeNoLeader(
+  answer: Extract<Answer, { kind: "none" }>,
+  parts: readonly Part[],
+  messages: TableMessages,
+  words: ExplainMessages,
+): string {
+  const { up, support, groups, best, looking, unseen } = answer;
+  if (unseen) return words.noElection;
+  if (up.length === 0) return words.nobodyUp;
+  if (support.have < support.need && !support.guessed) return words.tooFewUp(up, support, groups);
+  if (!best) return words.nobody(looking);
+  const tied = factsOfKind(parts.at(-1)?.facts ?? [], "short").flatMap(({ vote, support: { have } }) =>
+    have === best.support.have ? [vote] : [],
+  );
+  const votes = tied.length > 1 ? tied : [best.vote];
+  const texts = votes.map((vote) => formatRoundVote(vote, chooseVoteNotation(votes), messages.noVote));
+  if (support.guessed) return words.nobodyKnown(texts, best.support);
+  const pending = best.support.have >= best.support.need;
+  return pending ? words.nobodyYet(texts[0] ?? "", best.support) : words.nobodyShort(texts, best.support);
+}
+
+/** Describes why one server did not win. */
+export function describeLoss(
+  loss: Loss,
+  explanation: Pick<Explanation, "answer" | "servers"> & Partial<Pick<Explanation, "parts" | "source">>,
+  messages: TableMessages,
+  words: ExplainMessages,
+): string {
+  const { comparison, criterion, own, winner } = loss;
+  const { answer, servers } = explanation;
+  const notation = chooseVoteNotation([own, winner]);
+  const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
+  // In a large ensemble, many servers share a line. Its label has their sids, so the text gives only the winner's.
+  const many = servers.length > condenseThreshold && criterion === "sid";
+  const numbers = comparison && (many ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
+  const sign = (isRule ? numbers : formatComparison(comparison, { notation, messages })) ?? "";
+  // findUncomparedField examines the second vote, so swap the votes to put the loser's second.
+  const ahead = comparison && isRule ? findUncomparedField(swapVotes(comparison)) : undefined;
+  const best = answer.kind === "none" ? answer.best?.support : undefined;
+  const since = criterion === "down" ? findStatusSince(loss.sid, explanation) : undefined;
+  return words.loss({ loss, sign, ahead, votes: best, since, better: comparison !== undefined && isAhead(comparison) });
+}
+
+/** For a server that was down during the election, returns whether it has restarted since or was never started. */
+function findStatusSince(
+  sid: number,
+  { parts = [], source }: Partial<Pick<Explanation, "parts" | "source">>,
+): "restarted" | "unstarted" | undefined {
+  const last = parts.at(-1);
+  if (last && !last.down.includes(sid)) return "restarted";
+  const hasRun = ({ down, facts }: Part) =>
+    !down.includes(sid) ||
+    facts.some((fact) => (fact.kind === "crashed" || fact.kind === "looking") && fact.sid === sid);
+  return last && source === "simulation" && !parts.some(hasRun) ? "unstarted" : undefined;
+}
+
+/** Checks whether the first vote of a comparison wins. */
+function isAhead(comparison: Comparison): boolean {
+  const { rule } = comparison;
+  if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return false;
+  const [own, other] = comparison[rule];
+  return own > other;
+}
+
+function swapVotes({ rule, peerEpoch, zxid, sid }: NonNullable<Loss["comparison"]>) {
+  return {
+    rule,
+    peerEpoch: [peerEpoch[1], peerEpoch[0]],
+    zxid: [zxid[1], zxid[0]],
+    sid: [sid[1], sid[0]],
+  } as const;
+}

@@ -1,0 +1,68 @@
+import type { TableMessages } from "../../../locales/index.ts";
+import type { Symbols } from "../../../render/style.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import type { FactFilter } from "../../explain/filter-explanation.ts";
+import type { Comparison, Explanation, Fact } from "../../facts/explanation.ts";
+import type { ComparedVote, ExplainMessages } from "../../locales/en/explain-full.ts";
+import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/notation.ts";
+
+/** Selects what the full explanation shows. */
+export interface ExplanationSelection extends FactFilter {
+  /** Whether to name the Java class and method behind each sentence. */
+  readonly source: boolean;
+}
+
+/** The context shared by all sentences of a part. */
+export interface ExplainContext {
+  readonly explanation: Explanation;
+  readonly selection: ExplanationSelection;
+  readonly notation: RoundNotation;
+  readonly messages: TableMessages;
+  readonly words: ExplainMessages;
+  readonly signs: Symbols;
+}
+
+export function formatVote(vote: Vote, { notation, messages }: Pick<ExplainContext, "notation" | "messages">): string {
+  return formatRoundVote(vote, notation, messages.noVote);
+}
+
+/** Formats the deciding field of a comparison, such as "zxid 8 > 7". The received vote comes first. */
+export function formatComparison(
+  comparison: Comparison | undefined,
+  context: Pick<ExplainContext, "notation" | "messages">,
+): string {
+  if (!comparison) return "";
+  const { rule } = comparison;
+  if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return "";
+  return `${context.messages.rule[rule]} ${formatComparedNumbers(comparison, context)}`;
+}
+
+/** Formats the two deciding numbers of a comparison, such as "8 > 7". */
+export function formatComparedNumbers(comparison: Comparison, { notation }: Pick<ExplainContext, "notation">): string {
+  const { rule } = comparison;
+  if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return "";
+  const [a, b] = comparison[rule];
+  const text = (value: number | bigint) =>
+    typeof value === "bigint" ? formatRoundZxid(value, notation) : String(value);
+  return `${text(a)} ${a > b ? ">" : "<"} ${text(b)}`;
+}
+
+export function toComparedVote(vote: Vote, comparison: Comparison | undefined, context: ExplainContext): ComparedVote {
+  return { vote: formatVote(vote, context), by: comparison?.rule, sign: formatComparison(comparison, context) };
+}
+
+/**
+ * Returns a field in which the second vote was higher, but which was never compared because an earlier field decided.
+ */
+export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
+  if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";
+  return (rule === "peerEpoch" || rule === "zxid") && sid[1] > sid[0] ? "sid" : undefined;
+}
+
+/** Returns the facts of one kind. */
+export function factsOfKind<Kind extends Fact["kind"]>(
+  facts: readonly Fact[],
+  kind: Kind,
+): Extract<Fact, { kind: Kind }>[] {
+  return facts.filter((fact): fact is Extract<Fact, { kind: Kind }> => fact.kind === kind);
+}

@@ -1,0 +1,249 @@
+import type { Block } from "../../../render/blocks.ts";
+import { maxOf } from "../../../trace/cluster/min-max.ts";
+import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
+import { sameVote } from "../../../trace/cluster/vote-order.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
+import { roundOf } from "../../explain/filter-explanation.ts";
+import type { Fact, InitialVoteFact, Part, VoteChangedFact, VoteLostFact } from "../../facts/explanation.ts";
+import type { ComparedVote } from "../../locales/en/explain-full.ts";
+import { formatJavaReferences } from "./java-references.ts";
+import { type ExplainContext, factsOfKind, findUncomparedField, formatVote, toComparedVote } from "./render-context.ts";
+
+/** Checks whether every decision in a part is a server joining an existing leader. */
+export function isJoinOnlyRound({ facts }: Part): boolean {
+  return factsOfKind(facts, "joined").length > 0 && factsOfKind(facts, "decided").length === 0;
+}
+
+/**
+ * Renders what each server did in a round. Servers that did the same share a sentence. Returns nothing if there is
+ * nothing to report.
+ *
+ * @param rounds the rounds shown together; more than one only if their numbers are not meaningful
+ * @param facts the part's facts that belong to these rounds
+ */
+export function renderRounds(
+  rounds: readonly number[],
+  facts: readonly Fact[],
+  part: Part,
+  context: ExplainContext,
+): Block[] {
+  const { selection } = context;
+  const entries = [...ownVotes(facts, context), ...rows(facts, context)];
+  if (entries.length === 0) return [];
+  const blocks = entries.map(({ text, kinds }): Block => {
+    return {
+      kind: "entry",
+      text,
+      ...(selection.source && { note: formatJavaReferences(kinds, facts, context.explanation.quorum.unit) }),
+    };
+  });
+  return [heading(maxOf(rounds), facts, part, context), ...blocks];
+}
+
+/** Builds a round's heading. As in the tables, rounds after the last vote are headed as counting or as replies. */
+function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
+  const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
+  if (isJoinOnlyRound(part) && !isOwn) {
+    const looking = factsOfKind(part.facts, "looking").map(({ sid }) => sid);
+    const isOld = facts.some(
+      (fact) => voteKinds.includes(fact.kind) && "from" in fact && !looking.includes(Number(fact.from)),
+    );
+    return { kind: "subheading", text: messages.answers, ...(isOld && { note: messages.oldVotes }) };
+  }
+  const casts = part.facts.filter(({ kind }) => castKinds.includes(kind));
+  if (casts.some((fact) => (roundOf(fact) ?? 0) >= round)) {
+    const note = isOwn ? words.headings.ownVotes : words.headings.arrive;
+    return { kind: "subheading", text: messages.round(round), note };
+  }
+  return { kind: "subheading", text: messages.counting };
+}
+
+/**
+ * Checks whether an initial vote is for the server itself or is empty. If earlier events are missing, it may be for
+ * another server.
+ */
+function isForItself({ sid, vote }: InitialVoteFact): boolean {
+  return vote.leader === null || vote.leader === sid;
+}
+
+const castKinds: readonly Fact["kind"][] = ["initial-vote", "vote-changed", "election-joined"];
+
+/** The kinds of fact that describe a vote received from another server. */
+const voteKinds: readonly Fact["kind"][] = ["vote-changed", "vote-lost", "election-joined", "agreed", "older-election"];
+
+interface Entry {
+  readonly text: string;
+  readonly kinds: readonly Fact["kind"][];
+}
+
+/** Describes all initial votes in one sentence, such as "S1 votes (1, 8), S2 votes (2, 8)." */
+function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
+  const cast = factsOfKind(facts, "initial-vote");
+  const votes = cast.filter(({ vote }) => vote.leader !== null);
+  const observers = cast.filter(({ vote }) => vote.leader === null);
+  const texts = votes.map(({ sid, vote }) => ({ sids: [sid], vote: formatVote(vote, context) }));
+  const { words } = context;
+  const said = votes.length > condenseThreshold ? words.ownVoteEach(sidsOf(votes)) : words.ownVotes(texts);
+  return [
+    ...(texts.length > 0 ? [{ text: said, kinds: ["initial-vote"] as const }] : []),
+    ...(observers.length > 0 ? [{ text: words.noVote(sidsOf(observers)), kinds: ["initial-vote"] as const }] : []),
+  ];
+}
+
+/** Describes all facts except initial votes, server by server. Servers with the same sentence share it. */
+function rows(facts: readonly Fact[], context: ExplainContext): Entry[] {
+  const told = facts.filter(({ kind }) => kind !== "initial-vote");
+  const bySid = groupBy(told, (fact) => ("sid" in fact ? String(fact.sid) : ""));
+  const sentences = bySid.map((own) => {
+    const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
+    // Render with the placeholder sid -1, so that sentences that differ only in the server get the same key.
+    return { sid, own, key: rowText([-1], own, context) };
+  });
+  return groupBy(
+    sentences.filter(({ key }) => key !== ""),
+    ({ key, sid }) => (isShared(key) ? key : String(sid)),
+  ).map((group) => {
+    const [{ own }] = group;
+    return { text: rowText(sidsOf(group), own, context), kinds: own.map(({ kind }) => kind) };
+  });
+}
+
+/** Checks whether a sentence can be shared by several servers. It can if it names its server exactly once. */
+function isShared(key: string): boolean {
+  return key.split("-1").length === 2;
+}
+
+/** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
+function rowText(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
+  // Split at each move to a newer election, so that earlier actions are described before the move.
+  const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
+  const bounds = [0, ...moves, facts.length];
+  const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
+  return context.words.paragraph(stretches.flatMap((stretch) => stretchTexts(sids, stretch, context)));
+}
+
+function stretchTexts(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
+  const { words, selection } = context;
+  const texts = [
+    ...joinedElections(sids, facts, context),
+    ...changes(sids, facts, context),
+    ...ignored(sids, facts, context),
+    ...reports(sids, facts, context),
+    ...factsOfKind(facts, "wait-broken").map(({ vote, better, waited }) =>
+      words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
+    ),
+  ];
+  // Without a filter, the decision already shows which servers agree.
+  if (selection.server === undefined && selection.round === undefined) return texts;
+  const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => formatVote(vote, context)).map((group) =>
+    words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
+  );
+  const reached = factsOfKind(facts, "quorum-reached").map(({ vote, support }) =>
+    words.reached(sids, formatVote(vote, context), support),
+  );
+  return [...texts, ...agreed, ...reached];
+}
+
+function joinedElections(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
+  return factsOfKind(facts, "election-joined").map(({ from, electionEpoch, received, vote, comparison }) => {
+    const wins = vote !== null && vote.leader === received.leader;
+    const cast = vote === null ? context.messages.noVote : formatVote(vote, context);
+    return context.words.electionJoined(
+      sids,
+      from,
+      electionEpoch,
+      toComparedVote(received, comparison, context),
+      cast,
+      wins,
+    );
+  });
+}
+
+/** Describes the votes that servers changed to or kept, and the received votes that lost. */
+function changes(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
+  const { words } = context;
+  const changed = factsOfKind(facts, "vote-changed");
+  const held = changed.at(-1)?.vote;
+  const joined = factsOfKind(facts, "election-joined");
+  const told = ({ vote, comparison }: VoteLostFact) =>
+    joined.some(({ received, comparison: by }) => sameVote(received, vote) && by?.rule === comparison?.rule);
+  const lost = distinct(factsOfKind(facts, "vote-lost").filter((fact) => !told(fact))).map((fact) =>
+    formatLostVote(fact, held, context),
+  );
+  if (changed.length > 0) {
+    // Skip a change that leaves the vote as it was, which happens when a server restarts the election.
+    const others = changed.filter(
+      ({ vote, was }, at) => !sameVote(vote, at === 0 ? was : (changed[at - 1]?.vote ?? null)),
+    );
+    const steps = others.map(({ vote, comparison }) => toComparedVote(vote, comparison, context));
+    return [
+      ...(steps.length > 0 ? [words.changes(sids, steps, findIgnoredAdvantage(changed))] : []),
+      ...(lost.length > 0 ? [words.alsoLost(lost)] : []),
+    ];
+  }
+  const first = factsOfKind(facts, "vote-lost").find((fact) => !told(fact));
+  if (!first) return [];
+  return first.against ? [words.keeps(sids, formatVote(first.against, context), lost)] : [words.alsoLost(lost)];
+}
+
+/**
+ * Formats a received vote that lost. It names the winning vote only if the server does not hold that vote at the end.
+ */
+function formatLostVote(
+  { vote, against, comparison }: VoteLostFact,
+  held: Vote | undefined,
+  context: ExplainContext,
+): ComparedVote {
+  const judged = toComparedVote(vote, comparison, context);
+  if (!against || !held || sameVote(against, held)) return judged;
+  return { ...judged, to: formatVote(against, context) };
+}
+
+/**
+ * Returns a field in which a server's own vote was higher than the first vote it adopted, although that field did not
+ * decide.
+ */
+function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
+  const [first] = changed;
+  return first?.comparison && first.was?.leader === first.sid ? findUncomparedField(first.comparison) : undefined;
+}
+
+/** Removes duplicates among the votes that lost by the same rule. */
+function distinct(lost: readonly VoteLostFact[]): VoteLostFact[] {
+  const key = ({ vote, comparison }: VoteLostFact) =>
+    `${vote.leader} ${vote.zxid} ${vote.peerEpoch} ${comparison?.rule}`;
+  return groupBy(lost, key).map(([first]) => first);
+}
+
+function ignored(sids: readonly number[], facts: readonly Fact[], { words }: ExplainContext): string[] {
+  const older = groupBy(
+    factsOfKind(facts, "older-election"),
+    ({ electionEpoch, answered }) => `${electionEpoch} ${answered}`,
+  );
+  const others = groupBy(factsOfKind(facts, "not-counted"), ({ reason, answered }) => `${reason} ${answered}`);
+  return [
+    ...older.map((group) => words.olderElection(sids, sendersOf(group), group[0].electionEpoch, group[0].answered)),
+    ...others.map((group) => words.notCounted(sids, sendersOf(group), group[0].reason, group[0].answered)),
+  ];
+}
+
+function reports(sids: readonly number[], facts: readonly Fact[], { words, explanation }: ExplainContext): string[] {
+  const reported = factsOfKind(facts, "reported");
+  if (reported.length === 0) return [];
+  // For a large ensemble only the last report is kept, and the sentence about joining covers all of them.
+  const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
+  if (isCondensed && reported.some(({ joined }) => joined)) return [];
+  const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {
+    const [{ state, leader }] = group;
+    return { from: sendersOf(group), state, leader };
+  });
+  const last = reported.at(-1);
+  const joined = reported.some((fact) => fact.joined);
+  return [words.reported(sids, states), ...(last && !joined ? [words.notYet(last.reason)] : [])].filter(Boolean);
+}
+
+function sendersOf(facts: readonly { readonly from: number }[]): number[] {
+  return sortUnique(facts.map(({ from }) => from));
+}

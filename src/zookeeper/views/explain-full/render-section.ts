@@ -1,0 +1,256 @@
+import type { Block } from "../../../render/blocks.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { epochOf } from "../../../zxid.ts";
+import {
+  includesSelectedServer,
+  isAboutSelectedServer,
+  isInRounds,
+  roundOf,
+} from "../../explain/filter-explanation.ts";
+import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../facts/explanation.ts";
+import { chooseVoteNotation, describeNotation, formatRoundZxid } from "../common/notation.ts";
+import { describeDecidedRoles, spanOf } from "../rounds/decisions.ts";
+import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "./describe-election-start.ts";
+import { formatJavaReferences } from "./java-references.ts";
+import type { ExplanationEntry } from "./paragraph.ts";
+import { describePhases } from "./phases.ts";
+import { type ExplainContext, factsOfKind, formatVote } from "./render-context.ts";
+import { isJoinOnlyRound, renderRounds } from "./render-rounds.ts";
+import { describeSnapshotVotes, describeTransactions } from "./transactions.ts";
+
+/** Renders one part of the explanation: its cause, its rounds and their result. */
+export function renderPart(part: Part, before: readonly Part[], shared: Omit<ExplainContext, "notation">): Block[] {
+  const { selection, words, messages } = shared;
+  const all = part.facts;
+  const facts = all.filter((fact) => isAboutSelectedServer(fact, selection));
+  const context: ExplainContext = { ...shared, notation: chooseVoteNotation(votesOf(all)) };
+  const rounds = [...new Set(facts.flatMap((fact) => roundOf(fact) ?? []))];
+  const shown = rounds.filter((round) => isInRounds(round, selection));
+  const blocks = groupRounds(
+    shown.sort((a, b) => a - b),
+    part,
+  ).flatMap((together) =>
+    renderRounds(
+      together,
+      facts.filter((fact) => together.includes(roundOf(fact) ?? 0)),
+      part,
+      context,
+    ),
+  );
+  if (selection.round !== undefined) return blocks;
+  const written = describeNotation(context.notation, messages);
+  const legend = rounds.length > 0 && written !== legendOf(before, messages) ? [written] : [];
+  const start = [...describePartStart(part, facts, before, context), ...legend];
+  const outcome = outcomeEntries(part, facts, before, context);
+  return [
+    ...entries([{ text: words.paragraph(start), kinds: kindsOf(facts, started) }], part, context),
+    ...blocks,
+    ...outcome,
+  ];
+}
+
+/**
+ * Groups the rounds that are shown together. Replies and leftover votes that a joining server receives form one group.
+ */
+function groupRounds(rounds: readonly number[], part: Part): number[][] {
+  if (!isJoinOnlyRound(part)) return rounds.map((round) => [round]);
+  const own = rounds.filter((round) =>
+    part.facts.every((fact) => roundOf(fact) !== round || fact.kind === "initial-vote"),
+  );
+  const others = rounds.filter((round) => !own.includes(round));
+  return [...own.map((round) => [round]), ...(others.length > 0 ? [others] : [])];
+}
+
+const started: readonly Fact["kind"][] = ["crashed", "looking"];
+
+function kindsOf(facts: readonly Fact[], kinds: readonly Fact["kind"][]): Fact["kind"][] {
+  return kinds.filter((kind) => facts.some((fact) => fact.kind === kind));
+}
+
+function entries(items: readonly ExplanationEntry[], part: Part, { selection, explanation }: ExplainContext): Block[] {
+  return items
+    .filter(({ text }) => text !== "")
+    .map(({ text, kinds }): Block => {
+      const note = selection.source ? formatJavaReferences(kinds, part.facts, explanation.quorum.unit) : "";
+      return { kind: "entry", text, ...(note && { note }) };
+    });
+}
+
+/** Returns the vote legend of the most recent earlier part. A legend is printed again only if it changes. */
+function legendOf(before: readonly Part[], messages: ExplainContext["messages"]): string | undefined {
+  const last = before.findLast(({ facts }) => votesOf(facts).length > 0);
+  return last && describeNotation(chooseVoteNotation(votesOf(last.facts)), messages);
+}
+
+/** Returns the votes that the text shows, leaving out reports from decided servers and votes from older elections. */
+function votesOf(facts: readonly Fact[]) {
+  return facts.flatMap((fact) => {
+    if (fact.kind === "older-election" || !("vote" in fact)) return [];
+    const other =
+      "was" in fact ? fact.was : "against" in fact ? fact.against : "received" in fact ? fact.received : null;
+    return [fact.vote, other];
+  });
+}
+
+/**
+ * Renders the end of a part: timeouts, decisions, joins, the later phases, and servers that remain without a leader.
+ */
+function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Part[], context: ExplainContext): Block[] {
+  const { words } = context;
+  const decided = factsOfKind(facts, "decided");
+  const joined = factsOfKind(facts, "joined");
+  const items: ExplanationEntry[] = [
+    ...waits(facts, context),
+    ...decisionTexts(decided, part, context),
+    ...joins(joined, context),
+    ...crashesAfter(part, facts, context),
+    ...describeSnapshotVotes(facts, context),
+    ...describePhases(part, facts, before, context),
+    ...writes(part, context),
+    ...describeTransactions(facts, before, context),
+    ...shortfalls(facts, context),
+    ...(part.repeats === undefined ? [] : [{ text: context.messages.repeats(part.repeats), kinds: [] }]),
+  ];
+  const blocks = entries(items, part, context);
+  if (blocks.length === 0) return [];
+  const { decision, joining, result } = words.headings;
+  const text = decided.length > 0 ? decision : joined.length > 0 ? joining : result;
+  return [{ kind: "subheading", text }, ...blocks];
+}
+
+function waits(facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
+  return groupBy(factsOfKind(facts, "waited"), (fact) => fact.waits.join(" ")).map((group) => {
+    return { text: words.waited(sidsOf(group), group[0].waits), kinds: ["waited"] };
+  });
+}
+
+/** Describes the tallies, the wait, the resulting roles and the new epoch, in one entry per election. */
+function decisionTexts(decided: readonly DecidedFact[], part: Part, context: ExplainContext): ExplanationEntry[] {
+  const { words } = context;
+  const elections = groupBy(decided, ({ electionEpoch }) => String(electionEpoch));
+  return elections.map((facts): ExplanationEntry => {
+    const text = words.paragraph(decisionSentences(facts, part, context));
+    const named = elections.length > 1 ? words.inElection(facts[0].electionEpoch, text) : text;
+    return { text: named, kinds: ["decided", ...kindsOf(part.facts, ["established"])] };
+  });
+}
+
+function decisionSentences(decided: readonly DecidedFact[], part: Part, context: ExplainContext): string[] {
+  const { words, messages, explanation } = context;
+  const waited = groupBy(
+    decided.filter((fact) => fact.waited !== undefined),
+    // Waits in logs always differ slightly, so they are not grouped by length.
+    (fact) => (part.at === undefined ? String(fact.waited) : ""),
+  );
+  const there = decided.filter(({ leaderState }) => leaderState === "LEADING");
+  const gone = groupBy(
+    decided.filter(({ leaderState }) => leaderState !== "LEADING"),
+    ({ leader }) => String(leader),
+  );
+  const observers = new Set(explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
+  const leaders = new Set(decided.map(({ leader }) => leader));
+  const epoch = factsOfKind(part.facts, "established").find(
+    (fact) => leaders.has(fact.sid) && fact.sids.includes(fact.sid) && resultsFromDecisions(fact, decided, part),
+  )?.epoch;
+  return [
+    ...countedTexts(decided, context),
+    ...waited.map((group) => words.waitsOut(sidsOf(group), spanOf(group.map((fact) => fact.waited ?? 0)))),
+    ...(there.length > 0 ? [messages.become(describeDecidedRoles(there, observers))] : []),
+    ...gone.map((group) => messages.decideOn(sidsOf(group), group[0].leader, group[0].leaderState)),
+    ...(epoch === undefined ? [] : [messages.established(epoch)]),
+  ];
+}
+
+/**
+ * Checks whether an established epoch results from these decisions, and not from a later election of the same leader.
+ */
+function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
+  const last = events.at(-1) ?? 0;
+  const before = factsOfKind(part.facts, "decided").filter(
+    (fact) => fact.leader === sid && (fact.events[0] ?? 0) < last,
+  );
+  return before.length === 0 || before.at(-1)?.electionEpoch === decided[0]?.electionEpoch;
+}
+
+/** If servers have more different tallies than this, one sentence summarizes them. */
+const maxCounted = 4;
+
+/** Describes which servers counted a quorum for which vote. Servers with the same tally share a sentence. */
+function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
+  const { words, explanation } = context;
+  const observers = explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid);
+  const ofLog = explanation.source === "log";
+  return groupBy(decided, ({ vote }) => formatVote(vote, context)).flatMap((facts) => {
+    const groups = groupBy(facts, ({ supporters }) => supporters.join(" "));
+    const vote = formatVote(facts[0].vote, context);
+    const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
+    const voted = supportOf({ servers: explanation.servers }, voters);
+    // Each server stops counting at a quorum, so more servers may have cast this vote.
+    const isMore = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
+    if (isMore && groups.length <= maxCounted && voters.length === facts.length) {
+      const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));
+      return [words.voted(voters, vote, voted), words.stopped(counts)];
+    }
+    if (groups.length <= maxCounted) {
+      return groups.flatMap((group) => {
+        const sids = sidsOf(group);
+        const counted = words.counted(sids, vote, group[0].support, group[0].supporters);
+        return ofLog && sids.every((sid) => observers.includes(sid)) ? [counted, words.toldObserver] : [counted];
+      });
+    }
+    const least = facts.reduce((min, { support }) => (support.have < min.have ? support : min), facts[0].support);
+    return [words.countedEach(sidsOf(facts), vote, least)];
+  });
+}
+
+function joins(joined: readonly JoinedFact[], context: ExplainContext): ExplanationEntry[] {
+  const { words, explanation } = context;
+  return groupBy(joined, ({ leader, told }) => `${leader} ${told.join(" ")}`).map((group) => {
+    const [{ leader, told }] = group;
+    const { have, need } = supportOf({ servers: explanation.servers }, told);
+    const isQuorum = have >= need;
+    const better = group.flatMap(({ sid, own, elected, wouldHaveWon }) =>
+      own && elected && wouldHaveWon
+        ? [words.wouldHaveWon(sid, formatVote(own, context), leader, formatVote(elected, context))]
+        : [],
+    );
+    return {
+      text: words.paragraph([words.joins(sidsOf(group), leader, told, isQuorum), ...better]),
+      kinds: ["joined"],
+    };
+  });
+}
+
+/** Describes the servers that, according to the logs, crashed after the first decision. */
+function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
+  const gone = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));
+  if (gone.length === 0) return [];
+  const after = spanOf(gone.map(({ t }) => t - (firstDecisionTime(part) ?? t)));
+  return [{ text: words.crashedLater(sidsOf(gone), after), kinds: ["crashed"] }];
+}
+
+function writes({ step, facts }: Part, { messages, notation, selection }: ExplainContext): ExplanationEntry[] {
+  const all = factsOfKind(facts, "committed");
+  const committed = all.filter(({ sids }) => includesSelectedServer(sids, selection));
+  const isWrite = step?.action["write"] !== undefined && factsOfKind(facts, "logged").length === 0;
+  if (all.length === 0 && isWrite) {
+    return [{ text: messages.nothingCommitted, kinds: [] }];
+  }
+  return committed.map(({ sid, count, zxid, sids }) => {
+    const text = formatRoundZxid(zxid, { split: notation.split || epochOf(zxid) > 0 });
+    return { text: messages.commit(count, sid, text, sids), kinds: ["committed"] };
+  });
+}
+
+function shortfalls(facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
+  const { words } = context;
+  const few = factsOfKind(facts, "too-few").map(({ support }) => words.tooFew(support));
+  const short = factsOfKind(facts, "short").map(({ sids, vote, support, groups, pending }) =>
+    pending
+      ? words.pending(formatVote(vote, context), support)
+      : words.short(sids, formatVote(vote, context), support, groups),
+  );
+  return short.length + few.length === 0 ? [] : [{ text: words.paragraph([...short, ...few]), kinds: ["short"] }];
+}

@@ -1,0 +1,201 @@
+/** Renders "What happened" as a list: one item per thing that happened, labelled with its step or its time. */
+
+import type { StepAction } from "../../../trace/format/events.ts";
+import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
+import type { StepStatement } from "../../statements/step-statement.ts";
+import { timeOfDay } from "../board/rows.ts";
+import { formatBoardVote } from "../common/notation.ts";
+import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/outage-text.ts";
+import { formatFieldComparison, type SentenceContext } from "./render-context.ts";
+
+export interface StepItem {
+  readonly label: string;
+  readonly text: string;
+  /** It reports a step or a leader, so it is kept when a long list is shortened. */
+  readonly isMajor: boolean;
+}
+
+type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;
+
+/** First votes are listed for at most this many servers. */
+const maxListedVotes = 5;
+
+/** A first election that takes at least this long is reported as time without service. */
+const slowStartMs = 1000;
+
+/** In logs, times are relative to the last time of day for at most this long. */
+const maxRelativeMs = 5000;
+
+const majorKinds: ReadonlySet<string> = new Set(["step", "elected", "two-leaders", "takes-over", "serves"]);
+
+export function renderStepItems(statements: readonly StepStatement[], context: SentenceContext): StepItem[] {
+  const renderer = new StepRenderer(context);
+  const labelOf = createLabeller(context);
+  const items: { label: string; sentences: string[]; isMajor: boolean }[] = [];
+  statements.forEach((statement, at) => {
+    const before = statements[at - 1];
+    const sentences = renderer.render(statement, before);
+    const last = items.at(-1);
+    const isMajor = majorKinds.has(statement.kind) || (statement.kind === "looking" && statement.from === "LEADING");
+    if (last && before && continues(statement, before)) {
+      last.sentences.push(...sentences);
+      last.isMajor ||= isMajor;
+    } else items.push({ label: labelOf(statement), sentences, isMajor });
+  });
+  return items.map(({ sentences, ...item }) => ({ ...item, text: context.words.sentences(sentences) }));
+}
+
+/** Returns whether a statement belongs in the same item as the one before it. */
+function continues(statement: StepStatement, before: StepStatement): boolean {
+  if (statement.step !== before.step) return false;
+  switch (statement.kind) {
+    case "quorum-size":
+    case "takes-over":
+      return before.kind === "looking" || before.kind === "members";
+    case "looking":
+      return isStartedByStep(statement, before);
+    case "elected":
+      return before.kind === "waited";
+    case "outage":
+      return before.kind === "serves" || before.t === statement.t;
+    case "no-quorum":
+      return before.kind === "looking" || before.kind === "quorum-size" || before.kind === "vote-changed";
+    default:
+      return false;
+  }
+}
+
+/** Returns whether the step before it already says that exactly these servers start. */
+function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
+  if (before?.kind !== "step" || from !== "DOWN" || t !== before.t) return false;
+  const started = parseSidList(before.action["start"] ?? before.action["restart"]);
+  return started.length === sids.length;
+}
+
+/**
+ * Returns a function that labels items in their order. A step has its number, and in logs an event after a quiet time has
+ * its time of day. Other items have the time since that label.
+ */
+function createLabeller({ words, view: { steps } }: SentenceContext): (statement: StepStatement) => string {
+  let logStart: number | undefined;
+  return ({ kind, step, t, at }) => {
+    // Pasted lines may have no timestamp.
+    const time = timeOfDay(at) || undefined;
+    if (time !== undefined && (logStart === undefined || t - logStart > maxRelativeMs)) {
+      logStart = t;
+      return time;
+    }
+    const since = words.duration(t - (logStart ?? steps[step - 1]?.start ?? 0));
+    if (logStart === undefined && steps.length <= 1) return since;
+    return kind === "step" ? words.stepLabel(step) : `+${since}`;
+  };
+}
+
+class StepRenderer {
+  readonly #context: SentenceContext;
+  /** The rules that have been explained. Each is explained once. */
+  readonly #explained = new Set<string>();
+
+  constructor(context: SentenceContext) {
+    this.#context = context;
+  }
+
+  render(statement: StepStatement, before: StepStatement | undefined): string[] {
+    const { words, view } = this.#context;
+    switch (statement.kind) {
+      case "step":
+        return [this.#renderStep(statement.action, statement.leader)];
+      case "looking":
+        return [
+          ...(isStartedByStep(statement, before) ? [] : [words.looking(statement)]),
+          ...(statement.silent.length > 0 ? [words.silent(statement.silent)] : []),
+          ...this.#renderFirstVotes(statement),
+        ];
+      case "quorum-size":
+        return [words.quorumSize(statement.support)];
+      case "vote-changed":
+        return this.#renderVoteChange(statement);
+      case "votes-changed":
+        return [words.votesChanged(statement.sids)];
+      case "wait-broken":
+        return [words.waitBroken(statement)];
+      case "waited": {
+        const { finalizeWait } = timingOf(view);
+        const isLonger = isRestartedWait(statement.ms, view);
+        return isLonger
+          ? this.#once("longer", words.waitedLonger(statement, finalizeWait))
+          : this.#once("wait", words.waited(statement));
+      }
+      case "elected":
+        return [words.elected(statement)];
+      case "follows":
+        return [words.follows(statement)];
+      case "joins":
+        return [words.joins(statement), ...(statement.observes ? [] : this.#once("joins", words.whyJoins))];
+      case "serves": {
+        const { afterMs = 0 } = statement;
+        return [words.serves(statement), ...(afterMs >= slowStartMs ? [words.noServiceBefore(afterMs)] : [])];
+      }
+      case "outage": {
+        const { outage, isResumed } = statement;
+        return [
+          isResumed
+            ? words.resumedInTime(outage, timingOf(view))
+            : words.outage(outage, findDetectionTimeout(outage, view)),
+        ];
+      }
+      case "two-leaders":
+        return [
+          words.twoLeaders(statement),
+          ...this.#once("two", words.whyTwoLeaders(view.trace.header.source === "log")),
+        ];
+      case "no-quorum":
+        return [words.noQuorum(statement)];
+      case "down":
+        return [words.down(statement)];
+      case "seen":
+        return [words.seen(statement)];
+      case "members":
+        return [words.members(statement.sids)];
+      case "takes-over":
+        return [words.takesOver(statement.leader)];
+      case "repeats":
+        return [words.repeats(statement.ms)];
+    }
+  }
+
+  #once(rule: string, sentence: string): string[] {
+    return !this.#explained.has(rule) && this.#explained.add(rule) ? [sentence] : [];
+  }
+
+  #renderStep(action: StepAction, leader: number | undefined): string {
+    const { words, board } = this.#context;
+    const { write, partition, fail } = action;
+    if (write !== undefined) return words.writes(write, leader);
+    if (Array.isArray(partition)) return words.step(board.subject(board.sides(partition.map(parseSidList))));
+    const failed = parseSidList(fail);
+    if (leader === undefined || !failed.includes(leader)) return words.step(board.subject(board.step(action, leader)));
+    return words.step(
+      board.failsWithLeader(
+        leader,
+        failed.filter((sid) => sid !== leader),
+      ),
+    );
+  }
+
+  #renderFirstVotes({ sids, votes }: Statement<"looking">): string[] {
+    const { words, notation } = this.#context;
+    if (votes.length === 0) return [];
+    const voters = votes.length === sids.length ? undefined : votes.flatMap(({ leader }) => leader ?? []);
+    const listed = votes.length > maxListedVotes ? [] : votes.map((vote) => formatBoardVote(vote, notation));
+    return [words.firstVotes(voters, votes.length, listed)];
+  }
+
+  #renderVoteChange(statement: Statement<"vote-changed">): string[] {
+    const { words, notation } = this.#context;
+    const { vote, was, rule, newerElection } = statement;
+    const numbers = rule && rule !== "restart" ? formatFieldComparison(rule, [vote], ">", was, notation) : undefined;
+    const note = newerElection === undefined ? [] : this.#once("election", words.electionNumber);
+    return [words.voteChanged(statement, formatBoardVote(vote, notation), numbers), ...note];
+  }
+}

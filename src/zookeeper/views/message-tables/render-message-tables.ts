@@ -1,0 +1,263 @@
+import type { TableMessages } from "../../../locales/index.ts";
+import type { Block } from "../../../render/blocks.ts";
+import { groupByState } from "../../../render/group-by-state.ts";
+import { buildHeadingBlock, buildTitleBlock } from "../../../render/headings.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { sanitize } from "../../../text/sanitize.ts";
+import { expectedLeader } from "../../../trace/cluster/expected-leader.ts";
+import { initialServerStates } from "../../../trace/cluster/initial-states.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../../trace/cluster/sids.ts";
+import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/view/group-by.ts";
+import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
+import { phaseMessagesOf } from "../../locales/messages.ts";
+import type { Round, RoundLog, Row, Section } from "../../rounds/round-log-types.ts";
+import { mergeRows } from "../../rounds/rounds.ts";
+import { chooseSectionNotation, describeNotation } from "../common/notation.ts";
+import { batchNotation, createZabContext } from "../phases/render-context.ts";
+import { renderPhases } from "../phases/render-phases.ts";
+import { describeWriteOutcomes } from "../phases/write-outcomes.ts";
+import { electionEpochsOf, spanOf } from "../rounds/decisions.ts";
+import { isUncounted, type ReceivedVoteContext } from "../rounds/received-votes.ts";
+import {
+  buildCondensedTable,
+  buildInitialVotesTable,
+  buildVotesTable,
+  hasChangedVote,
+  type RoundContext,
+  type SectionContext,
+} from "../rounds/round-tables.ts";
+import { renderSectionOutcome } from "./outcome.ts";
+
+/** Selects which parts of a round log to show. */
+export interface RoundSelection {
+  /** The first and last round to show, inclusive. */
+  readonly rounds?: { readonly from: number; readonly to: number } | undefined;
+  /** If set, only the rows of these servers are shown. */
+  readonly servers?: readonly number[] | undefined;
+  /** Whether to show the phases after an election: discovery, synchronization and broadcast. */
+  readonly phases?: boolean | undefined;
+}
+
+/** Renders a round log as blocks: the title, the tables of each section, and the final result. */
+export function renderMessageTables(
+  story: RoundLog,
+  selection: RoundSelection,
+  messages: TableMessages,
+  signs: Symbols,
+): Block[] {
+  const { header, sections, result } = story;
+  const blocks: Block[] = [buildTitleBlock(header, messages, signs)];
+  const zab = phaseMessagesOf(messages.language);
+  let notation = "";
+  let splitSaid = false;
+  let isNamed = false;
+  let isMarkTold = false;
+  const started = new Set(
+    header.source === "log" ? header.cluster.servers.map(({ sid }) => sid) : initiallyRunning(header),
+  );
+  sections.forEach((section, index) => {
+    for (const sid of startedIn(section)) started.add(sid);
+    const steps = sections.filter((other) => other.step).length;
+    const number = sections.slice(0, index + 1).filter((other) => other.step).length;
+    const context = { cluster: section.cluster, notation: chooseSectionNotation(section), messages, zab, signs };
+    blocks.push(buildHeadingBlock(section, number, steps, messages));
+    if (section.looking.length + section.stillLooking.length > 0 && section.rounds.length > 0) {
+      const unstarted = [...section.states.keys()].filter((sid) => !started.has(sid));
+      blocks.push({ kind: "line", text: lookingText(section, unstarted, isNamed, context) });
+      isNamed = true;
+      const legend = describeNotation(context.notation, messages);
+      const marks = !isMarkTold && hasMarks(section) ? [messages.legend([messages.notation.changed])] : [];
+      const told = [...(legend === notation ? [] : [legend]), ...marks];
+      if (told.length > 0) blocks.push({ kind: "line", text: messages.sentences(told), tone: "quiet" });
+      notation = legend;
+      isMarkTold ||= marks.length > 0;
+      splitSaid ||= context.notation.split;
+    }
+    const rounds = section.rounds.filter(({ round }) => isSelected(round, selection));
+    const hearing = { ...context, isOld: createStaleVoteCheck(section, sections[index - 1]?.states ?? new Map()) };
+    for (const round of joinsOnly(section) ? mergeReplyRounds(rounds) : rounds) {
+      blocks.push(...roundBlocks(round, section, selection, hearing));
+    }
+    blocks.push(...renderSectionOutcome(section, header, context));
+    if (!selection.phases) return;
+    const inPhases = createZabContext(section, header, selection.servers, context);
+    const phases = renderPhases(inPhases);
+    const split = phases.length > 0 && inPhases.notation.split && !splitSaid;
+    if (split) blocks.push({ kind: "line", text: messages.legend([messages.notation.splitZxid]), tone: "quiet" });
+    splitSaid ||= split;
+    blocks.push(...phases);
+  });
+  if (sections.length > 1) {
+    const last = sections.at(-1);
+    const states = groupByState(last?.states ?? new Map());
+    // Logs may show a leader without showing that a quorum follows it.
+    const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
+    blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
+  }
+  if (selection.phases) {
+    const fates = describeWriteOutcomes(story, {
+      cluster: header.cluster,
+      notation: batchNotation(story.batches),
+      messages,
+      zab,
+      signs,
+    });
+    if (fates !== undefined) blocks.push({ kind: "line", text: fates });
+  }
+  if (result.expect) {
+    const expected = expectedLeader(header);
+    const met = result.expect === "met";
+    const text = messages.expected(met, expected, result.leader);
+    blocks.push({ kind: "line", text, tone: met ? "strong" : "bad" });
+  }
+  return blocks;
+}
+
+function initiallyRunning({ cluster }: Header): number[] {
+  return [...initialServerStates(cluster)].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
+}
+
+/** Returns the servers that ran during a section, including those that crashed in it. */
+function startedIn({ states, looking, crashed }: Section): number[] {
+  const up = [...states].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
+  return [...up, ...sidsOf(looking), ...sidsOf(crashed)];
+}
+
+/** Checks whether any vote in the section is marked as changed. */
+function hasMarks({ rounds }: Section): boolean {
+  return rounds.some(({ rows }) => rows.some(hasChangedVote));
+}
+
+/**
+ * Builds the status line of a section, such as "Election epoch 2 · LOOKING: S1, S2 and S4 (leader lost) · down: S3 and
+ * S5 · quorum: 3 of 5".
+ *
+ * @param unstarted the servers that have not run yet
+ * @param isNamed whether the other names of the election epoch have already been printed
+ */
+function lookingText(
+  section: Section,
+  unstarted: readonly number[],
+  isNamed: boolean,
+  { cluster, messages, signs }: SectionContext,
+): string {
+  const still = section.stillLooking.filter(({ sid }) => !section.looking.some((event) => event.sid === sid));
+  const epochs = electionEpochsOf(section);
+  let also = isNamed ? "" : signs.electionEpoch;
+  const named = (epoch: number) => {
+    const text = messages.election(epoch, also);
+    also = "";
+    return text;
+  };
+  // A single election epoch is printed first. If there are several, each is printed after its group of servers.
+  const own = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
+  const parts = epochs.length > 1 ? [] : epochs.map(named);
+  // Log lines rarely have equal timestamps, so events from logs are not grouped by time.
+  const time = (t: number) => (section.at === undefined ? t : "");
+  const said = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
+  const groups = groupBy(
+    section.looking,
+    (event) => `${time(event.t)} ${event.reason} ${event.electionEpoch} ${said(event)}`,
+  );
+  for (const events of groups) {
+    const [{ reason, electionEpoch }] = events;
+    const after = spanOf(events.map(({ t }) => t - section.start));
+    const why = messages.because(sanitize(reason) as StateReason, after, said(events[0]));
+    parts.push(messages.group(messages.looking, sidsOf(events), [...(why ? [why] : []), ...own(electionEpoch)]));
+  }
+  for (const proposals of groupBy(still, ({ electionEpoch }) => String(electionEpoch))) {
+    parts.push(messages.group(messages.stillLooking, sidsOf(proposals), own(proposals[0].electionEpoch)));
+  }
+  const down = [...section.states].flatMap(([sid, state]) =>
+    state === "DOWN" && !unstarted.includes(sid) ? [sid] : [],
+  );
+  if (down.length > 0) parts.push(messages.group(messages.down, down, []));
+  if (unstarted.length > 0) parts.push(messages.group(messages.notStarted, unstarted, []));
+  parts.push(messages.quorum(supportOf(cluster, [])));
+  const text = parts.join(` ${signs.dot} `);
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function unchangedNote({ rows }: Round, messages: TableMessages): string {
+  const isLate = rows.some(({ heard, tally }) => heard.some(({ event }) => isUncounted(event, tally)));
+  return isLate ? messages.noChangeLate : messages.noChange;
+}
+
+function isSelected(round: number, { rounds }: RoundSelection): boolean {
+  return !rounds || (round >= rounds.from && round <= rounds.to);
+}
+
+/** Checks whether every decision in the section is a server joining an existing leader. */
+function joinsOnly({ decisions }: Section): boolean {
+  return decisions.length > 0 && decisions.every(({ via }) => via === "joined");
+}
+
+/**
+ * Merges everything that a late server receives into one table. Replies and leftover votes do not belong to any round.
+ */
+function mergeReplyRounds([first, ...rest]: readonly Round[]): Round[] {
+  if (!first) return [];
+  const [next, ...later] = first.rows.some(hasReceivedVotes) ? [first, ...rest] : rest;
+  const own = next === first ? [] : [first];
+  if (!next) return own;
+  return [...own, { ...next, rows: mergeRows([next, ...later].flatMap(({ rows }) => rows)), casts: false }];
+}
+
+function hasReceivedVotes({ heard, heardCount }: Row): boolean {
+  return heard.length > 0 || heardCount > 0;
+}
+
+/**
+ * Returns a function that detects stale votes, whose senders have found a leader since. Such votes arrive because each
+ * connection keeps its last unsent message.
+ *
+ * @param before each server's state at the start of the section
+ */
+function createStaleVoteCheck(
+  { looking, decisions }: Section,
+  before: ReadonlyMap<number, ServerState>,
+): ReceivedVoteContext["isOld"] {
+  const hadLeader = ({ from, t }: ReceiveEvent) => {
+    const state = before.get(from) ?? "DOWN";
+    return state !== "DOWN" && state !== "LOOKING" && !looking.some((event) => event.sid === from && event.t <= t);
+  };
+  return (event) =>
+    event.state === "LOOKING" &&
+    (hadLeader(event) || decisions.some(({ sid, t }) => sid === event.from && t < event.t));
+}
+
+function roundBlocks(round: Round, section: Section, selection: RoundSelection, context: RoundContext): Block[] {
+  const { messages } = context;
+  const { servers } = selection;
+  const rows = servers ? round.rows.filter((row) => servers.includes(row.sid)) : round.rows;
+  if (rows.length === 0) return [];
+  const shown = { ...round, rows };
+  const first = !round.rows.some(hasReceivedVotes);
+  const answers = joinsOnly(section) && !first;
+  const isLast = round.round === section.rounds.at(-1)?.round;
+  const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
+  // If a server's log is missing, its first known vote may be for another server.
+  const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
+  const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
+  const note = answers
+    ? isOld
+      ? messages.oldVotes
+      : ""
+    : !round.casts
+      ? unchangedNote(shown, messages)
+      : own
+        ? messages.ownVotes
+        : messages.votesArrive;
+  const condensed = section.states.size > condenseThreshold;
+  const table = condensed
+    ? buildCondensedTable(shown, context)
+    : first
+      ? buildInitialVotesTable(shown, context)
+      : buildVotesTable(shown, context);
+  return [
+    { kind: "subheading", text, note },
+    { kind: "table", table },
+  ];
+}

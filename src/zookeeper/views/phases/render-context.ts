@@ -1,0 +1,55 @@
+import type { Header } from "../../../trace/format/events.ts";
+import { epochOf } from "../../../zxid.ts";
+import type { Section } from "../../rounds/round-log-types.ts";
+import type { Batch } from "../../rounds/transaction-batch.ts";
+import type { RoundNotation } from "../common/notation.ts";
+import type { SectionContext } from "../rounds/round-tables.ts";
+
+/** The context shared by a section's discovery, synchronization and broadcast tables. */
+export interface ZabContext extends SectionContext {
+  readonly section: Section;
+  /** True for a simulation, in which every server's state is known. For logs, only what the events state is shown. */
+  readonly simulated: boolean;
+  /** If set, only the rows of these servers are shown. */
+  readonly servers: readonly number[] | undefined;
+}
+
+/** @param context the context of the section's election tables */
+export function createZabContext(
+  section: Section,
+  { source }: Header,
+  servers: readonly number[] | undefined,
+  context: SectionContext,
+): ZabContext {
+  const simulated = source === "simulation";
+  const split = context.notation.split || zxidsOf(section, simulated).some(hasEpoch);
+  return { ...context, notation: { ...context.notation, split }, section, simulated, servers };
+}
+
+/** Returns the zxids that a section's phase tables show. The zxid at the start of broadcast is shown only for logs. */
+function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bigint[] {
+  const shown = phases.filter(({ phase }) => !simulated || phase !== "broadcast");
+  return [
+    ...shown.flatMap(({ detail: { zxid = 0n, from = 0n, discarded = [], inTree = [], received = [] } }) => [
+      ...[zxid, from],
+      ...[...discarded, ...inTree, ...received].flat(),
+    ]),
+    ...refusals.map(({ zxid }) => zxid),
+    ...batches.flatMap(({ range }) => range),
+  ];
+}
+
+/** Chooses one notation for the zxids of these batches. */
+export function batchNotation(batches: readonly Batch[]): RoundNotation {
+  return {
+    withEpoch: false,
+    epoch: undefined,
+    short: false,
+    split: batches.some(({ range }) => range.some(hasEpoch)),
+  };
+}
+
+/** Checks whether a zxid has a non-zero epoch in its upper 32 bits. */
+function hasEpoch(zxid: bigint): boolean {
+  return epochOf(zxid) > 0;
+}
