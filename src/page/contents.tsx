@@ -1,4 +1,4 @@
-import type { PageMessages } from "../render/film/page-data.ts";
+import type { PageMessages } from "../render/animation/page-data.ts";
 
 interface Props {
   readonly title: string;

@@ -6,7 +6,7 @@ import { en as board } from "../locales/en/board.ts";
 import { formatErrorCode } from "../locales/format-error.ts";
 import { zhCN as traditionalBoard } from "../locales/zh-CN/board.ts" with { script: "traditional" };
 import { zhCN as simplifiedBoard } from "../locales/zh-CN/board.ts";
-import type { Engine } from "../render/film/page-data.ts";
+import type { Engine } from "../render/animation/page-data.ts";
 import { titleOf } from "../render/headings.ts";
 import { symbolsFor } from "../render/style.ts";
 import { normalize } from "../scenario/normalize/normalize.ts";
@@ -14,22 +14,22 @@ import { traceHeader } from "../simulation/trace-header.ts";
 import { encodeLine } from "../trace/format/encode.ts";
 import type { TraceEvent } from "../trace/format/events.ts";
 import { TraceView } from "../trace/view/trace-view.ts";
-import { en as film } from "../zookeeper/locales/en/animation.ts";
-import { zhCN as traditionalFilm } from "../zookeeper/locales/zh-CN/animation.ts" with { script: "traditional" };
-import { zhCN as simplifiedFilm } from "../zookeeper/locales/zh-CN/animation.ts";
+import { en as animation } from "../zookeeper/locales/en/animation.ts";
+import { zhCN as traditionalAnimation } from "../zookeeper/locales/zh-CN/animation.ts" with { script: "traditional" };
+import { zhCN as simplifiedAnimation } from "../zookeeper/locales/zh-CN/animation.ts";
 import { simulate } from "../zookeeper/simulation/simulate.ts";
 import { buildElectionAnimation } from "../zookeeper/views/animation/election-animation.ts";
 
 setErrorFormatter(formatErrorCode);
 
 const words = {
-  en: { words: board, film },
-  "zh-CN": { words: simplifiedBoard, film: simplifiedFilm },
-  "zh-TW": { words: traditionalBoard, film: traditionalFilm },
+  en: { words: board, animation },
+  "zh-CN": { words: simplifiedBoard, animation: simplifiedAnimation },
+  "zh-TW": { words: traditionalBoard, animation: traditionalAnimation },
 };
 
 const engine: Engine = {
-  films: (description) => {
+  animations: (description) => {
     const events: TraceEvent[] = [];
     const lines: number[] = [];
     let line = 1;

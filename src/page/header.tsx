@@ -1,5 +1,5 @@
 /** The page header: the title, and the selectors for the scenario, the step and the language. */
-import type { PageData, PageMessages } from "../render/film/page-data.ts";
+import type { PageData, PageMessages } from "../render/animation/page-data.ts";
 
 interface Props {
   readonly data: PageData;

@@ -1,6 +1,6 @@
 /** The components for a lesson's text, shown before its animation, and its questions, shown afterwards. */
 import { useState } from "preact/hooks";
-import type { PageLesson, PageMessages, PageQuestion } from "../render/film/page-data.ts";
+import type { PageLesson, PageMessages, PageQuestion } from "../render/animation/page-data.ts";
 
 interface Props {
   readonly lesson: PageLesson;

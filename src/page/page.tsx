@@ -1,10 +1,10 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
-import type { Film } from "../render/film/film.ts";
-import type { PageData } from "../render/film/page-data.ts";
-import { sceneToSvg } from "../render/film/stage.ts";
+import type { Animation } from "../render/animation/animation.ts";
+import { sceneToSvg } from "../render/animation/draw-board.ts";
+import type { PageData } from "../render/animation/page-data.ts";
+import { AnimationProvider } from "./animation-provider.ts";
 import type { Change } from "./changes.ts";
 import { Contents } from "./contents.tsx";
-import { FilmProvider } from "./film-provider.ts";
 import { Header } from "./header.tsx";
 import { LessonText, Questions } from "./lesson.tsx";
 import { createSceneQuestion } from "./question.ts";
@@ -15,7 +15,7 @@ import { useSize } from "./size.ts";
 import { WhatIfPanel } from "./what-if-panel.tsx";
 
 /** Returns how long autoplay shows a scene, in ms, based on the length of its caption. */
-function readingMs({ caption }: Film["scenes"][number]): number {
+function readingMs({ caption }: Animation["scenes"][number]): number {
   return 1400 + caption.length * 45;
 }
 
@@ -46,29 +46,33 @@ export function Page({ data }: { readonly data: PageData }) {
   );
   const [changes, setChanges] = useState<readonly Change[]>([]);
   const [shown, setShown] = useState(() => firstShown(data));
-  const [part, setPart] = useState<"text" | "film" | "questions">(readUrlState().has("scene") ? "film" : "text");
+  const [part, setPart] = useState<"text" | "animation" | "questions">(
+    readUrlState().has("scene") ? "animation" : "text",
+  );
   const { width, height } = useSize();
 
   const lesson = typeof shown === "number" ? (data.lessons?.[language] ?? [])[shown - 1] : undefined;
   const scenario = lesson?.shows ?? shown;
   const description = data.scenarios?.find(({ name }) => name === scenario)?.description ?? data.description;
-  const projector = useMemo(() => new FilmProvider(data), [data]);
-  const { films, error } = useMemo(() => projector.filmsOf(description, changes), [description, changes]);
-  const film = films[language] ?? films["en"] ?? Object.values(films)[0];
+  const projector = useMemo(() => new AnimationProvider(data), [data]);
+  const { animations, error } = useMemo(() => projector.animationsOf(description, changes), [description, changes]);
+  const animation = animations[language] ?? animations["en"] ?? Object.values(animations)[0];
   const words = data.words[language] ?? data.words["en"];
-  const last = (film?.scenes.length ?? 1) - 1;
+  const last = (animation?.scenes.length ?? 1) - 1;
   const index = Math.min(at, last);
-  const scene = film?.scenes[index];
-  const column = film?.columns.findIndex((name) => shortName(name) === server) ?? -1;
+  const scene = animation?.scenes[index];
+  const column = animation?.columns.findIndex((name) => shortName(name) === server) ?? -1;
   const chosen = column < 0 ? undefined : column;
   const setChosen = (to: number | undefined) =>
-    setServer(to === undefined ? undefined : shortName(film?.columns[to] ?? ""));
+    setServer(to === undefined ? undefined : shortName(animation?.columns[to] ?? ""));
   const go = (to: number) => setAt(Math.max(0, Math.min(last, to)));
   // Use the latest state, because key presses can arrive faster than scenes are rendered.
   const move = (by: number) => setAt((now) => Math.max(0, Math.min(last, Math.min(now, last) + by)));
 
   const next =
-    isAsking && film && scene && words ? createSceneQuestion(film, scene, film.scenes[index + 1], words) : undefined;
+    isAsking && animation && scene && words
+      ? createSceneQuestion(animation, scene, animation.scenes[index + 1], words)
+      : undefined;
   const question = askedAt === index ? next : undefined;
   const isRead = lesson !== undefined && part === "text";
   /**
@@ -76,7 +80,7 @@ export function Page({ data }: { readonly data: PageData }) {
    * questions.
    */
   const forward = () => {
-    if (isRead) setPart("film");
+    if (isRead) setPart("animation");
     else if (next && !question) setAskedAt(index);
     else if (lesson && index === last) setPart("questions");
     else move(1);
@@ -91,7 +95,7 @@ export function Page({ data }: { readonly data: PageData }) {
     setVerdict({ at: index + 1, text: choice === question?.answer ? words?.right : words?.wrong });
     move(1);
   };
-  const begins = (film?.scenes ?? []).flatMap(({ begins: label }, number) =>
+  const begins = (animation?.scenes ?? []).flatMap(({ begins: label }, number) =>
     label === undefined ? [] : [{ label, number }],
   );
   const hasContents = isListed && begins.length > maxStepsWithoutContents && !lesson;
@@ -136,25 +140,25 @@ export function Page({ data }: { readonly data: PageData }) {
     return () => clearTimeout(timer);
   }, [isPlaying, index, last]);
 
-  if (!film || !scene || !words) return <p>{error}</p>;
+  if (!animation || !scene || !words) return <p>{error}</p>;
   if (hasContents) {
     const open = (number: number) => {
       go(number);
       setListed(false);
     };
-    return <Contents title={film.title} steps={begins} words={words} onOpen={open} />;
+    return <Contents title={animation.title} steps={begins} words={words} onOpen={open} />;
   }
   const header = (
     <Header
       {...{ data, language, words, shown, scene: index }}
-      title={lesson && part !== "film" ? "" : film.title}
-      steps={lesson && part !== "film" ? [] : begins}
+      title={lesson && part !== "animation" ? "" : animation.title}
+      steps={lesson && part !== "animation" ? [] : begins}
       onShow={show}
       onScene={go}
       onLanguage={setLanguage}
     />
   );
-  if (lesson && part !== "film") {
+  if (lesson && part !== "animation") {
     const hasNext = typeof shown === "number" && shown < (data.lessons?.[language]?.length ?? 0);
     return (
       <div class="page" lang={language}>
@@ -199,7 +203,7 @@ export function Page({ data }: { readonly data: PageData }) {
             }}
             dangerouslySetInnerHTML={{
               __html: sceneToSvg(
-                film,
+                animation,
                 scene,
                 { width: stageWidth, height: isNarrow ? 2000 : height - 210, isNarrow },
                 chosen,
@@ -207,15 +211,17 @@ export function Page({ data }: { readonly data: PageData }) {
             }}
           />
           <aside>
-            <ServerDetails film={film} scene={scene} chosen={chosen} words={words} onChoose={setChosen} />
+            <ServerDetails animation={animation} scene={scene} chosen={chosen} words={words} onChoose={setChosen} />
             {globalThis.zkElectEngine && (
               <WhatIfPanel
                 words={words}
-                name={chosen === undefined ? undefined : film.columns[chosen]}
-                names={film.columns}
+                name={chosen === undefined ? undefined : animation.columns[chosen]}
+                names={animation.columns}
                 changes={changes}
                 error={error}
-                onSave={() => saveText(`${toSafeFileName(film.title)}.ndjson`, projector.traceOf(description, changes))}
+                onSave={() =>
+                  saveText(`${toSafeFileName(animation.title)}.ndjson`, projector.traceOf(description, changes))
+                }
                 onChange={(next) => {
                   setChanges(next);
                   setAt(Number.MAX_SAFE_INTEGER);
@@ -223,7 +229,7 @@ export function Page({ data }: { readonly data: PageData }) {
                 }}
               />
             )}
-            <p class="quiet">{film.rule}</p>
+            <p class="quiet">{animation.rule}</p>
           </aside>
         </main>
         <footer>
@@ -240,7 +246,7 @@ export function Page({ data }: { readonly data: PageData }) {
           <span class="quiet count">
             {index + 1} / {last + 1}
           </span>
-          <button type="button" class="small png" onClick={() => savePng(film.title, scene.caption)}>
+          <button type="button" class="small png" onClick={() => savePng(animation.title, scene.caption)}>
             {words.savePng}
           </button>
           <button type="button" class="next" onClick={forward} disabled={index === last && !lesson}>

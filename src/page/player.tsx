@@ -1,6 +1,6 @@
 /** The entry point of the page: reads the embedded data and renders the root component. */
 import { render } from "preact";
-import type { PageData } from "../render/film/page-data.ts";
+import type { PageData } from "../render/animation/page-data.ts";
 import { Page } from "./page.tsx";
 
 /** Parses the embedded page data. Large data is stored as base64-encoded gzip. */

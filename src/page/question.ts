@@ -1,5 +1,5 @@
-import type { Film, Scene } from "../render/film/film.ts";
-import type { PageMessages } from "../render/film/page-data.ts";
+import type { Animation, Scene } from "../render/animation/animation.ts";
+import type { PageMessages } from "../render/animation/page-data.ts";
 
 /** A question that the user answers before the next scene reveals and explains the answer. */
 export interface Question {
@@ -13,17 +13,17 @@ const maxChoices = 5;
 
 /** Creates a question about the next scene, or returns undefined if that scene has nothing to predict. */
 export function createSceneQuestion(
-  film: Film,
+  animation: Animation,
   scene: Scene,
   next: Scene | undefined,
   words: PageMessages,
 ): Question | undefined {
   const { message } = next ?? {};
   const [about = -1] = message?.to ?? [];
-  const name = film.columns[about];
+  const name = animation.columns[about];
   if (!next || !message || name === undefined || message.kind === "sent") return undefined;
   if (message.kind === "counted") {
-    const able = film.columns.filter((_, column) => next.cells[column]?.text === next.cells[about]?.text);
+    const able = animation.columns.filter((_, column) => next.cells[column]?.text === next.cells[about]?.text);
     return able.length > 1 ? { text: words.askLeader, choices: able.slice(0, maxChoices), answer: name } : undefined;
   }
   const [own, answer] = [scene.cells[about]?.text, next.cells[about]?.text];

@@ -2,27 +2,27 @@
  * The side panel for the selected server, or else the scene's receiver: its vote comparison and the votes that it
  * knows.
  */
-import type { Film, Scene } from "../render/film/film.ts";
-import type { PageMessages } from "../render/film/page-data.ts";
+import type { Animation, Scene } from "../render/animation/animation.ts";
+import type { PageMessages } from "../render/animation/page-data.ts";
 
 interface Props {
-  readonly film: Film;
+  readonly animation: Animation;
   readonly scene: Scene;
   readonly chosen: number | undefined;
   readonly words: PageMessages;
   readonly onChoose: (column: number | undefined) => void;
 }
 
-export function ServerDetails({ film, scene, chosen, words, onChoose }: Props) {
+export function ServerDetails({ animation, scene, chosen, words, onChoose }: Props) {
   const about = chosen ?? scene.message?.to[0];
-  const name = about === undefined ? undefined : film.columns[about];
+  const name = about === undefined ? undefined : animation.columns[about];
   const isAbout = chosen === undefined || scene.message === undefined || scene.message.to.includes(chosen);
   const isCompared = scene.compared !== undefined && isAbout;
   const known = about === undefined ? [] : (scene.known?.[about] ?? []);
   return (
     <section class="lens">
       <div class="servers">
-        {film.columns.map((column, at) => (
+        {animation.columns.map((column, at) => (
           <button
             key={column}
             type="button"

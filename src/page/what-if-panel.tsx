@@ -1,5 +1,5 @@
 /** The controls with which the user changes the cluster. Each change runs the election again. */
-import type { PageMessages } from "../render/film/page-data.ts";
+import type { PageMessages } from "../render/animation/page-data.ts";
 import type { Change } from "./changes.ts";
 
 interface Props {

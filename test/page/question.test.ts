@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { pageMessagesOf } from "../../src/locales/index.ts";
 import { createSceneQuestion } from "../../src/page/question.ts";
-import type { PageData } from "../../src/render/film/page-data.ts";
+import type { PageData } from "../../src/render/animation/page-data.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../cli/fake-io.ts";
 
@@ -11,14 +11,14 @@ test("each quiz question is answered by the next scene, and offers a wrong choic
   for (const { name } of builtinScenarios().filter(({ protocol }) => protocol === "zookeeper")) {
     const { out } = await run(["simulate", name, "-f", "html"]);
     const [, json = "{}"] = /id="data">(.*?)<\/script>/s.exec(out) ?? [];
-    const film = (JSON.parse(json) as PageData).films?.["en"];
-    film?.scenes.forEach((scene, at) => {
-      const next = film.scenes[at + 1];
-      const question = createSceneQuestion(film, scene, next, words);
+    const animation = (JSON.parse(json) as PageData).animations?.["en"];
+    animation?.scenes.forEach((scene, at) => {
+      const next = animation.scenes[at + 1];
+      const question = createSceneQuestion(animation, scene, next, words);
       if (!question || !next) return;
       count++;
       const about = next.message?.to[0] ?? -1;
-      expect([film.columns[about], next.cells[about]?.text]).toContain(question.answer);
+      expect([animation.columns[about], next.cells[about]?.text]).toContain(question.answer);
       expect(question.choices).toContain(question.answer);
       expect(new Set(question.choices).size).toBeGreaterThan(1);
       expect(question.text).not.toMatch(/[{}]|undefined/);

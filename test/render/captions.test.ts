@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { splitIntoCaptions } from "../../src/render/film/captions.ts";
+import { splitIntoCaptions } from "../../src/render/animation/captions.ts";
 
 const words = (count: number, sign: string) => `${Array(count).fill("word").join(" ")}${sign}`;
 

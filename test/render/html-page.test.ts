@@ -1,6 +1,6 @@
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import type { PageData } from "../../src/render/film/page-data.ts";
+import type { PageData } from "../../src/render/animation/page-data.ts";
 import { run } from "../cli/fake-io.ts";
 
 async function page(
@@ -17,8 +17,8 @@ test("a page is one small file with an animation in every language", async () =>
   const { html, data } = await page([]);
   expect(html.length).toBeLessThan(350_000);
   expect(html).not.toMatch(/<(?:script|link|img|iframe)[^>]* (?:src|href)=/);
-  expect(Object.keys(data.films)).toEqual(["en", "zh-CN", "zh-TW"]);
-  const captions = data.films["en"]?.scenes.map(({ caption }) => caption) ?? [];
+  expect(Object.keys(data.animations)).toEqual(["en", "zh-CN", "zh-TW"]);
+  const captions = data.animations["en"]?.scenes.map(({ caption }) => caption) ?? [];
   expect(captions).toContain("S2 is elected. S1 and S4 follow it.");
   for (const caption of captions) expect(caption.split(" ").length, caption).toBeLessThanOrEqual(25);
 });
@@ -31,7 +31,7 @@ test("an animation ends by naming the expected leader if another server leads", 
 
 test("the compared votes match the votes in the cells", async () => {
   const { data } = await page(["five-server-restart"]);
-  const taken = data.films["en"]?.scenes.filter(({ message }) => message?.kind === "taken") ?? [];
+  const taken = data.animations["en"]?.scenes.filter(({ message }) => message?.kind === "taken") ?? [];
   expect(taken.map(({ compared }) => compared?.map(({ text }) => text))).toEqual([
     ["1 = 1", "8 = 8", "2 > 1"],
     ["1 = 1", "8 > 7", "not compared"],
@@ -47,20 +47,20 @@ test.each([
   ["1:0,0:8,1:0", "S1 leads."],
 ])("the page shows which servers lack one of the leader's writes: %s", async (zxids, caption) => {
   const { data } = await page(["--servers", "3", "--zxid", zxids, "--leader", "1", "--fail", "1"]);
-  expect(data.films["en"]?.scenes[0]?.caption).toBe(caption);
+  expect(data.animations["en"]?.scenes[0]?.caption).toBe(caption);
 });
 
 test("a title cannot close the script element that contains it", async () => {
   const title = "</script><script>alert(1)</script><!-- <SCRIPT>";
   const { html, data } = await page(["t.json"], { "t.json": JSON.stringify({ title, servers: 3 }) });
-  expect(data.films["en"]?.title).toContain("</script><script>alert(1)");
+  expect(data.animations["en"]?.title).toContain("</script><script>alert(1)");
   expect(html.match(/<script/gi)).toHaveLength(3);
   expect(html.match(/<\/script/gi)).toHaveLength(3);
 });
 
 test("each server lists the votes that it received, and the leader's list has an agreeing majority", async () => {
   const { data } = await page(["five-server-restart"]);
-  const { columns = [], scenes = [] } = data.films["en"] ?? {};
+  const { columns = [], scenes = [] } = data.animations["en"] ?? {};
   const counted = scenes.find(({ message }) => message?.kind === "counted");
   const known = counted?.known?.[columns.indexOf("S2")]?.map(({ from, text, agrees }) => [from, text, agrees]);
   expect(known).toEqual([
@@ -104,7 +104,7 @@ test("a long animation is compressed without loss", async () => {
   const { out } = await run(["simulate", "t.json", "-f", "html"], { files });
   const [, packed = ""] = /id="data" data-packed>([^<]*)</.exec(out) ?? [];
   const data = JSON.parse(gunzipSync(Buffer.from(packed, "base64")).toString()) as PageData;
-  expect(data.films["en"]?.scenes.filter(({ begins }) => begins !== undefined)).toHaveLength(201);
+  expect(data.animations["en"]?.scenes.filter(({ begins }) => begins !== undefined)).toHaveLength(201);
 });
 
 test("explain adds its explanation to the same page, for both a scenario and its trace", async () => {
@@ -116,8 +116,8 @@ test("explain adds its explanation to the same page, for both a scenario and its
   for (const { code, out } of pages) {
     expect(code).toBe(0);
     const [, json = ""] = /<script type="application\/json" id="data">(.*?)<\/script>/s.exec(out) ?? [];
-    const { films, why } = JSON.parse(json) as PageData;
-    expect(films).toEqual((await page(["five-server-restart"])).data.films);
+    const { animations, why } = JSON.parse(json) as PageData;
+    expect(animations).toEqual((await page(["five-server-restart"])).data.animations);
     expect(why?.["en"]).toMatch(/^S2 leads: .*\n\nWhat happened\n/);
     expect(why?.["zh-CN"]).toMatch(/^S2 当选 Leader/);
   }

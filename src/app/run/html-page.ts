@@ -1,18 +1,18 @@
 import { pageMessagesOf } from "../../locales/index.ts";
 import { type Language, languages } from "../../locales/languages.ts";
-import type { Film } from "../../render/film/film.ts";
-import type { PageData } from "../../render/film/page-data.ts";
+import type { Animation } from "../../render/animation/animation.ts";
+import type { PageData } from "../../render/animation/page-data.ts";
 import { darkStyle } from "../../render/picture/colours.ts";
 import { escapeXml } from "../../render/picture/svg.ts";
 
 /**
  * Renders a self-contained HTML page that plays election animations.
  *
- * @param films the animation in each language
+ * @param animations the animation in each language
  * @param more additional page data; with `description` or `scenarios`, the page also includes the simulator
  */
 export type PageRenderer = (
-  films: Readonly<Record<string, Film>>,
+  animations: Readonly<Record<string, Animation>>,
   language: Language,
   more?: Pick<PageData, "description" | "scenarios" | "why" | "lessons" | "lesson">,
 ) => string;
@@ -21,7 +21,7 @@ export type PageRenderer = (
 export async function loadPageRenderer(): Promise<PageRenderer> {
   const [files, { gzipSync }] = await Promise.all([import("./page-files.ts"), import("node:zlib")]);
   const pack = (text: string) => gzipSync(text).toString("base64");
-  return (films, language, more = {}) => pageHtml({ ...files, pack }, films, language, more);
+  return (animations, language, more = {}) => pageHtml({ ...files, pack }, animations, language, more);
 }
 
 /** Page data longer than this many characters is compressed. */
@@ -34,14 +34,14 @@ interface Files extends Readonly<Record<"player" | "engine" | "style", string>> 
 
 function pageHtml(
   { player, engine, style, pack }: Files,
-  ...[films, language, more = {}]: Parameters<PageRenderer>
+  ...[animations, language, more = {}]: Parameters<PageRenderer>
 ): string {
   const words = Object.fromEntries(languages.map((code) => [code, pageMessagesOf(code)]));
-  const data: PageData = { language, films, words, ...more };
+  const data: PageData = { language, animations, words, ...more };
   const text = JSON.stringify(data);
   const isLong = text.length > maxPlainDataLength;
   const canRun = more.description !== undefined || more.scenarios !== undefined;
-  const title = films[language]?.title ?? "zk-elect";
+  const title = animations[language]?.title ?? "zk-elect";
   // The content security policy blocks all network access, whatever the trace contains.
   const policy = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:";
   return `<!doctype html>
@@ -54,7 +54,7 @@ function pageHtml(
 <style>${style}${darkStyle()}</style>
 </head>
 <body>
-<div id="page"><noscript>${escapeXml(films[language]?.scenes.map(({ caption }) => caption).join(" ") ?? "")}</noscript></div>
+<div id="page"><noscript>${escapeXml(animations[language]?.scenes.map(({ caption }) => caption).join(" ") ?? "")}</noscript></div>
 <script type="application/json" id="data"${isLong ? " data-packed" : ""}>${isLong ? pack(text) : escapeScript(text)}</script>
 ${canRun ? `<script>${escapeScript(engine)}</script>\n` : ""}<script>${escapeScript(player)}</script>
 </body>

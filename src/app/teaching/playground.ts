@@ -3,9 +3,9 @@
  * browser.
  */
 import { type Language, languages } from "../../locales/languages.ts";
+import type { PageLesson, PageQuestion } from "../../render/animation/page-data.ts";
 import type { Block } from "../../render/blocks.ts";
 import { dropShortOnlyRows } from "../../render/board/columns.ts";
-import type { PageLesson, PageQuestion } from "../../render/film/page-data.ts";
 import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { loadPageRenderer } from "../run/html-page.ts";
 import { plainStyle } from "../run/plain-style.ts";

@@ -2,7 +2,7 @@ import { createTables, type ProtocolService } from "../../app/run/explain.ts";
 import { loadPageRenderer } from "../../app/run/html-page.ts";
 import { plainStyle } from "../../app/run/plain-style.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { PageData } from "../../render/film/page-data.ts";
+import type { PageData } from "../../render/animation/page-data.ts";
 import { isPicture } from "../../render/picture/picture.ts";
 import { encodeLine, toJson } from "../../trace/format/encode.ts";
 import type { Header } from "../../trace/format/events.ts";
@@ -56,16 +56,16 @@ export async function createPagePrinter(
 ): Promise<TracePrinter> {
   checkPicture("html", options);
   const page = await loadPageRenderer();
-  const tables = await createTables(system, { format: "film" }, () => plainStyle());
+  const tables = await createTables(system, { format: "animation" }, () => plainStyle());
   let description: unknown;
   return {
     line: (line) => {
       if (isHeader(line) && line.source === "simulation" && line.protocol === "zookeeper") {
         description = (toJson(line) as Header).cluster;
       }
-      const films = tables.add(line);
-      if (films === undefined) return;
-      output.write(page(JSON.parse(films), context.language, { description, ...more }));
+      const animations = tables.add(line);
+      if (animations === undefined) return;
+      output.write(page(JSON.parse(animations), context.language, { description, ...more }));
     },
   };
 }

@@ -1,6 +1,6 @@
 import { protocolMessagesOf } from "../../locales/index.ts";
 import { languages } from "../../locales/languages.ts";
-import { buildFilm, type Film } from "../../render/film/film.ts";
+import { type Animation, buildAnimation } from "../../render/animation/animation.ts";
 import { isPicture, printBoard } from "../../render/picture/picture.ts";
 import { eventsToCsv } from "../../render/protocol/csv.ts";
 import { buildProtocolTableBlocks } from "../../render/protocol/tables.ts";
@@ -44,7 +44,7 @@ export function createTracePrinter(
         trace.events.map((event) => toJson(event)),
         presenter.columns,
       );
-    if (format === "film") return JSON.stringify(filmsOf(presenter, trace));
+    if (format === "animation") return JSON.stringify(animationsOf(presenter, trace));
     const look = style();
     const { messages } = look;
     const { language } = messages;
@@ -68,9 +68,12 @@ export function createTracePrinter(
 }
 
 /** Builds the trace's animation in every language, keyed by language. */
-function filmsOf({ board }: ProtocolModule["presenter"], trace: ProtocolTrace): Record<string, Film | undefined> {
+function animationsOf(
+  { board }: ProtocolModule["presenter"],
+  trace: ProtocolTrace,
+): Record<string, Animation | undefined> {
   const options = { signs: symbolsFor(false), full: true, step: undefined };
   return Object.fromEntries(
-    languages.map((language) => [language, buildFilm(board?.(trace, { ...options, language }) ?? [])]),
+    languages.map((language) => [language, buildAnimation(board?.(trace, { ...options, language }) ?? [])]),
   );
 }

@@ -24,9 +24,9 @@ export type Source =
       readonly lines: AsyncIterable<readonly NumberedTraceLine<AnyLine>[]>;
     };
 
-/** Options for printing a trace. The `film` format is JSON for the web page, with one animation per language. */
+/** Options for printing a trace. The `animation` format is JSON for the web page, with one animation per language. */
 export interface TableOptions {
-  readonly format: "table" | "markdown" | "csv" | "film" | PictureFormat;
+  readonly format: "table" | "markdown" | "csv" | "animation" | PictureFormat;
   readonly rounds?: { readonly from: number; readonly to: number } | undefined;
   readonly server?: readonly number[] | undefined;
   readonly phases?: true | undefined;

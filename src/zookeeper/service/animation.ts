@@ -15,7 +15,7 @@ export function createAnimationPrinter(): TracePrinter {
       const inLanguages = languages.map((language) => {
         const words = {
           words: boardMessagesOf(language),
-          film: animationMessagesOf(language),
+          animation: animationMessagesOf(language),
           signs: symbolsFor(false),
         };
         return [language, buildElectionAnimation(view, { ...words, title: titleOf(view.trace.header, language) })];

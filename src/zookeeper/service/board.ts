@@ -10,7 +10,7 @@ import { collectView } from "./collect-trace-events.ts";
 /** Creates a printer that renders a trace as a board. It does not store `send`, `receive` or `timeout` events. */
 export function createBoardPrinter(
   options: TableOptions,
-  format: Exclude<TableOptions["format"], "csv" | "film">,
+  format: Exclude<TableOptions["format"], "csv" | "animation">,
   style: () => Style,
 ): TracePrinter {
   return collectView(

@@ -6,7 +6,7 @@ import { createBoardPrinter } from "./board.ts";
 /** Creates the printer that the options ask for: the board, the animation, or the round-by-round tables. */
 export async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
   const { format } = options;
-  if (format === "film") return (await import("./animation.ts")).createAnimationPrinter();
+  if (format === "animation") return (await import("./animation.ts")).createAnimationPrinter();
   if (format !== "csv" && (isPicture(format) || !showsMessages(options)))
     return createBoardPrinter(options, format, style);
   return (await import("./rounds.ts")).createRoundsPrinter(options, style);

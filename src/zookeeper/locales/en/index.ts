@@ -1,6 +1,6 @@
 /** All messages of the ZooKeeper protocol, in English. */
 
-import { en as film } from "./animation.ts";
+import { en as animation } from "./animation.ts";
 import { en as explain } from "./explain-full.ts";
 import { en as short } from "./explain-short.ts";
 import { en as asked } from "./faq.ts";
@@ -18,7 +18,7 @@ export const texts = {
   asked,
   counted,
   explain,
-  film,
+  animation,
   lessons,
   myths,
   phases,

@@ -1,6 +1,6 @@
 /** All messages of the ZooKeeper protocol, in simplified Chinese. */
 import type { ZooKeeperMessages } from "../en/index.ts";
-import { zhCN as film } from "./animation.ts";
+import { zhCN as animation } from "./animation.ts";
 import { zhCN as explain } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";
 import { zhCN as asked } from "./faq.ts";
@@ -18,7 +18,7 @@ export const texts: ZooKeeperMessages = {
   asked,
   counted,
   explain,
-  film,
+  animation,
   lessons,
   myths,
   phases,

@@ -6,7 +6,7 @@ import type { PlannedScene } from "./scene.ts";
 
 interface Context {
   readonly words: BoardMessages;
-  readonly film: AnimationMessages;
+  readonly animation: AnimationMessages;
   readonly notation: BoardNotation;
 }
 
@@ -19,25 +19,25 @@ export function renderCaption({ label, statement }: PlannedScene, context: Conte
   ]);
 }
 
-function renderStatement(statement: CaptionStatement, { film, notation }: Context): string {
+function renderStatement(statement: CaptionStatement, { animation, notation }: Context): string {
   switch (statement.kind) {
     case "initial":
-      return film.initial(statement, formatBoardZxid(statement.zxid, notation));
+      return animation.initial(statement, formatBoardZxid(statement.zxid, notation));
     case "looking":
-      return film.looking(statement);
+      return animation.looking(statement);
     case "own-votes":
-      return film.ownVotes(statement.sids);
+      return animation.ownVotes(statement.sids);
     case "sent":
-      return film.sent(statement.sids);
+      return animation.sent(statement.sids);
     case "taken":
-      return film.taken(statement, formatBoardVote(statement.vote, notation));
+      return animation.taken(statement, formatBoardVote(statement.vote, notation));
     case "refused":
-      return film.refused(statement);
+      return animation.refused(statement);
     case "majority":
-      return film.majority(statement, formatBoardVote(statement.vote, notation));
+      return animation.majority(statement, formatBoardVote(statement.vote, notation));
     case "waited":
-      return film.waited(statement);
+      return animation.waited(statement);
     case "leading":
-      return film.leading(statement);
+      return animation.leading(statement);
   }
 }

@@ -1,4 +1,4 @@
-import type { KnownVote } from "../../../render/film/film.ts";
+import type { KnownVote } from "../../../render/animation/animation.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { type CellState, isSameCellState } from "../board/cell-state.ts";
 import type { Frame } from "../board/row-types.ts";

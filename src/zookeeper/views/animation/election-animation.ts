@@ -1,11 +1,11 @@
 /** Builds the animation of a ZooKeeper election from the frames of its board. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
+import type { Animation, Scene } from "../../../render/animation/animation.ts";
+import { maxRowsAbove } from "../../../render/animation/animation.ts";
+import { splitIntoCaptions } from "../../../render/animation/captions.ts";
 import { dropShortOnlyRows } from "../../../render/board/columns.ts";
 import { buildFailedExpectationBlocks } from "../../../render/failed-expectation.ts";
-import { splitIntoCaptions } from "../../../render/film/captions.ts";
-import type { Film, Scene } from "../../../render/film/film.ts";
-import { maxRowsAbove } from "../../../render/film/film.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
@@ -26,7 +26,7 @@ type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
 
 interface Options {
   readonly words: BoardMessages;
-  readonly film: AnimationMessages;
+  readonly animation: AnimationMessages;
   readonly signs: Symbols;
   readonly title: string | undefined;
 }
@@ -36,14 +36,14 @@ export function planScenes(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
   context: RowContext,
-  film: AnimationMessages,
+  animation: AnimationMessages,
 ): PlannedScene[] {
   const writes = trackLastWrites(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
   let row = -1;
   return chapters.flatMap((chapter) => {
     const known = writes.at(chapter.segment.from);
-    const stage: SceneContext = { view, context, film, writes: formatWrites(known, context) };
+    const stage: SceneContext = { view, context, animation, writes: formatWrites(known, context) };
     return chapter.frames.flatMap((frame) => {
       row++;
       if (frame.cause.kind === "first") return [buildInitialScene(frame, row, stage, known)];
@@ -53,15 +53,15 @@ export function planScenes(
 }
 
 /** @param view a ZooKeeper trace, which may lack `send` and `receive` events */
-export function buildElectionAnimation(view: ZooKeeperView, { words, film, signs, title }: Options): Film {
+export function buildElectionAnimation(view: ZooKeeperView, { words, animation, signs, title }: Options): Animation {
   const chapters = buildChapters(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const notation = chooseBoardNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
   const board = dropShortOnlyRows(buildBoard(frames, context));
-  const scenes = planScenes(view, chapters, context, film).map((planned): Scene => {
+  const scenes = planScenes(view, chapters, context, animation).map((planned): Scene => {
     const { label: _, statement: __, ...scene } = planned;
-    return { caption: renderCaption(planned, { words, film, notation }), ...scene };
+    return { caption: renderCaption(planned, { words, animation, notation }), ...scene };
   });
   const last = scenes.at(-1);
   const below = [...renderFooter(view, chapters, context), ...buildFailedExpectationBlocks(view.trace, words.expected)];

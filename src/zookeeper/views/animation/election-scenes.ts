@@ -1,6 +1,6 @@
 /** The scenes of an election, row by row: first votes, a rejected vote, changed votes, the quorum and the leader. */
 
-import type { ComparedField } from "../../../render/film/film.ts";
+import type { ComparedField } from "../../../render/animation/animation.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { isBetterVote, sameVote } from "../../../trace/cluster/vote-order.ts";
@@ -177,17 +177,20 @@ function buildElectedScenes(
 }
 
 /** Compares two votes field by field, in the order of totalOrderPredicate. The received vote's value comes first. */
-function comparedIn({ was, vote }: Pick<VoteChange, "was" | "vote">, { context, film }: SceneContext): ComparedField[] {
+function comparedIn(
+  { was, vote }: Pick<VoteChange, "was" | "vote">,
+  { context, animation }: SceneContext,
+): ComparedField[] {
   const fields = [
-    [film.fields.epoch, BigInt(vote.peerEpoch), BigInt(was.peerEpoch)],
-    [film.fields.zxid, vote.zxid, was.zxid],
-    [film.fields.sid, BigInt(vote.leader ?? -1), BigInt(was.leader ?? -1)],
+    [animation.fields.epoch, BigInt(vote.peerEpoch), BigInt(was.peerEpoch)],
+    [animation.fields.zxid, vote.zxid, was.zxid],
+    [animation.fields.sid, BigInt(vote.leader ?? -1), BigInt(was.leader ?? -1)],
   ] as const;
   let isDecided = false;
   return fields.map(([field, theirs, own]): ComparedField => {
-    if (isDecided) return { field, text: film.notCompared, kind: "idle" };
+    if (isDecided) return { field, text: animation.notCompared, kind: "idle" };
     const write = (value: bigint) =>
-      field === film.fields.zxid ? formatBoardZxid(value, context.notation) : String(value);
+      field === animation.fields.zxid ? formatBoardZxid(value, context.notation) : String(value);
     const sign = theirs === own ? "=" : theirs > own ? ">" : "<";
     isDecided = theirs !== own;
     return { field, text: `${write(theirs)} ${sign} ${write(own)}`, kind: isDecided ? "decides" : "equal" };

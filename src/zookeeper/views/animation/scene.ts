@@ -1,4 +1,4 @@
-import { maxRowsAbove, type Scene } from "../../../render/film/film.ts";
+import { maxRowsAbove, type Scene } from "../../../render/animation/animation.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
 import type { CaptionStatement } from "../../statements/caption-statement.ts";
@@ -10,7 +10,7 @@ import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../boa
 export interface SceneContext {
   readonly view: ZooKeeperView;
   readonly context: RowContext;
-  readonly film: AnimationMessages;
+  readonly animation: AnimationMessages;
   /** The last write of each server, by column. */
   readonly writes: readonly string[];
 }

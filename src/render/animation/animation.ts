@@ -6,7 +6,7 @@ import type { BoardCell, BoardRow } from "../board/board.ts";
 import { buildSlide } from "../picture/slide.ts";
 import { splitIntoCaptions } from "./captions.ts";
 
-export interface Film {
+export interface Animation {
   readonly title: string;
   /** The election rule: what a vote is, and how many votes are needed. */
   readonly rule: string;
@@ -59,7 +59,7 @@ export interface ComparedField {
 }
 
 /** Builds an animation with one scene per board row. Returns undefined if the blocks contain no board. */
-export function buildFilm(blocks: readonly Block[]): Film | undefined {
+export function buildAnimation(blocks: readonly Block[]): Animation | undefined {
   const slide = buildSlide(blocks);
   if (!slide) return undefined;
   const { columns, rows } = slide.board;

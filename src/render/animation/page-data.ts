@@ -1,12 +1,12 @@
 import type { PageMessages } from "../../locales/en/page.ts";
-import type { Film } from "./film.ts";
+import type { Animation } from "./animation.ts";
 
 export type { PageMessages };
 
 /** The data embedded in a web page, with all text in every language. */
 export interface PageData {
   readonly language: string;
-  readonly films: Readonly<Record<string, Film>>;
+  readonly animations: Readonly<Record<string, Animation>>;
   readonly words: Readonly<Record<string, PageMessages>>;
   /** The scenario, if the page can simulate it again. */
   readonly description?: unknown;
@@ -48,7 +48,7 @@ export interface Engine {
    *
    * @throws Error with a message for the user if the scenario is invalid
    */
-  films(description: unknown): Readonly<Record<string, Film>>;
+  animations(description: unknown): Readonly<Record<string, Animation>>;
   /** Simulates a scenario and returns its trace, in the format of `simulate --json`. */
   trace(description: unknown): string;
 }

@@ -2,7 +2,7 @@
 import { type Colour, paintAttributes } from "../picture/colours.ts";
 import { emWidth, svgElement } from "../picture/svg.ts";
 import { drawText } from "../picture/text.ts";
-import type { Message } from "./film.ts";
+import type { Message } from "./animation.ts";
 
 interface MessageLayout {
   readonly lane: (column: number) => number;

@@ -8,7 +8,7 @@ import { paintAttributes } from "../picture/colours.ts";
 import { type Layout, maxSideLabelHeight, type RowPosition } from "../picture/layout.ts";
 import { emWidth, escapeXml, svgElement } from "../picture/svg.ts";
 import { drawCentredText, drawText, fitText } from "../picture/text.ts";
-import type { Film, Scene } from "./film.ts";
+import type { Animation, Scene } from "./animation.ts";
 import { drawMessage } from "./message.ts";
 
 /** The space available on the page, in px. */
@@ -28,18 +28,18 @@ const minLaneWidth = 52;
 /** Minimum font size in px for the longest cell text (on two lines) and the longest last write (on one line). */
 const minFontSize = 10;
 const maxLaneWidth = 112;
-const minLaneWidthCache = new WeakMap<Film, number>();
+const minLaneWidthCache = new WeakMap<Animation, number>();
 const gaps = { plain: 10, taken: 50, elected: 66 };
 /** Extra height in px in the phone layout: for a row's label, and for a comparison that takes two lines. */
 const narrow = { label: 22, taken: 16 };
 
 /** Renders one scene as SVG. `chosen` is the column that the user has selected, if any. */
-export function sceneToSvg(film: Film, scene: Scene, size: StageSize, chosen?: number): string {
+export function sceneToSvg(animation: Animation, scene: Scene, size: StageSize, chosen?: number): string {
   const left = size.isNarrow ? 0 : 184;
-  const each = Math.max(minLaneWidthOf(film), (size.width - left) / Math.max(1, film.columns.length));
+  const each = Math.max(minLaneWidthOf(animation), (size.width - left) / Math.max(1, animation.columns.length));
   const lane = (column: number) => left + each * (column + 0.5);
   const cellWidth = Math.min(134, each - (size.isNarrow ? 8 : 14));
-  const rows = rowsThatFit(film.rows.slice(...scene.rows), size);
+  const rows = rowsThatFit(animation.rows.slice(...scene.rows), size);
   const places: RowPosition[] = [];
   let y = top + cardHeight + 40;
   rows.forEach((row, at) => {
@@ -48,8 +48,8 @@ export function sceneToSvg(film: Film, scene: Scene, size: StageSize, chosen?: n
     y += gap + rowHeight;
   });
   const layout: Layout = { lane, cellWidth, rows: places, height: y + 12 };
-  const width = left + each * film.columns.length;
-  const cards = scene.cells.map((cell, column) => card(cell, column, { film, scene, layout, chosen }));
+  const width = left + each * animation.columns.length;
+  const cards = scene.cells.map((cell, column) => card(cell, column, { animation, scene, layout, chosen }));
   const content = [
     ...(scene.message ? drawMessage(scene.message, { lane, cellWidth, cards: top }) : []),
     ...cards,
@@ -60,14 +60,14 @@ export function sceneToSvg(film: Film, scene: Scene, size: StageSize, chosen?: n
 }
 
 /** Returns the minimum lane width for an animation. It is the same in all scenes, so it is cached. */
-function minLaneWidthOf(film: Film): number {
-  const known = minLaneWidthCache.get(film);
+function minLaneWidthOf(animation: Animation): number {
+  const known = minLaneWidthCache.get(animation);
   if (known !== undefined) return known;
-  const longest = widest(film.rows.flatMap(({ cells }) => cells.map(({ text: words }) => words)));
-  const writes = widest(film.scenes.flatMap(({ writes: own = [] }) => own));
+  const longest = widest(animation.rows.flatMap(({ cells }) => cells.map(({ text: words }) => words)));
+  const writes = widest(animation.scenes.flatMap(({ writes: own = [] }) => own));
   const needed = Math.max((longest / 2 + 1) * minFontSize + 18, writes * minFontSize + 6);
   const least = Math.max(minLaneWidth, Math.min(maxLaneWidth, needed));
-  minLaneWidthCache.set(film, least);
+  minLaneWidthCache.set(animation, least);
   return least;
 }
 
@@ -95,17 +95,17 @@ function gapOf({ elected, taken }: Pick<BoardRow, "elected" | "taken">, { isNarr
 }
 
 interface Cards {
-  readonly film: Film;
+  readonly animation: Animation;
   readonly scene: Scene;
   readonly layout: Layout;
   readonly chosen: number | undefined;
 }
 
 /** Draws a server's card with its current state, its name and its last write. */
-function card(cell: BoardCell, column: number, { film, scene, layout, chosen }: Cards): string {
+function card(cell: BoardCell, column: number, { animation, scene, layout, chosen }: Cards): string {
   const x = layout.lane(column);
   const place: RowPosition = { top, bottom: top + cardHeight, gap: 0 };
-  const name = film.columns[column] ?? "";
+  const name = animation.columns[column] ?? "";
   const write = scene.writes?.[column];
   const label = write === undefined ? name : `${name} · ${write}`;
   const fit = fitText(label, { width: layout.cellWidth + 4, height: 34, most: 16, isBold: true });
