@@ -25,7 +25,9 @@ export { type ScenarioFlags, type StepFlag, stepFlags };
 
 type Data = Record<string, unknown>;
 
-/** A server, and its index in the `servers` list of the input file if it came from there. */
+/**
+ * One item of a scenario's `servers` list. `from` is its index in the input file, absent if a flag added the server.
+ */
 interface ServerEntry {
   server: unknown;
   from?: number;
@@ -60,7 +62,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
   const steps = setInitialLeader(data, values, base?.pods ? setPods(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
-  // Flags that choose the servers, or how they start, override what a deployment file says about containers.
+  // The notice about servers without a container no longer applies if flags choose the servers or how they start.
   const keepsContainers = isOrdered && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
   const lettered = findLetteredServers(
@@ -92,8 +94,9 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
 }
 
 /**
- * Resets the initial leader and returns the steps that start the servers in pod order. If `pods` is undefined, because
- * flags define the start, it only removes the leader and the steps.
+ * Replaces the scenario's initial leader with the one that the Kubernetes pod start order implies, and returns the
+ * steps that start the servers in that order. If `pods` is undefined, because flags define the start, it only removes
+ * the leader and the steps from `data`.
  */
 function setPods(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
@@ -190,10 +193,11 @@ function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
 }
 
 /**
- * Writes the initial leader and the steps into `data`. Steps from flags replace the steps of the file.
+ * Writes the initial leader and the steps into the scenario `data`. Steps from flags replace the steps of the file.
  *
- * @param setupSteps setup steps derived from the server states in the file, such as "down"; these are kept
- * @returns for each resulting step, the flag that produced it, or undefined for a setup step
+ * @param setupSteps steps that were generated from server states in the file (a `fail` step for a server marked
+ * "down"); these are kept
+ * @returns for each resulting step, the flag that produced it, or undefined for one of `setupSteps`
  */
 function setInitialLeader(
   data: Data,
@@ -221,8 +225,8 @@ function setInitialLeader(
 }
 
 /**
- * Adapts the setup steps (which servers are down or LOOKING) to the initial leader. If the leader comes only from
- * `--leader`, the servers that the file does not start are crashed instead.
+ * Adapts the generated steps that put servers in the state given in the input (down or LOOKING) to the initial leader.
+ * If the leader comes only from `--leader`, the servers that the file does not start are crashed instead.
  */
 function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];
@@ -261,7 +265,10 @@ function setNetwork(data: Data, { latency, loss, seed }: FlagValues): void {
   if (given.length > 0 && isMapping(written)) data.network = { ...written, ...Object.fromEntries(given) };
 }
 
-/** Returns the flag that supplied the value at `path` as an error location, or undefined if no flag did. */
+/**
+ * Returns the flag that supplied the scenario value at `path`, so that an error can point to it. Returns undefined if
+ * no flag did.
+ */
 function locateInFlags(
   values: FlagValues,
   steps: readonly (StepWithFlag | undefined)[],

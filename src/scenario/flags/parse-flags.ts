@@ -25,36 +25,40 @@ export interface StepFlag {
 
 /** The unparsed values of the command-line flags that describe a scenario. */
 export interface ScenarioFlags {
-  /** The number of servers, or their sids: `5`, `1,2,4`. */
+  /** `--servers`: the number of servers, or their sids: `5`, `1,2,4`. */
   servers?: string | undefined;
-  /** One zxid for all servers, or one per server: `8`, `0x100000008,1:8,8`. `-` means unknown. */
+  /** `--zxid`: one zxid for all servers, or one per server: `8`, `0x100000008,1:8,8`. `-` means unknown. */
   zxid?: string | undefined;
-  /** One epoch for all servers, or one per server: `1`, `1,1,2`. */
+  /** `--epoch`: one epoch for all servers, or one per server: `1`, `1,1,2`. */
   epoch?: string | undefined;
-  /** The sids of the non-voting servers: `4,5`. */
+  /** `--observers`: the sids of the non-voting servers: `4,5`. */
   observers?: string | undefined;
-  /** The sid of the leader before the first step. */
+  /** `--leader`: the sid of the server that already leads when the scenario begins. */
   leader?: string | undefined;
-  /** Servers that are down from the start: `3,5`. */
+  /** `--down`: the sids of the servers that are down from the start: `3,5`. */
   down?: string | undefined;
-  /** The step flags in command-line order. */
+  /** The flags that add scenario steps, such as `--start` and `--fail`, in command-line order. */
   steps?: readonly StepFlag[] | undefined;
   seed?: string | undefined;
-  /** The message latency in ms, fixed or a range: `1`, `1-20`. */
+  /** `--latency`: the message latency in ms, fixed or a range: `1`, `1-20`. */
   latency?: string | undefined;
-  /** The probability that a message is lost: `0.1`. */
+  /** `--loss`: the probability that a message is lost: `0.1`. */
   loss?: string | undefined;
 }
 
-/** A parsed step flag. `given` holds one argument for each step that the flag produces. */
+/**
+ * A parsed flag that adds scenario steps. `given` holds one argument per step: `--start 1+2,3` gives `[[1, 2], [3]]`.
+ */
 export interface StepValue {
   readonly flag: StepFlag["flag"];
   readonly given: readonly unknown[];
 }
 
-/** The parsed scenario flags. Ranges are checked later, by the schema. */
+/**
+ * The parsed values of the flags that describe a scenario. The schema checks later that the numbers are within limits.
+ */
 export interface FlagValues {
-  /** The sids, or the number of servers if the array has only one element. */
+  /** `--servers`: the sids, or the number of servers if the array has only one element. */
   servers?: number[];
   zxid?: (number | bigint | string)[];
   epoch?: number[];
@@ -70,7 +74,7 @@ export interface FlagValues {
 type Form = { readonly pattern: RegExp; readonly expected: MessagePart };
 type SingleFlag = Exclude<keyof ScenarioFlags, "steps">;
 
-/** Pattern for one item of `--zxid`. A bracketed tuple (a vote, or epoch and counter) counts as one item. */
+/** Pattern for one comma-separated item of `--zxid`. Numbers in brackets, such as `(1,8)`, count as one item. */
 const zxidItem = String.raw`(?:[(<⟨][^()<>⟨⟩\s]+[)>⟩]|[^,\s()<>⟨⟩]+)`;
 
 const sidListForm: Form = { pattern: /^\d+([+,]\d+)*$/, expected: ["sids", "3,5"] };
@@ -140,7 +144,10 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
   }
 }
 
-/** Parses the value of a step flag into one argument per step. Returns undefined if the value is malformed. */
+/**
+ * Parses the value of a flag such as `--start` or `--fail` into one argument per scenario step. Returns undefined if
+ * the value is malformed.
+ */
 export function parseStepFlag(flag: StepFlag["flag"], written: string): unknown[] | undefined {
   const text = normalizeFlagValue(flag, written);
   return forms[flag].pattern.test(text) ? parseStepArguments(flag, text) : undefined;
@@ -154,12 +161,12 @@ export function toAsciiPunctuation(written: string): string {
 /** Normalizes the accepted spellings of a flag's value (spaces, brackets, server names, units) to one compact form. */
 function normalizeFlagValue(name: string, written: string): string {
   const text = toAsciiPunctuation(written)
-    // Accept YAML and JSON list syntax.
+    // Remove the brackets of a YAML or JSON list, so that `[3, 5]` is accepted.
     .replace(/^\[(.*)\]$/, "$1")
     .trim()
     .replace(/\s*([,+/])\s*/g, "$1")
     .replace(/(?<=\d)\s*-\s*(?=\d)/g, "-");
-  // Pasted votes may have no comma between them.
+  // `--zxid` accepts votes pasted from an article, which may have no comma between them: `(1,8) (2,9)`.
   if (name === "zxid") {
     const apart = text.replace(/(?<=[)>⟩])\s*(?=[(<⟨])/g, ",");
     const whole = apart.replace(/[(<⟨][^()<>⟨⟩]*[)>⟩]/g, (numbers) => numbers.replace(/[\s,]+/g, ","));

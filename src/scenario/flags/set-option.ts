@@ -15,7 +15,7 @@ interface Setting {
   readonly value: unknown;
 }
 
-/** Besides protocol options, `--set` accepts the fields of `timing` and the single value `release`. */
+/** The prefix of `--set timing.NAME=…`. Besides protocol options, `--set` accepts only these and `release`. */
 const timing = "timing";
 const release = "release";
 
@@ -105,7 +105,10 @@ function withValueAt(data: unknown, [key, ...rest]: Path, value: unknown): unkno
   return { ...object, [key]: withValueAt(within, rest, value) };
 }
 
-/** Returns, as an error location, the last `--set` flag whose path is a prefix or an extension of `path`. */
+/**
+ * Returns the `--set` flag that an error at `path` should point to: the last one that sets that value, its parent or
+ * one of its children.
+ */
 function locateInSettings(
   settings: readonly Setting[],
   path: Path,

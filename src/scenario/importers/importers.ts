@@ -25,7 +25,7 @@ import { readYamlScenario } from "./yaml-scenario.ts";
 interface Importer {
   readonly name: string;
   /**
-   * Returns the description, or undefined if the input has another format.
+   * Parses the input into an unvalidated scenario. Returns undefined if the input is not in this importer's format.
    *
    * @param text the input after `cleanText`
    * @param original the input as the user gave it
@@ -34,7 +34,10 @@ interface Importer {
   read(text: string, file: string, original: string): Description | undefined | Promise<Description | undefined>;
 }
 
-/** The order decides ambiguous input. YAML is last because nearly every text is valid YAML. */
+/**
+ * The scenario input formats, in the order in which they are tried. YAML is last because nearly every text is valid
+ * YAML.
+ */
 const importers: readonly Importer[] = [
   { name: "html-table", read: readHtmlTable },
   { name: "unsupported", read: rejectUnsupported },
@@ -73,27 +76,37 @@ function readListWithProse(text: string, file: string, original: string): Descri
   const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
   const description = read(text);
   if (!description) return undefined;
-  // `cleanText` keeps only the inside of a Markdown code block, but the sentences around it may describe its servers.
+  // `cleanText` keeps only the inside of a Markdown code block, but the sentences around the block may describe its
+  // servers. So parse the input again with only the fence lines removed.
   const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
   return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
 }
 
 const fences = /^[^\S\n]*(?:```|~~~).*/gm;
 
-/** Returns a table with each row on one line, and any other text unchanged. */
+/**
+ * If the text is a table whose quoted cells contain line breaks, joins each row onto one line. Returns other text
+ * unchanged.
+ */
 function withWholeRows(text: string, file: string): string {
   const joined = joinQuotedLines(text);
   return joined !== text && readTable(joined, file) ? joined : text;
 }
 
-/** Reads a table. The table reader skips other lines, so sentences among them are rejected here. */
+/**
+ * Reads a table of servers, and throws if the text around it has a sentence that could change the scenario. `readTable`
+ * alone would skip such a sentence.
+ */
 function tableIn(text: string, file: string): Description | undefined {
   const table = readTable(text, file);
   if (table) rejectUnparsedProse(text, file, table.tableLines);
   return table;
 }
 
-/** Rejects input over the size limit. Only its start is inspected, since a regular expression can overflow on all of it. */
+/**
+ * Throws the error for input over the size limit. Only the start is inspected to choose the message, because a regular
+ * expression could overflow the stack on the whole input.
+ */
 function rejectTooLong(text: string, file: string): never {
   const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);
   throw new InputError([{ file, fault }]);

@@ -18,14 +18,15 @@ export function isJson(text: string, file: string): boolean {
   return /^\s*(?:\{\s*["}]|\[\s*[{[\]])/.test(begin) || (/^\s*\{/.test(text) && /\.json$/i.test(file));
 }
 
-/** Parses JSON into a description that knows the position of each value. */
+/** Parses JSON into an unvalidated scenario that keeps each value's line and column for error messages. */
 export function readJsonScenario(text: string, file: string): Description {
   const json = parseJson(text, file);
   const at = (offset: number, path: Path) => ({ file, ...positionAt(text, offset), ...pathToLocation(path) });
   const repeated = json.repeated.map(({ path, key, offset }): LocatedError => {
     return { ...at(offset, path), fault: ["givenTwice", quote(key)] };
   });
-  // Exact here, but not in most programs that read JSON: the file would mean different things to different readers.
+  // Reject zxids above 2^53 that are written as JSON numbers. This parser keeps them exact, but most JSON readers round
+  // them.
   const rounded = json.bigints
     .filter(({ path, value }) => zxidFields.includes(fieldOf(path)) && value >= 0n && value <= maxZxid)
     .map(({ path, value, offset }) => ({ ...at(offset, path), fault: inexactZxidErrorCode(value) }));

@@ -10,7 +10,7 @@ import type { Description } from "../model/description.ts";
  * @throws {InputError} if the text is in none of the formats
  */
 export async function readDescription(text: string, file: string): Promise<Description> {
-  // Loaded here, because built-in scenarios and flags need no importer.
+  // Load the importers lazily, because built-in scenarios and flags do not need them.
   const { importDescription } = await import("./importers.ts");
   try {
     const description = await importDescription(text, file);

@@ -16,7 +16,10 @@ import { readProseOnly } from "./prose/scenario-from-sentences.ts";
 
 import { mentionsField } from "./unsupported-input.ts";
 
-/** Field names. A colon directly after one of them is meant as the separator of a mapping. */
+/**
+ * All scenario field names. They are used to decide whether broken input was meant as YAML, and to find typos such as
+ * `servers:5`.
+ */
 const knownFields: ReadonlySet<string> = new Set([
   ...chineseFieldNames,
   ...`title source protocol servers epoch leader committed commitLogCount release until steps network timing expect sid zxid
@@ -31,22 +34,23 @@ function isQuestion(data: unknown, text: string): boolean {
   return isMapping(data) && !Object.keys(data).some(isField) && isSentence(text);
 }
 
-/** Parses YAML into a description. Input that turns out to be plain sentences goes to the sentence parser. */
+/** Parses YAML into an unvalidated scenario. Input that turns out to be plain sentences goes to the sentence parser. */
 export async function readYamlScenario(text: string, file: string): Promise<Description> {
   const longList = blankLongList(text, "steps", maxSteps);
   const parsed = longList?.text ?? text;
   const typo = findPunctuationTypo(parsed, knownFields);
   const broken = { data: undefined, errors: typo ? [typo] : [], isBroken: true, offset: () => 0 };
   const { data, errors, isBroken, offset } = typo ? broken : await readYaml(parsed);
-  // YAML syntax errors help only a user who meant to write YAML.
+  // Invalid YAML that has no scenario field was probably not meant as YAML, so parse it as sentences.
   if (isBroken && !mentionsField(text, knownFields)) return readProseOnly(text, file);
   if (errors.length > 0) {
     throw new InputError(errors.map((error) => ({ file, ...positionAt(text, error.offset), fault: error.fault })));
   }
-  // YAML parses a sentence as a string.
+  // The YAML parser returns a sentence as a string, or as a mapping if it has a colon. Pass both to the sentence
+  // parser.
   if (typeof data === "string" || isQuestion(data, text)) return readProseOnly(text, file);
   return {
-    // Only the number of steps matters: they will be refused, or replaced by flags.
+    // An overlong `steps` list was not parsed. Keep only its length, because it will be rejected or replaced by flags.
     data: longList && isMapping(data) ? { ...data, steps: new Array(longList.count).fill(null) } : data,
     faults: [],
     place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),

@@ -10,7 +10,7 @@ export type LocalizedText = string | { en: string; "zh-CN"?: string; "zh-TW"?: s
 export interface Server {
   /** Server id (myid), 0 to 2^53-1. */
   sid: number;
-  /** Last logged zxid: 64 bits, unsigned. */
+  /** The server's last logged zxid: 64 bits, unsigned. */
   zxid: bigint;
   /** The server's currentEpoch, used as the peerEpoch in its vote for itself. */
   epoch: number;
@@ -53,16 +53,22 @@ export type CrashPoint = (typeof crashPoints)[number];
 /** The action of one scenario step. */
 export type Action =
   | { kind: "start" | "restart" | "wipe" | "pause" | "resume"; sids: number[] }
-  /** With `at`, the previous step runs only until the server reaches that point, if it ever does. */
+  /**
+   * Crashes servers. With `at`, the previous step runs only until the server reaches that point of synchronization, if
+   * it ever does.
+   */
   | { kind: "fail"; sids: number[]; at?: CrashPoint }
   | { kind: "partition"; groups: number[][] }
   | { kind: "heal" }
-  /** Blocks these links until the next `heal`. */
+  /** Blocks the given network links until the next `heal` step. */
   | { kind: "cut"; links: LinkEnds[] }
-  /** With `reach`, only these servers and the leader get the proposals, and nothing commits before the next step. */
+  /**
+   * The leader proposes `count` transactions. With `reach`, only those servers and the leader get them, and nothing
+   * commits before the next step.
+   */
   | { kind: "write"; count: number; reach?: number[] }
   | { kind: "wait"; ms: number }
-  /** A command that only some protocols support. */
+  /** A scenario step that only some protocols support, written as `command: { name: argument }`. */
   | { kind: "command"; name: string; argument: unknown };
 
 /** One step of a scenario. It runs for `forMs` of virtual time, or by default until the cluster settles. */
@@ -79,19 +85,22 @@ export interface Network {
   latency: { min: number; max: number };
   loss: number;
   seed: number;
-  /** Links with their own latency or loss. If several entries match a link, the last one applies. */
+  /** Network links with their own latency or loss. If several entries match a link, the last one applies. */
   slow?: SlowLink[];
   /** Links that are blocked for the whole run. */
   cut?: LinkEnds[];
 }
 
-/** One direction of a link. An omitted end means every server. At least one end is always given. */
+/**
+ * One direction of a network link, from one sid to another. An omitted end means every server. At least one end is
+ * always given.
+ */
 export interface LinkEnds {
   from?: number;
   to?: number;
 }
 
-/** A link with its own conditions. Omitted values are those of the whole network. */
+/** A network link with its own latency or loss. An omitted value is taken from the settings of the whole network. */
 export interface SlowLink extends LinkEnds {
   latency?: Network["latency"];
   loss?: number;

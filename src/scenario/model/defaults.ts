@@ -19,7 +19,7 @@ export const defaultTiming: Timing = {
 /** The default ZooKeeper release. It matches the published articles and the recorded logs. */
 export const defaultRelease: Release = "3.8.0";
 
-/** ZKDatabase.DEFAULT_COMMIT_LOG_COUNT. */
+/** The default number of committed proposals that a leader keeps in memory (ZKDatabase.DEFAULT_COMMIT_LOG_COUNT). */
 export const defaultCommitLogCount = 500;
 
 /** Placeholder for a zxid that the user does not know. */

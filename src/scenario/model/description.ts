@@ -10,7 +10,8 @@ export interface ValidationIssue {
   path: Path;
   fault: ErrorCode;
   /**
-   * Set if the error is in this field name rather than in a value. `path` then points to the object that has the field.
+   * The field name that the validation error is about, if the name is wrong rather than a value. `path` then points to
+   * the object that has the field.
    */
   key?: string;
 }
@@ -24,21 +25,25 @@ export interface ValidationIssue {
 export type PodOrder = "inOrder" | "firstAlone" | "joining";
 
 export interface Description {
-  /** The parsed, unvalidated data. Integers too large for an exact number are bigints. */
+  /** The scenario's parsed, unvalidated data. Integers too large for an exact number are bigints. */
   readonly data: unknown;
   /** Errors already found while parsing the text or the flags. */
   readonly faults: readonly LocatedError[];
-  /** Fields of `data` that the importer filled in and the user did not write. */
+  /** The names of the scenario fields that the importer filled in and the user did not write, such as "steps". */
   readonly implied?: readonly string[];
-  /** Notices about what the importer assumed or skipped, at most one of each kind. */
+  /** Notes for the user about what the importer assumed or skipped, at most one of each kind. */
   readonly notices?: readonly ImportNotice[];
-  /** The pod start order from which the leader and steps in `data` were derived. */
+  /**
+   * How Kubernetes starts the pods, if the input was a manifest. The scenario's leader and steps were derived from it.
+   */
   readonly pods?: PodOrder;
   /** The sids of servers that a deployment file lists but does not start. */
   readonly off?: readonly number[];
   /** Set if the input was a table. Tables often omit the servers that are down. */
   readonly isTable?: true;
-  /** The line numbers that belong to the table, as opposed to the text around it. */
+  /**
+   * If the input contains a table, the numbers of the lines that belong to the table rather than to the text around it.
+   */
   readonly tableLines?: ReadonlySet<number>;
   /**
    * Returns the source location of the value at `path`, or of its field name `key`. If the user did not write that
@@ -47,7 +52,10 @@ export interface Description {
   place(path: Path, key?: string): InputLocation;
 }
 
-/** Names a location inside an error message: by its flag or field, or else by its line. */
+/**
+ * Returns the words that an error message uses to refer to another place in the input: its flag or field, or else its
+ * line number.
+ */
 export function describeLocation({ path = "", line }: InputLocation): MessagePart {
   return path === "" && line !== undefined ? ["line", line] : ["written", path];
 }

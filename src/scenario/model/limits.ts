@@ -17,7 +17,10 @@ export const maxSeed = 2 ** 32 - 1;
 /** Maximum for a weight, for the transactions of one `write` step, and for `commitLogCount`. */
 export const maxCount = 2 ** 31 - 1;
 
-/** Maximum length of a scenario file, in UTF-16 units. Two thousand servers with all their fields take a twentieth of it. */
+/**
+ * Maximum length of a scenario file, in UTF-16 units. This is about 20 times the size of 2,000 servers with all their
+ * fields.
+ */
 export const maxLength = 5_000_000;
 
 /** Returns whether an unvalidated scenario lists more than `maxSteps` steps. */

@@ -7,7 +7,10 @@ import type { Action, Cluster, Network, Server, Timing } from "./cluster.ts";
 
 /** A protocol's additions to the scenario format: an options field named after the protocol, and step commands. */
 export interface ProtocolExtension<Options> {
-  /** The schema of the options field, built with `scenario/schema/valibot-helpers.ts`. */
+  /**
+   * The schema of the protocol's options in a scenario, such as the `raft:` field. Build it with
+   * `scenario/schema/valibot-helpers.ts`.
+   */
   readonly schema: GenericSchema;
   /**
    * Returns the protocol's options with all defaults applied.
@@ -18,7 +21,10 @@ export interface ProtocolExtension<Options> {
   options(written: unknown, cluster: Cluster): Options;
   /** The protocol's own step commands, by name. A step invokes one as `command: { name: argument }`. */
   readonly commands?: Readonly<Record<string, StepCommand>>;
-  /** The fields and step kinds that have no effect under this protocol. A note lists any that a scenario uses. */
+  /**
+   * The scenario fields and step kinds that have no effect under this protocol. The user is warned if a scenario uses
+   * one.
+   */
   readonly ignores: readonly IgnorableField[];
 }
 
@@ -26,15 +32,19 @@ export interface ProtocolExtension<Options> {
 export type ProtocolExtensions = Readonly<Record<string, ProtocolExtension<unknown>>>;
 
 export interface StepCommand {
-  /** The schema of the command's argument. */
+  /** The schema of the argument of a protocol's step command (`command: { name: argument }`). */
   readonly argument: GenericSchema;
   /**
-   * Set if the argument is a list of sids that the command stops. A later step can `restart` them, but not `fail` them.
+   * Set if a protocol's step command stops the servers whose sids are its argument. A later step can `restart` those
+   * servers, but not `fail` them.
    */
   readonly stopsServers?: true;
 }
 
-/** Something a protocol can ignore: a field at any level, a kind of step, or `observer` for servers with that role. */
+/**
+ * The name of something in a scenario that a protocol may ignore: a field at any level, a kind of step, or `observer`
+ * for servers with that role.
+ */
 export type IgnorableField =
   | keyof Cluster
   | keyof Server

@@ -1,6 +1,9 @@
 import type { Release } from "./cluster.ts";
 
-/** For each variant of learner synchronization: the last 3.8.x and 3.9.x patch that has it, and the variant's name. */
+/**
+ * Maps ZooKeeper versions to the three variants of learner synchronization. `[[4, 1], "3.8.0"]` means that versions up
+ * to 3.8.4 and 3.9.1 behave like 3.8.0.
+ */
 const changes: readonly (readonly [upTo: readonly [eight: number, nine: number], first: Release])[] = [
   [[4, 1], "3.8.0"],
   [[6, 2], "3.8.5"],

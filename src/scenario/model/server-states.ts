@@ -4,7 +4,9 @@ export interface ReportedStatus {
   readonly role?: "leader" | "participant" | "observer";
   /** Whether the server is down. Undefined if the input does not say. */
   readonly isDown?: boolean;
-  /** True if the server is LOOKING. If there is a leader, the server joins it. */
+  /**
+   * True if the input says that the server is LOOKING. If the scenario has a leader, the server starts and joins it.
+   */
   readonly isLooking?: boolean;
 }
 
@@ -25,8 +27,8 @@ const words: readonly (readonly [RegExp, ReportedStatus])[] = [
 ];
 
 /**
- * Yes/no values for the leader and observer columns. Here "x" means yes, and digits are rejected because they could be
- * sids. The voter and up columns use `each`, which accepts 1 and 0.
+ * The cell values that mean yes and no in a table's "leader" or "observer" column. "x" means yes. 1 and 0 are rejected
+ * because they could be sids; the "voter" and "up" columns accept them.
  */
 const oneOfMany = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
 const each = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
@@ -41,12 +43,15 @@ const statusByAnswer: Readonly<Record<keyof typeof answers, Readonly<Record<"yes
 /** The status words that error messages list as valid. */
 export const statusWords = ["participant", "observer", "leader", "follower", "up", "down"] as const;
 
-/** Matches filler words, which are ignored in a status. */
+/** Matches filler words, which are ignored when a server's status is parsed ("is now down"). */
 const filler = /^(?:is|are|the|and|but|now|has|have|goes|went|是|为|為|已|已经|和|的)$/;
 
 const was = /\bwas\s+(?:the\s+)?lead|(?:原来|原本|之前|此前|曾经?)是?\s*(?:leader|领导|領導|主)/;
 
-/** Matches "former" before "leader". This is accepted only if the server is also marked as down. */
+/**
+ * Matches "former", "old" and similar words before "leader". Such a status is accepted only if the server is also
+ * marked as down.
+ */
 const past = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|前)(?=lead|领导|領導|主)/;
 
 /** Matches word boundaries: whitespace, or a change between Latin and Chinese script. */

@@ -7,15 +7,17 @@ export const numberFields = ["epoch", "electionEpoch", "weight", "group"] as con
 
 /** One `--what-if` change. */
 export type Change =
-  /** `4.zxid=9`. The server's epoch does not change. */
+  /** Sets a server's zxid, as in `--what-if 4.zxid=9`. The server's epoch does not change. */
   | { readonly field: "zxid"; readonly sid: number; readonly value: bigint }
-  /** `4.epoch=2` */
+  /** Sets an integer field of a server, as in `--what-if 4.epoch=2`. */
   | { readonly field: (typeof numberFields)[number]; readonly sid: number; readonly value: number }
-  /** `4.role=observer` */
+  /** Sets a server's role, as in `--what-if 4.role=observer`. */
   | { readonly field: "role"; readonly sid: number; readonly value: Server["role"] }
-  /** `5.up`: the server runs and never crashes. `4.down`: it never starts, or crashes before the first step. */
+  /**
+   * With `--what-if 5.up`, S5 runs and never crashes. With `4.down`, S4 never starts, or crashes before the first step.
+   */
   | { readonly field: "up" | "down"; readonly sid: number }
-  /** `start=1,2+3`: the new start order, with one list of sids per `start` step. */
+  /** Sets the start order, as in `--what-if start=1,2+3`. `order` has one list of sids per `start` step. */
   | { readonly field: "start"; readonly order: readonly (readonly number[])[] };
 
 /** Formats a change in `--what-if` syntax. The result needs no shell quoting. */

@@ -1,10 +1,16 @@
 /** Rewrites errors about steps that came from flags, so that they suggest flags rather than scenario fields. */
 import type { LocatedError } from "../../errors/input-error.ts";
 
-/** For errors that an earlier step would fix: the replacement error code, and the flag for that step. */
+/**
+ * Errors that an extra step before the failing one would fix, such as `--restart` of a running server. Each maps to the
+ * error code to report instead, and the flag to add.
+ */
 const before = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 
-/** For errors that a different step would fix: the flag to suggest. */
+/**
+ * Errors caused by the wrong step flag, each with the flag to suggest: `--restart` of a paused server suggests
+ * `--resume`.
+ */
 const instead = {
   startInstead: "--start",
   resumeInstead: "--resume",

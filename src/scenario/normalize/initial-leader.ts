@@ -28,14 +28,17 @@ export interface Opening {
   readonly steps: readonly Step[];
 }
 
-/** Returns whether the servers start by themselves: there is no leader, and steps start at most servers that are down. */
+/**
+ * Returns true if the scenario needs an implicit first step that starts its servers: it has no initial leader, and its
+ * own steps start only servers listed in `down`.
+ */
 function startsImplicitly({ leader, down, steps }: Opening): boolean {
   return leader === null && [...starts(steps).keys()].every((sid) => down.includes(sid));
 }
 
 /**
- * Returns the step that comes before the written ones, if any. With a leader, the servers that are down fail. Without
- * one, the other servers start together, unless the written steps start them.
+ * Returns the implicit step that runs before the user's steps, if any. With an initial leader, it crashes the servers
+ * listed in `down`. Without one, it starts all other servers together, unless the user's steps start them.
  */
 export function implicitFirstSteps(opening: Opening): Step[] {
   const { leader, down, servers } = opening;
@@ -44,7 +47,7 @@ export function implicitFirstSteps(opening: Opening): Step[] {
   return startsImplicitly(opening) ? [{ action: { kind: "start", sids } }] : [];
 }
 
-/** Returns the condition of each server, in sid order, when the first written step begins. */
+/** Returns whether each server is up, down or not yet started when the user's first step begins, in sid order. */
 export function initialConditions(opening: Opening): Map<number, ServerCondition> {
   const { leader, down, servers, steps } = opening;
   const started = starts(steps);

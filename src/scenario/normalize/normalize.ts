@@ -104,7 +104,7 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
   };
 }
 
-/** Maximum number of errors reported for one scenario. Finding each error's source location is slow. */
+/** Maximum number of errors reported for one scenario. There is a limit because finding each error's line is slow. */
 export const maxReportedErrors = 100;
 
 function throwIfInvalid(description: Description, findings: readonly ValidationIssue[]): void {

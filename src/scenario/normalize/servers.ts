@@ -55,7 +55,7 @@ export function normalizeServers(
 
 interface Defaults {
   epoch: number | undefined;
-  /** The minimum epoch, used if neither the server nor the scenario specifies an epoch. */
+  /** The lowest default for a server's epoch. It applies if neither the server nor the scenario specifies an epoch. */
   minEpoch: number;
   electionEpoch: number;
   /** The default weight of a server that is in a group. */

@@ -12,7 +12,7 @@ export type ServerCondition = "absent" | "up" | "paused" | "down";
 
 type Change = Extract<Action, { sids: number[] }>["kind"];
 
-/** The condition of a server after each kind of step. `wipe` does not change it. */
+/** The state (up, down or paused) of a server after each kind of step. `wipe` does not change the state. */
 const after: Record<Change, ServerCondition | undefined> = {
   ...{ start: "up", fail: "down", restart: "up", pause: "paused", resume: "up" },
   wipe: undefined,
@@ -26,7 +26,10 @@ type Reason = Extract<
   | ("startInstead" | "resumeInstead" | "restartCrashed" | "restartDown")
 >;
 
-/** The error for each kind of step on a server in a given condition. Combinations that are not listed are valid. */
+/**
+ * The error for each kind of step on a server in a given state, such as `fail` on a server that is already down.
+ * Combinations that are not listed are valid.
+ */
 const impossible: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
   start: { up: "alreadyUp", paused: "alreadyUp", down: "restartCrashed" },
   fail: { absent: "notStarted", down: "alreadyDown" },
@@ -37,8 +40,9 @@ const impossible: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
 };
 
 /**
- * Reports impossible steps, and returns each server's condition after the last step. `before` holds the initial
- * conditions and is not modified. An impossible step is still applied, to avoid follow-up errors.
+ * Reports impossible steps, such as restarting a running server, and returns each server's state after the last step.
+ * `before` holds the initial states and is not modified. An impossible step is still applied, to avoid follow-up
+ * errors.
  */
 export function checkStepPreconditions(
   before: ReadonlyMap<number, ServerCondition>,
@@ -64,8 +68,8 @@ export function checkStepPreconditions(
         conditions.set(sid, after[action.kind] ?? condition);
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
-      // Only running servers receive the command. A protocol that lacks the command stops them just before their
-      // restart.
+      // Mark the running servers that the command stops as down. This also holds for a protocol without the command,
+      // which stops them just before their restart.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
     }
   }

@@ -24,7 +24,7 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): Structure 
     return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
   }
   if (hasTooManySteps(data)) {
-    // The schema would check every step before it counts them.
+    // Check the scenario without its overlong `steps` list. The schema would validate every step before it counts them.
     const { steps, ...others } = data;
     const rest = checkShape(others, parts);
     const tooMany: ValidationIssue = { path: ["steps"], fault: ["tooManySteps", maxSteps, steps.length] };
@@ -43,8 +43,8 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): Structure 
 }
 
 /**
- * Reduces the issues to one per mistake. A misspelt field is not also reported as missing. If no field is known, a
- * single issue says that the input is not a scenario.
+ * Reduces the schema errors to one per mistake. A misspelt field is not also reported as missing. If no field is known,
+ * a single error says that the input is not a scenario.
  */
 function mergeRelatedIssues(
   findings: readonly ValidationIssue[],

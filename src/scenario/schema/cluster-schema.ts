@@ -220,7 +220,8 @@ function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSc
       timing: optional(timing, "Timeouts in ms and ticks, with ZooKeeper's own names and defaults"),
       expect: optional(expect, "The expected result. zk-elect exits with code 1 if the result is different"),
       $schema: optional(text, "The location of this schema, for editors"),
-      // The types of the protocol options are known only to the protocols.
+      // Add one options field per protocol. The cast hides them from the inferred type, because only the protocols know
+      // their types.
       ...(Object.fromEntries(own) as Record<never, v.GenericSchema>),
     },
     { servers: ["serversOrCount"] },

@@ -24,8 +24,8 @@ export type Column = Field | "counter" | StatusColumn;
 const columns: readonly Column[] = [...fields, "counter", ...statusColumns];
 
 /**
- * Aliases for each column, in lower case and without spaces or punctuation. If several columns match, the earlier alias
- * wins.
+ * The other names accepted for each column of a server table, in lower case and without spaces or punctuation. If
+ * several columns of a table mean the same field, the one with the earlier name is used.
  */
 const names: Readonly<Partial<Record<Column, readonly string[]>>> = {
   sid: `myid id serverid nodeid 服务器id 伺服器id 节点id 節點id 编号 編號 服务器编号 server node 服务器 伺服器 节点 節點 机器 機器 machine`.split(

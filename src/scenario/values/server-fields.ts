@@ -14,7 +14,7 @@ import { convertZxidPairs } from "./zxid-pairs.ts";
 /** One value of a server, such as a table cell. */
 export interface ServerField {
   readonly column: Column;
-  /** The column or field name as the user wrote it. */
+  /** The name of a server's field or table column, as the user wrote it. */
   readonly name: string;
   readonly value: unknown;
 }

@@ -10,7 +10,10 @@ const fields = {
 
 type Kind = keyof typeof fields;
 
-/** Fields that are never converted: protocols parse their own commands, and `at` is the name of a crash point. */
+/**
+ * The scenario fields whose values are never converted to numbers: protocols parse their own commands, and `at` holds a
+ * name.
+ */
 const others: readonly string[] = ["command", "at"];
 
 /** The time units and their length in ms. */

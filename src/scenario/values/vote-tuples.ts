@@ -1,4 +1,7 @@
-/** Parses votes in the notation of articles, `(1, 8)` or `（1，8，1）`, and optional headings such as `(sid, zxid)`. */
+/**
+ * Parses votes as articles write them, `(1, 8)` or `（1，8，1）`, and optional labels for their numbers, such as `(sid,
+ * zxid)`.
+ */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -20,7 +23,7 @@ export const votePattern = new RegExp(
 );
 const singleVote = new RegExp(`^${votePattern.source}$`, "iu");
 
-/** Matches a heading that names the numbers of a vote: `(EPOCH, ZXID, SID)`. */
+/** Matches a label in brackets that names the numbers of a vote: `(EPOCH, ZXID, SID)`. */
 export const headingPattern = /[(<⟨[]([^()<>⟨⟩[\]\d]+(?:[,、][^()<>⟨⟩[\]\d]+){1,2})[)>⟩\]]/gu;
 
 /** Returns the numbers of a vote if the whole text is one vote, and undefined otherwise. */
@@ -28,7 +31,10 @@ export function parseVoteTuple(text: string): readonly string[] | undefined {
   return singleVote.exec(text.normalize("NFKC").trim())?.[1]?.split(/\s*[,、]\s*/);
 }
 
-/** Returns the field order from a heading such as `vote (myid, ZXID)`, or undefined if the text has none. */
+/**
+ * Returns the order of a vote's numbers from a label such as `vote (myid, ZXID)`, or undefined if the text has no such
+ * label.
+ */
 export function parseTupleHeading(text: string): readonly Column[] | undefined {
   for (const [, names = ""] of text.normalize("NFKC").matchAll(headingPattern)) {
     const columns = names.split(/[,、]/).map((name) => matchColumnName(name.trim())?.column);
@@ -47,10 +53,11 @@ const commonOrders: readonly (readonly Column[])[] = [
 ];
 
 /**
- * Determines the field order of the votes from their heading, or else from the position of the sids. Returns undefined
- * if it is ambiguous.
+ * Determines which number of a vote such as `(1, 8)` is the sid, the zxid and the epoch. Returns undefined if that is
+ * ambiguous.
  *
  * @param sids the sid of each vote's server, if known; otherwise the sid position must hold distinct numbers
+ * @param heading the order from a label in the input, such as `(sid, zxid)`; without it, the common orders are tried
  */
 export function detectTupleOrder(
   votes: readonly (readonly string[])[],
@@ -64,7 +71,8 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // If the sids are known, any two matching orders give the same result.
+  // Return the first matching field order if it is the only one, or if the sids are known: all matches then give the
+  // same result.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
   // For pairs, prefer the position that holds 1 to n. Otherwise assume (sid, zxid), the order that this program prints.
@@ -75,7 +83,10 @@ export function detectTupleOrder(
   return counted ?? first;
 }
 
-/** Adds a notice of how votes of three numbers were read, for input that has no heading above them. */
+/**
+ * Adds a note that tells the user which order, such as (epoch, zxid, sid), was assumed for unlabelled votes of three
+ * numbers.
+ */
 export function recordAssumedOrder(
   description: Description,
   vote: readonly string[],

@@ -1,4 +1,4 @@
-/** Collects the notices about a valid scenario: what was assumed, and what is probably a mistake. */
+/** Collects the warnings about a valid scenario: what was assumed, and what is probably a mistake. */
 import type { Cluster } from "../model/cluster.ts";
 import type { Description, PodOrder } from "../model/description.ts";
 import { findNotice, type ImportNotice } from "../model/notice.ts";
@@ -10,7 +10,7 @@ import { findMissingServers } from "./missing-servers.ts";
 import { findRedundantStart } from "./redundant-start.ts";
 import { detectSidsAsEpochs } from "./sid-as-epoch.ts";
 
-/** The result of a check that found something. */
+/** The return type of a warning check, without the undefined that means "nothing found". */
 type Found<Check extends (...args: never[]) => unknown> = NonNullable<ReturnType<Check>>;
 
 export type ScenarioNotice =
@@ -28,7 +28,10 @@ export type ScenarioNotice =
   | { readonly kind: "external-servers"; readonly sids: readonly number[]; readonly local: readonly number[] }
   | ({ readonly kind: "sids-as-epochs" } & Found<typeof detectSidsAsEpochs>);
 
-/** Returns the notices about a description and the cluster that was built from it, in the order in which they are printed. */
+/**
+ * Returns the warnings about a valid scenario (assumptions and probable mistakes), in the order in which they are
+ * printed.
+ */
 export function findScenarioNotices(description: Description, cluster: Cluster): ScenarioNotice[] {
   const { data, notices, pods, off = [] } = description;
   const sidsExcept = (others: readonly number[]) =>

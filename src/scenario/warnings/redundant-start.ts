@@ -7,8 +7,9 @@ import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
 
 /**
- * Returns the sids if the first step starts all servers together. Scenarios with a `title` are assumed to be
- * deliberate, and those with `expect` already report a surprising result, so both return undefined.
+ * Returns the sids if the first step starts all servers together, which may be a mistake for one by one. Returns
+ * undefined for a scenario with a `title`, which is assumed to be deliberate, or with `expect`, which already reports a
+ * surprising result.
  */
 export function findRedundantStart(
   { data, implied = [], place }: Description,

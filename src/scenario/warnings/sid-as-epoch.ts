@@ -1,7 +1,7 @@
 /** Detects zxids such as `3:9` that were probably meant as sid:zxid rather than epoch:counter. */
 import { isMapping } from "../../parsers/plain-data.ts";
 
-/** The zxids of a scenario in which every server's zxid has its own sid as the epoch. */
+/** Data for the warning that zxids such as `1:8, 2:9, 3:9` were probably meant as sid:zxid, not epoch:counter. */
 export interface SidsAsEpochs {
   /** The first server's zxid as written, and its two parts. */
   readonly first: { readonly text: string; readonly sid: string; readonly counter: string };
@@ -9,7 +9,10 @@ export interface SidsAsEpochs {
   readonly counters: readonly string[];
 }
 
-/** Returns a result if there are several servers and each one's zxid starts with its own sid, which is unrealistic. */
+/**
+ * Detects several servers whose zxids all start with their own sid (`1:8` for S1, `2:9` for S2). The user probably
+ * meant sid:zxid, not epoch:counter.
+ */
 export function detectSidsAsEpochs(data: unknown): SidsAsEpochs | undefined {
   const servers = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"] : [];
   const pairs = servers.flatMap((server: unknown) => {

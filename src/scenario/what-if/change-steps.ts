@@ -26,7 +26,10 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   return leader === null || down.length === 0 ? steps : [{ action: { kind: "fail", sids: down } }, ...steps];
 }
 
-/** Assigns the groups of `order` to the existing `start` steps in turn. Extra groups are added after the last one. */
+/**
+ * Applies a new start order: replaces the sids of the existing `start` steps with the groups of `order`, in turn. Extra
+ * groups become new steps after the last `start`.
+ */
 function reorder(steps: readonly Step[], order: readonly (readonly number[])[], leader: number | null): Step[] {
   const last = steps.findLastIndex(({ action }) => action.kind === "start");
   if (last < 0) {
@@ -70,8 +73,8 @@ function without(steps: readonly Step[], sid: number, kinds: readonly Kind[]): S
 }
 
 /**
- * Replaces a step that has no servers left. A wait remains if needed to keep its duration or let the previous step
- * settle.
+ * Returns the replacement for a step from which `--what-if` removed all servers: nothing, or a `wait` step if one is
+ * needed to keep the step's duration or to let the previous step settle.
  */
 function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];

@@ -16,9 +16,12 @@ export const whatIfFlag = "--what-if";
 const fields = ["zxid", ...numberFields, "role", "up", "down"] as const;
 type Field = (typeof fields)[number];
 
-/** Separates changes: `;`, or a space or comma that is followed by the start of a change. `start=1,2` is not split. */
+/**
+ * Matches the separator between `--what-if` changes: `;`, or a space or comma before the next change. `start=1,2` is
+ * not split.
+ */
 const between = /\s*;\s*|(?:\s*,\s*|\s+)(?=\d+\.|[a-z])/i;
-/** Matches the places where server names may appear: before `.field`, and after `start=`. */
+/** Matches the parts of a `--what-if` value that may be server names: before `.field`, and after `start=`. */
 const namesOfServers = /[\p{L}\p{N}_-]+(?=\.[a-z])|(?<=\bstart=)[\p{L}\p{N}+,_-]+/giu;
 const example = "4.zxid=9";
 

@@ -21,7 +21,7 @@ type Data = Record<string, unknown>;
  */
 export function canonicalize(as: Description): Description {
   if (!isMapping(as.data) || !hasTooManySteps(as.data)) return canonicalizeAll(as);
-  // The steps will be refused, or replaced by flags, so converting them would only take time.
+  // There are too many steps. They will be rejected, or replaced by flags, so convert only the other fields.
   const others = canonicalizeAll({ ...as, data: { ...as.data, steps: [] } });
   return { ...others, data: { ...(others.data as Data), steps: as.data["steps"] } };
 }

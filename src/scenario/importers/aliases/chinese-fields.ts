@@ -1,11 +1,14 @@
-/** Translates Chinese field and step names. The fields of a server use the table column aliases instead. */
+/**
+ * Translates the Chinese field and step names of a scenario to English. The fields inside a server are translated
+ * elsewhere, by `matchColumnName`.
+ */
 
 import { isMapping } from "../../../parsers/plain-data.ts";
 import type { Description } from "../../model/description.ts";
 
 type Data = Readonly<Record<string, unknown>>;
 
-/** The Chinese aliases of each field. Ambiguous words such as 恢复 (restart, resume or heal) are left out. */
+/** The Chinese aliases of each scenario field. Ambiguous words such as 恢复 (restart, resume or heal) are left out. */
 const names: Readonly<Record<string, string>> = {
   title: "标题 標題",
   servers: "服务器 伺服器 服务器列表 节点 節點 节点列表",

@@ -1,4 +1,7 @@
-/** Converts shorthand for servers: bare sids, server names, and table column names used as field names. */
+/**
+ * Converts the shorthand forms of a scenario's `servers` field: bare sids, server names, and table column names used as
+ * field names.
+ */
 import type { Path } from "../../../errors/field-path.ts";
 import { isMapping } from "../../../parsers/plain-data.ts";
 import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/notice.ts";
@@ -16,12 +19,12 @@ type Data = Readonly<Record<string, unknown>>;
 
 interface Servers {
   readonly servers?: unknown;
-  /** The initial leader, if a server's role or state names it. */
+  /** The sid of the initial leader, if the input marks a server as the leader (`role: leader`). */
   readonly leader?: unknown;
-  /** Setup steps for the servers that are marked as down or LOOKING. */
+  /** Generated scenario steps that crash or start the servers that the input marks as down or LOOKING. */
   readonly steps?: readonly object[];
   readonly notices?: readonly ImportNotice[];
-  /** Maps a path in the canonical server at `index` to the path within `servers` that the user wrote. */
+  /** Maps a path within the converted server at `index` back to the path that the user wrote, for error locations. */
   readonly pathOf: (index: number, rest: Path) => Path;
 }
 
@@ -70,10 +73,10 @@ interface Listed extends Pick<Servers, "pathOf"> {
 
 function listOf(written: readonly unknown[]): Listed {
   const sids = written.map(sidOf);
-  // A list with a single number is ambiguous: it may be meant as the number of servers.
+  // Treat `[1, 2, 3]` as a list of sids, but not `[5]`, which may be meant as the number of servers.
   const isBare = sids.length > 1 && !sids.includes(undefined);
   if (isBare) return { servers: sids.map((sid) => ({ sid })), pathOf: (index) => [index] };
-  // `- zk1: { zxid: 8 }`
+  // Handle list items that are keyed by a server name, such as `- zk1: { zxid: 8 }`.
   const entries = written.flatMap((one) =>
     isMapping(one) && Object.keys(one).length === 1 ? Object.entries(one) : [],
   );
@@ -86,7 +89,7 @@ function listOf(written: readonly unknown[]): Listed {
       : undefined;
   if (named) return named;
   if (!written.some(isMapping)) return { servers: written, pathOf: (index, rest) => [index, ...rest] };
-  // `[1, { sid: 2, zxid: 9 }, 3]`
+  // Handle a list that mixes bare sids and objects, such as `[1, { sid: 2, zxid: 9 }, 3]`.
   return {
     servers: written.map((server, index) => (sids[index] === undefined ? server : { sid: sids[index] })),
     pathOf: (index, rest) => (sids[index] === undefined ? [index, ...rest] : [index]),
@@ -102,12 +105,12 @@ function bySid(entries: readonly [string, unknown][], places: readonly number[])
   const isBySid = entries.every(
     ([key, server]) => sidOf(key) !== undefined && !Array.isArray(server) && !(isMapping(server) && "sid" in server),
   );
-  // `{5}` is ambiguous: it may be meant as the number of servers.
+  // Do not treat `servers: {5}` as one server with sid 5. It may be meant as the number of servers.
   const isCount = entries.length === 1 && entries[0]?.[1] === null;
   // In `{zk1: 1, zk2: 2}` the values are probably ids, not zxids.
   const isIds = entries.every(([key, server]) => sidOf(key) === server);
   if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
-  // If other servers have a zxid, null means that this server's zxid is missing.
+  // In `{1: 8, 2: null}`, null is a missing zxid. If no server has a zxid, null is just a server without fields.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
   const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {
@@ -161,8 +164,8 @@ function canonicalizeServer(server: Data, { leader }: Data) {
   const contradictsLeader = standing.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = recognized.find(({ column }) => column === "sid")?.value;
   if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, standing }, names, unread, name };
-  // This server's role contradicts the scenario's `leader`. Keep the fields as written, so that validation rejects
-  // them.
+  // The server is marked as the leader, but the scenario's `leader` field names another server. Keep its role and
+  // status fields as written, so that validation rejects them.
   const standings = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(standings.map(({ name, value }) => [name, value]));
   const parsed = { server: { ...others, ...plain, ...asWritten }, standing: {} };

@@ -16,10 +16,10 @@ export function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepF
 }
 
 /**
- * Returns the setup steps to run before the scenario's own steps, so that the servers are in their stated states.
- * Servers that the scenario's own steps start are left out.
+ * Returns the generated steps that must run before the user's own `steps`, so that servers marked as down or LOOKING
+ * are in that state. Servers that the user's steps start are left out.
  *
- * @param setupSteps the setup steps that would be used if the scenario had no steps
+ * @param setupSteps the generated steps that would be used if the scenario had no steps
  */
 export function buildSetupSteps(steps: unknown, setupSteps: readonly object[] = []): readonly object[] {
   if (!Array.isArray(steps)) return [];
@@ -50,7 +50,10 @@ function canonicalizeArgument(name: string, value: unknown): unknown {
   return (isText ? parseArgument(name, String(value)) : undefined) ?? value;
 }
 
-/** Parses `text` as the value of the step flag `name`. Returns undefined unless it yields exactly one step. */
+/**
+ * Parses `text` as the value of the flag `--name`, such as `3,5` for `fail`. Returns undefined unless it yields exactly
+ * one scenario step.
+ */
 function parseArgument(name: string, text: string): unknown {
   const flag = stepFlags.find((one): one is StepFlag["flag"] => one === name);
   const given = flag && parseStepFlag(flag, text);

@@ -40,7 +40,10 @@ export async function readContainers(text: string, file: string): Promise<Descri
   return looksLikeManifest(text) ? readManifests(text, file) : undefined;
 }
 
-/** Reports the syntax errors of a compose file, which would otherwise be read as sentences. */
+/**
+ * Throws the YAML syntax errors of a Compose file, if any. Otherwise the broken file would be parsed as plain
+ * sentences.
+ */
 async function refuseBrokenYaml(text: string, file: string): Promise<void> {
   const { errors } = await readYaml(text);
   if (errors.length === 0) return;
@@ -84,7 +87,10 @@ async function readManifests(text: string, file: string): Promise<Description | 
   return applyPodOrder(set.order, { data, faults: [], place: (path) => ({ ...place, ...pathToLocation(path) }) });
 }
 
-/** Adds to the scenario what the containers show: which servers are not started, the start order, and any errors. */
+/**
+ * Adds to a scenario what its deployment file shows about the containers: which servers are not started, the start
+ * order, and any errors.
+ */
 function applyContainerState(
   { faults, off, elsewhere }: ContainerEnsemble,
   description: Description,
@@ -123,7 +129,7 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
 interface Pods {
   readonly name: string;
   readonly replicas: unknown;
-  /** The ordinal of the first pod. Default: 0. */
+  /** The ordinal of a StatefulSet's first pod (`spec.ordinals.start`). Default: 0. */
   readonly start?: number;
   readonly line: number;
   readonly order?: PodOrder;

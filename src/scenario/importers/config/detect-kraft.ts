@@ -27,7 +27,7 @@ export function detectKeeperConfig(text: string): ErrorCode | undefined {
 
 /** Returns an error that suggests `--protocol raft` if the text is a Kafka KRaft configuration. */
 export function detectKraftConfig(text: string): ErrorCode | undefined {
-  // Ignore comments, because a scenario may mention KRaft in one.
+  // Remove `#` comments before searching, because a comment in an ordinary scenario may mention KRaft.
   const withoutComments = text.replace(/^[^\S\n]*#.*/gm, "");
   if (
     !kraftPatterns.some((pattern) => pattern.test(withoutComments)) ||

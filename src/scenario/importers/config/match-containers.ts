@@ -10,18 +10,20 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 export type ConfiguredContainer = Pick<ComposeServer, "name" | "settings" | "myid" | "copies" | "setup">;
 
 export interface ContainerEnsemble {
-  /** Mismatches between the containers and the server list, such as duplicate ids. */
+  /** Errors for mismatches between the containers and their `server.N` lines, such as duplicate ids. */
   readonly faults: readonly LocatedError[];
-  /** The sids of listed servers that the file explicitly does not start. */
+  /** The sids that have a `server.N` line and a container that the deployment file does not start (0 replicas). */
   readonly off: readonly number[];
-  /** The sids of listed servers that have no container. Empty unless the id of every container is known. */
+  /**
+   * The sids that have a `server.N` line but no container in the file. Empty unless the id of every container is known.
+   */
   readonly elsewhere: readonly number[];
 }
 
 /**
- * Checks the containers against their server lists.
+ * Checks the containers of a deployment file against the `server.N` lines in their settings.
  *
- * @param all all containers of the file; the first one that has a server list selects the ensemble
+ * @param all all containers of the file; the first one that has `server.N` lines selects the ensemble
  */
 export function matchContainers(all: readonly ConfiguredContainer[], file: string): ContainerEnsemble {
   const members = findEnsembleMembers(all.find(isListed), all.filter(isListed));
@@ -113,7 +115,8 @@ function findUnlistedIds(members: readonly ConfiguredContainer[]): LocatedError[
   return members.flatMap((one): LocatedError[] => {
     const { name, myid, setup } = one;
     const sids = [...rolesIn(one).keys()];
-    // If the id is not set, the file may be an excerpt, so report nothing.
+    // Skip a container that does not set its id, because the file may be an excerpt, and one whose id is in its server
+    // list.
     if (!myid || setup?.isIdSet === false || sids.includes(Number(myid.text))) return [];
     const id = /^\d+$/.test(myid.text) ? myid.text : quote(myid.text);
     return [{ line: myid.line, fault: ["idNotListed", name, id, sids] }];

@@ -20,7 +20,7 @@ const defaultTickTime = 3000;
 
 const timings: readonly string[] = ["tickTime", "initLimit", "syncLimit"];
 
-/** Settings that can affect the election but are not simulated. The user gets a notice about them. */
+/** The zoo.cfg settings that can affect the election but are not simulated. The user is told if one of them is set. */
 const unsimulated = ["oraclePath", "reconfigEnabled", "observerMasterPort"];
 
 /** Scenario fields that a user might put into a zoo.cfg by mistake. */

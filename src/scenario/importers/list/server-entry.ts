@@ -8,11 +8,11 @@ import { columnFields, matchColumnName } from "../../values/field-names.ts";
 import { voteNumberPattern } from "../../values/vote-tuples.ts";
 
 export interface ServerEntry {
-  /** The values found in the entry, keyed by column name, such as "sid" or "zxid". */
+  /** The values found in one entry of a plain-text server list, keyed by field name, such as "sid" or "zxid". */
   readonly values: ReadonlyMap<string, string>;
-  /** The unlabelled numbers in brackets, as in the vote `(1, 8)`. */
+  /** The unlabelled numbers in brackets in a server's list entry: 1 and 8 in `S1 (1, 8)`. */
   readonly numbers: readonly string[];
-  /** The first words that could not be parsed, and their offset in the entry. */
+  /** The first words of a server's list entry that could not be parsed, and their offset in the entry. */
   readonly unknown?: { readonly text: string; readonly at: number };
 }
 
@@ -34,10 +34,13 @@ const bareZxid = new RegExp(
 const port = /^(?:[1-9]\d{3,4})$/;
 const counter = /^:(\d+)(?![\w:]|\.\S)/;
 const answers = /(\p{L}+)\s*[=:]\s*(\p{L}+)/gu;
-/** Matches the punctuation and conjunctions that separate the parts of an entry. */
+/** Matches the punctuation and conjunctions that separate the parts of one entry in a plain-text server list. */
 const separators = /[,;:=()、。>→]|\s-(?=\s)|(?<!\S)(?:的|and|has|had|with|its|和|以及)(?!\S)|\.(?=\s|$)|^\s*[*•-]+/giu;
 
-/** Maximum length of one entry. The patterns take more than linear time, so longer input is not parsed. */
+/**
+ * Maximum length of one entry in a server list. Longer input is not parsed, because the patterns take more than linear
+ * time.
+ */
 const maxEntryLength = 500;
 
 const blank = (text: string) => " ".repeat(text.length);
@@ -51,7 +54,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   const values = new Map<string, string>();
   const [bullet = ""] = /^(?:[\s*•,-]|and\s|和|以及)*/i.exec(text) ?? [];
   const [first = ""] = /^\p{L}+\s+/u.exec(text.slice(bullet.length)) ?? [];
-  // `leader S3 (3, 8)`
+  // Skip a status word before the server's name, as in `leader S3 (3, 8)`.
   const begin = bullet.length + (parseStatusWords(first) ? first.length : 0);
   const name = findLeadingName(text.slice(begin));
   if (name !== undefined) values.set("sid", name);
@@ -74,7 +77,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     return all.slice(0, before) + blank(all.slice(before));
   });
   const [zxid = "", hex, given] = bareZxid.exec(rest.slice(end)) ?? matchZxidAfterColon(name, rest.slice(end)) ?? [];
-  // Require a digit in the name: `a: 8` could be a setting of some other program.
+  // Accept an unlabelled zxid only after a name with a digit (`zk1: 8`), because `a: 8` could be another program's
+  // setting.
   if (zxid !== "" && /\d/.test(name ?? "") && !values.has("zxid") && numbers.length === 0) {
     values.set("zxid", hex ?? given ?? "");
     rest = rest.slice(0, end) + blank(zxid) + rest.slice(end + zxid.length);

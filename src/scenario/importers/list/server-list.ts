@@ -18,7 +18,7 @@ import { parseServerEntry, type ServerEntry } from "./server-entry.ts";
 const scenarioSyntax = /[{}[\]]|^[^\S\n]*servers["']?\s*[:=]/m;
 export const maxLength = 100_000;
 
-/** The possible separators between servers, most reliable first. */
+/** The possible separators between the servers of a plain-text list, most reliable first. */
 const separators = [/\n/, /[\n;]/, /[\n;。]|\.(?=\s|$)/, /[\n;,、]|\s(?:and|和|以及)\s/] as const;
 
 interface Part {
@@ -104,8 +104,8 @@ function splitBeforeNames(text: string): readonly Part[] {
 }
 
 /**
- * Parses each part as a server entry. Returns undefined unless there are at least two entries, and at least half of
- * them are fully parsed and have a zxid or a vote.
+ * Parses each fragment of the input as one server of a list. Returns undefined unless there are at least two servers,
+ * and at least half of them are fully parsed and have a zxid or a vote.
  */
 function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
   const all = parts.flatMap(({ text, at }): readonly Part[] => {
@@ -116,7 +116,7 @@ function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
   const entries: (Part & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
     const phrase = parseServerEntry(part.text);
-    // Only the first part can be a title.
+    // Only the first fragment can be a title. If a later one names no server, the input is not a server list.
     if (!phrase && entries.length > 0) return undefined;
     entries.push({ ...part, phrase });
   }
@@ -129,7 +129,10 @@ function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
   return isList ? servers : undefined;
 }
 
-/** Parses the first part again without its leading title. Returns no entry if the whole part is a title. */
+/**
+ * Parses the first fragment of a server list without its leading title, such as `Servers:`. Returns no entry if the
+ * whole fragment is a title.
+ */
 function withoutTitle(part: Part): readonly (Part & { readonly phrase: ServerEntry | undefined })[] {
   if (!/\d/.test(part.text)) return [];
   const [title = ""] = /^[^\d:]*:\s*/.exec(part.text) ?? [];

@@ -71,7 +71,7 @@ const voter =
 /** Returns true if the text around the votes contains more than a title, the servers' names and their count. */
 function hasOtherInformation(around: string, sids: readonly string[]): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
-  // `Server 1 votes (1, 8)`
+  // Remove the names of known voters, such as "Server 1" in `Server 1 votes (1, 8)`. They add no information.
   const unnamed = around.replace(voter, (all, sid: string) => (sids.includes(sid) ? " " : all));
   const others = countWordsToDigits(unnamed).replace(counted, (all, number: string, of?: string) =>
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,

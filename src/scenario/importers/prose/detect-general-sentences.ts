@@ -1,5 +1,6 @@
 /**
- * Detects sentences about elections in general, which add no facts: `If the leader fails, the others elect a new one`.
+ * Detects sentences about elections in general, which say nothing about the ensemble to simulate: `If the leader fails,
+ * the others elect a new one`.
  */
 import { isServerNameToken } from "./parse-sentence.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
@@ -73,7 +74,7 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     // Remove the event words first, because some of them (`cannot reach`) would match the rule pattern.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (moment.test(after) && /\p{Script=Han}/u.test(after));
-    // `an odd number of servers, for example 3`
+    // A number after a general rule is only an example, as in `use an odd number of servers, for example 3`.
     const isExample = wasRuled && events.every(({ kind }) => kind === "number");
     const isOwn =
       isCondition ||
@@ -82,7 +83,8 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
       relative.test(before) ||
       prediction.test(clause.text) ||
       attribute.test(after);
-    // The consequences of a condition are hypothetical too.
+    // A clause is general if its own wording is, if it follows an "if" clause, or if the sentence explains a concept
+    // and the clause has no crash.
     const isRule = isOwn || isHypothetical || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
     isHypothetical ||= isCondition && events.some(({ kind }) => kind !== "start");
     isOfObservers ||= describesObservers(clause);

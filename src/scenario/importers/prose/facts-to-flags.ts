@@ -1,4 +1,4 @@
-/** Converts the facts parsed from sentences to scenario flags. */
+/** Converts the statements parsed from sentences (`Fact`, such as "S3 crashes") to scenario flags (`--fail 3`). */
 import { InputError } from "../../../errors/input-error.ts";
 import { positionAt } from "../../../text/lines.ts";
 import type { ScenarioFlags, StepFlag } from "../../flags/parse-flags.ts";
@@ -20,7 +20,9 @@ export interface KnownServers {
 
 export interface FlagConversion {
   readonly flags: ScenarioFlags;
-  /** The facts that the flags do not express. The flags must not be run unless this is empty. */
+  /**
+   * The parsed statements that could not be converted to flags. The input must be rejected unless this list is empty.
+   */
   readonly unused: readonly Fact[];
 }
 
@@ -31,7 +33,7 @@ export const maxProseServers = 99;
 
 const isStep = ({ says }: Fact) => says === "event" || says === "split" || says === "heal";
 
-/** Processes facts in text order and builds the scenario flags from them. */
+/** Builds scenario flags from the statements parsed from sentences, in text order: "S3 crashes" becomes `--fail 3`. */
 class FlagBuilder {
   private readonly unused: Fact[] = [];
   private readonly steps: StepFlag[] = [];
@@ -39,7 +41,7 @@ class FlagBuilder {
   private readonly known: KnownServers | undefined;
   private readonly sids: readonly number[];
   private leader: number | undefined;
-  /** The most recently mentioned servers, which a following "it" refers to. */
+  /** The sids of the servers that the text mentioned most recently. A following "it" or "they" refers to them. */
   private last: readonly number[] = [];
   private readonly down: Set<number>;
   /** The servers that are down from the beginning and never start. */
@@ -147,11 +149,13 @@ class FlagBuilder {
   }
 
   /**
-   * Determines the initial leader. A leader mentioned after a start or a crash is an outcome, not the initial state.
+   * Sets `this.leader` to the initial leader that the sentences name. A leader mentioned after a start or a crash is
+   * the result of an election, not the initial leader.
    */
   private findLeader(isStory: boolean): void {
     if (isStory) {
-      // A leader that is named before the first start is not an outcome of the starts.
+      // The text gives a start order, so there is no initial leader. Reject a leader that is named before the first
+      // start.
       const before = this.facts.slice(
         0,
         this.facts.findIndex(({ says }) => says === "start"),
@@ -162,11 +166,12 @@ class FlagBuilder {
     const firstEvent = this.facts.findIndex(({ says }) => says === "event");
     for (const [at, fact] of this.facts.entries()) {
       if (fact.says !== "leader" || fact.sid === this.leader) continue;
-      // `S3 was elected. Now it crashes.`
+      // An elected server that later crashes is the initial leader, as in `S3 was elected. Now it crashes.`
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
-        // Later events would happen under a leader that the flags do not name.
+        // The text names an election result and then more events. Reject it: those events need a leader that no flag
+        // names.
         if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }
@@ -190,10 +195,12 @@ class FlagBuilder {
       } else if (!who?.every(isAbsent) || fact.who.meant === "all") this.markUnused(fact);
       else for (const sid of who) this.absent.add(sid);
     } else if (fact.says === "start") {
-      // The flags run all starts before the other steps.
+      // Reject a start that comes after a crash or another event, because the flags run all starts before the other
+      // steps.
       const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
       if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.meant ?? "")) this.markUnused(fact);
-      // "Then S3 starts" does not say which servers started before it.
+      // Reject "Then S3 starts" if no start came before it, because the text does not say which servers started
+      // earlier.
       const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
       if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
       this.hasStarted = true;
@@ -252,13 +259,16 @@ class FlagBuilder {
     this.steps.push({ flag: event, text: who.join(",") });
   }
 
-  /** Whether the event is described as the first or the last, but has another place in the text. */
+  /** Returns true if the text calls the event the first or the last, but does not mention it first or last. */
   private isMisplaced(fact: Of<"event">): boolean {
     const steps = this.facts.filter(isStep);
     return fact.when !== undefined && fact !== (fact.when === "first" ? steps[0] : steps.at(-1));
   }
 
-  /** Whether the event refers to a role that a new election may have given to another server. */
+  /**
+   * Returns true if it is unclear which servers the event affects, for example "the leader crashes" after a new
+   * election may have changed the leader.
+   */
   private isAmbiguous({ who, event, isBackReference }: Of<"event">): boolean {
     if (who.any !== undefined) return event === "fail" && this.steps.length > 0;
     if (!this.mayHaveNewLeader || (who.meant !== "leader" && who.meant !== "followers")) return false;
@@ -317,7 +327,7 @@ class FlagBuilder {
     else this.markUnused(fact);
   }
 
-  /** Returns the start facts if they define a start order, and undefined otherwise. */
+  /** Returns the parsed "server starts" statements if together they define a start order, and undefined otherwise. */
   private startOrder(): readonly Of<"start">[] | undefined {
     const starts = this.all("start").filter(
       ({ who, inOrder }) => inOrder || who.sids.length > 0 || who.meant === "others",
@@ -361,7 +371,8 @@ class FlagBuilder {
       const isMisplaced =
         (fact.when === "first" && starts.slice(0, at).some(({ when }) => when !== "first")) ||
         (fact.when === "later" && starts.slice(at).some((other) => !isLate(other)));
-      // "S1 starts first, then S2" does not say whether the other servers start at all.
+      // Reject "S1 starts first, then S2" if there are more servers, because it does not say whether those start at
+      // all.
       const isRestUnclear =
         between.length > 0 && starts.length > 1 && (fact.when === undefined || fact.when === "later");
       if (isMisplaced || isRestUnclear) this.markUnused(fact);
@@ -382,7 +393,8 @@ class FlagBuilder {
       const of = fact.of.length > 0 ? fact.of : this.sids;
       const isOne = fact.values.length === 1;
       const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
-      // Only a value for all servers can be overridden, and only by a value for named servers.
+      // A zxid or epoch given for all servers may be overridden for named servers. Any other second value is a
+      // contradiction.
       const isDefault =
         fact.of.length > 0 &&
         facts
@@ -395,7 +407,7 @@ class FlagBuilder {
       else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
     }
     if (this.known) {
-      // The sentences may repeat the list's values, but must not contradict them.
+      // The sentences may repeat the zxids of the server list that they accompany, but must not contradict them.
       const given = this.known.zxids;
       const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
       const isOther = this.sids.some(
@@ -419,7 +431,8 @@ class FlagBuilder {
 }
 
 /**
- * Converts facts to flags. Returns undefined if it is unknown which servers exist.
+ * Converts the statements parsed from sentences to scenario flags. Returns undefined if it is unknown which servers
+ * exist.
  *
  * @param known the servers from an accompanying list or table
  */
@@ -427,11 +440,11 @@ function buildFlags(facts: readonly Fact[], known?: KnownServers): FlagConversio
   return new FlagBuilder(facts, known).conversion();
 }
 
-/** Maximum number of facts in one input. */
+/** Maximum number of statements, such as "S3 crashes", that the sentences of one input may contain. */
 export const maxFacts = 200;
 
 /**
- * Returns the facts of all sentences.
+ * Returns the statements parsed from all sentences, as one list.
  *
  * @throws {InputError} if there are too many, because dropping some would simulate the wrong scenario
  */
@@ -446,8 +459,8 @@ export function collectFacts(sentences: readonly Sentence[], text: string, file:
 }
 
 /**
- * Converts the facts to flags. If the text asks a question, names a leader and has no event, then a general statement
- * such as "if the leader fails" supplies the event.
+ * Converts the statements parsed from sentences to scenario flags. If the text asks a question, names a leader and has
+ * no event, then a general sentence such as "if the leader fails" supplies the event.
  */
 export function factsToFlags(
   sentences: readonly Sentence[],

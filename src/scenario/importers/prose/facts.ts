@@ -1,7 +1,13 @@
-/** The statements that the sentence parser extracts from a text. */
+/**
+ * Defines `Fact`: one statement that the sentence parser extracts from a text, such as "S3 is the leader" or "S5
+ * crashes".
+ */
 import type { ServerReference } from "./parse-server-reference.ts";
 
-/** Offsets in the sentence: `at` is the word that produced the fact, and `end` is after the last word that was read for it. */
+/**
+ * The position of a parsed statement in its sentence. `at` is the offset of the word that produced the statement, and
+ * `end` is the offset after its last word.
+ */
 export interface Placed {
   readonly at: number;
   readonly end: number;
@@ -23,33 +29,36 @@ export type Fact = Placed &
         readonly event: ServerEventKind;
         readonly who: ServerReference;
         readonly isTogether?: true;
-        /** Marked as a further event, by "then", "too" or "again". */
+        /** True if the sentence marks the event as additional to an earlier one, with "then", "too" or "again". */
         readonly isFurther?: boolean;
-        /** In a clause such as "after it crashes", which can refer to an event that was already described. */
+        /**
+         * True if the event is in a clause such as "after it crashes", which may repeat an event that was already
+         * described.
+         */
         readonly isBackReference?: boolean;
-        /** Described as the first or the last event. */
+        /** Set if the sentence says that the event happens first or last: "S3 crashes first". */
         readonly when?: "first" | "last";
       }
     /**
-     * Servers start. `when` is their position among all starts; "later" means after some others, not necessarily all.
-     * `inOrder` means that they start one at a time.
+     * States that servers start. `when` is their position among all starts; "later" means after some servers, not
+     * necessarily all. `inOrder` means that they start one at a time.
      */
     | {
         readonly says: "start";
         readonly who: ServerReference;
-        /** Described as following another start: "then S3 starts", `3号后启动`. */
+        /** True if the sentence says that this start follows another start: "then S3 starts", `3号后启动`. */
         readonly isFurther?: boolean;
         readonly when?: "first" | "later" | "last";
         readonly inOrder?: true;
       }
     | { readonly says: "absent"; readonly who: ServerReference }
-    /** Only these servers are running. */
+    /** States which servers are still running, as in "S1 and S2 are left". */
     | { readonly says: "up"; readonly who: ServerReference }
     /** A statement about which server has newer data, without any numbers. */
     | { readonly says: "data"; readonly isEqual?: boolean }
     /**
-     * A partition. If only one side is given, all other servers form the second. `isLink`: only the connection between
-     * the two sides is cut.
+     * States that the network is partitioned. If only one side is given, all other servers form the second. `isLink`
+     * means that only the connection between the two sides is cut.
      */
     | {
         readonly says: "split";
@@ -58,6 +67,9 @@ export type Fact = Placed &
         readonly who?: ServerReference;
       }
     | { readonly says: "heal" }
-    /** Something that matters and that the reader cannot express. `isRecognized`: its words are in the lexicon. */
+    /**
+     * A statement that could affect the election but cannot be converted to a scenario, so the input is rejected.
+     * `isRecognized` is true if the tokenizer knows its words.
+     */
     | { readonly says: "unsupported"; readonly isRecognized: boolean }
   );

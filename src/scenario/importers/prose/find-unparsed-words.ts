@@ -1,24 +1,30 @@
 /**
- * Checks a parsed sentence for words that could change the election and that no fact accounts for: events, numbers, negations and
- * words of order. These checks add no meaning to a sentence. They can only cause it to be refused.
+ * Checks a parsed sentence for words that could change the election but that the parser did not use: events, numbers,
+ * negations and words such as "before". These checks can only cause a sentence to be rejected. They never add meaning
+ * to it.
  */
 import type { Token, TokenKind } from "./tokenize.ts";
 
-/** A record of how the parser used the words of a sentence. All numbers are indexes into `words`. */
+/** Records which words of a sentence the parser used, and for what. All numbers are indexes into `words`. */
 export interface Ledger {
   readonly words: readonly Token[];
-  /** Words that became part of a fact, or that the parser knows to have no effect. */
+  /** The indexes of the words that the sentence parser used in a statement, or that it knows to have no effect. */
   readonly consumed: ReadonlySet<number>;
-  /** Words that produced a step: a start, crash, restart, pause or partition. */
+  /** The indexes of the words that produced a scenario step: a start, crash, restart, pause or partition. */
   readonly actions: readonly number[];
-  /** Words that produced a fact about particular servers. Includes `actions`. */
+  /**
+   * The indexes of the words that produced any statement about particular servers, such as their role, zxid or crash.
+   */
   readonly claims: readonly number[];
 }
 
-/** A word that is not accounted for. */
+/** A word that could change the election and that the sentence parser did not use. */
 export interface Gap {
   readonly word: Token;
-  /** True if its clause contains no event and no zxid or epoch value. In a step-by-step story, such a clause only comments on the votes. */
+  /**
+   * True if the unparsed word is in a clause with no event, zxid or epoch. In a step-by-step narrative such a clause
+   * only comments on the votes, so it can be ignored.
+   */
   readonly isComment: boolean;
 }
 
@@ -27,7 +33,10 @@ const events: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["start", "observer", "except", "inTurn"] as const),
 ]);
 
-/** Words outside the lexicon that are known not to change a clause. Any other unknown word might: "rarely", "neighbour", "以外". */
+/**
+ * Matches words that the tokenizer does not know but that are safe to ignore, such as "currently". Any other unknown
+ * word might change the meaning of a clause: "rarely", "neighbour", "以外".
+ */
 const neutral = new RegExp(
   [
     String.raw`\b(?:process|admin|administrator|operator|somebody|someone|you|our|your|my|taken|gets?|got|becomes?|became|only|currently`,
@@ -40,17 +49,26 @@ const neutral = new RegExp(
   "g",
 );
 
-/** Words that place an event earlier than the text mentions it, or that repeat it. The parser has no rule for any of them. */
+/**
+ * Matches words that change the order of events or repeat one, such as "earlier" and "twice". The sentence parser does
+ * not support them.
+ */
 const reordering = /^(?:until|till|earlier|previously|prior|beforehand|ago|unless|instead|twice|thrice)$/;
 
-/** Words that leave open which servers are meant. The parser would take all of them. */
+/**
+ * Matches "or" and "one of", which leave open which servers are meant. The sentence parser would wrongly take all of
+ * them.
+ */
 const choosing = /^(?:or|one of)$/;
 
 const isPause = ({ kind, text }: Token) => kind === "sign" && /[,:;()]/.test(text);
 const isBoundary = (word: Token) =>
   isPause(word) || word.kind === "joint" || (word.kind === "and" && word.text === "and");
 
-/** Returns the index range, end exclusive, of the words around `index` that no boundary separates from it. */
+/**
+ * Returns the index range (end exclusive) of the words around `index`, up to the nearest word on each side for which
+ * `isEnd` is true.
+ */
 function rangeAround(
   words: readonly Token[],
   index: number,
@@ -65,20 +83,26 @@ export function clauseAround(words: readonly Token[], index: number): readonly T
   return words.slice(...rangeAround(words, index, isBoundary));
 }
 
-/** Returns whether the word at `index` is in a question or a remark about votes. These name servers without changing anything. */
+/**
+ * Returns true if the word at `index` is in a question or a remark about votes. A server named there does not change
+ * the scenario.
+ */
 export function isInRemark(words: readonly Token[], index: number): boolean {
-  // A vote in brackets: "they vote (1, 8) and (2, 9)".
+  // A number before ")" after a word about voting is part of a vote, as in "they vote (1, 8) and (2, 9)".
   if (words[index + 1]?.text === ")" && words.slice(0, index).some(({ kind }) => kind === "talk")) return true;
   const phrase = words.slice(...rangeAround(words, index, isPause));
   return phrase.some(({ kind }) => /^(?:talk|elected|work|ask|whether|data)$/.test(kind));
 }
 
-/** Steps run in the order of the text. Returns whether the word at `index` asks for a different order. */
+/**
+ * Returns true if the word at `index`, such as "after" in "A after B", means that events happen in a different order
+ * than the sentence lists them. Steps always run in the order of the text.
+ */
 function contradictsTextOrder({ words, actions }: Ledger, index: number): boolean {
   const { text = "" } = words[index] ?? {};
   const isEarlier = actions.some((at) => at < index);
   const isLater = actions.some((at) => at > index);
-  // 当前 and 目前 mean "current", and 前 Leader is the former leader.
+  // 前 usually means "before", but not in 当前 and 目前 ("current") or in 前 Leader ("former leader").
   if (text === "前")
     return isLater && !/^[当目]$/.test(words[index - 1]?.text ?? "") && words[index + 1]?.kind !== "leader";
   if (reordering.test(text)) return isEarlier || isLater;
@@ -97,7 +121,10 @@ function contradictsTextOrder({ words, actions }: Ledger, index: number): boolea
   return isTrailing && isEarlier && isLater;
 }
 
-/** Returns a test for the words of `text` that are neither in the lexicon nor neutral. */
+/**
+ * Returns a predicate that is true for the words of `text` that the tokenizer does not know and that are not safe to
+ * ignore.
+ */
 function unknownWordTest(text: string): (word: Token) => boolean {
   const withoutNeutral = text.toLowerCase().replace(neutral, (found) => " ".repeat(found.length));
   return ({ kind, at }) => kind === "word" && withoutNeutral[at] !== " ";
@@ -110,9 +137,9 @@ export function isOpaque(text: string, words: readonly Token[]): boolean {
 }
 
 /**
- * Returns the words of a sentence that are not accounted for, in the order of the text.
+ * Returns the words of a sentence that could change the election and that the parser did not use, in text order.
  *
- * @param text the sentence from which the words were made
+ * @param text the sentence that was tokenized
  */
 export function findGaps(text: string, ledger: Ledger): readonly Gap[] {
   const { words, consumed, claims, actions } = ledger;

@@ -1,4 +1,7 @@
-/** Parses one sentence into facts (the leader, events and their order), and detects whether it asks a question. */
+/**
+ * Parses one sentence into statements (`Fact`) about the leader, events and their order, and detects whether it asks a
+ * question.
+ */
 
 import type { Fact, Placed, ServerEventKind } from "./facts.ts";
 import { clauseAround, findGaps, type Gap, isInRemark, isOpaque } from "./find-unparsed-words.ts";
@@ -8,9 +11,12 @@ import type { Token, TokenKind } from "./tokenize.ts";
 export interface ParsedSentence {
   readonly facts: readonly Fact[];
   readonly isAsked: boolean;
-  /** True if the sentence produced no facts although it contains a word that could change the election. */
+  /**
+   * True if nothing was parsed from the sentence although it contains a word that could change the election, such as
+   * "crash".
+   */
   readonly hasUnreadEvent: boolean;
-  /** The words that no fact accounts for. */
+  /** The words of the sentence that could change the election and that the parser did not use. */
   readonly gaps: readonly Gap[];
   /** True if nothing in the sentence was understood, so it may describe an event in unknown words. */
   readonly isOpaque: boolean;
@@ -29,7 +35,9 @@ const significantKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
 
 const actionFacts: ReadonlySet<Fact["says"]> = new Set(["event", "start", "absent", "split", "heal"]);
 
-/** Words that can appear between a subject and a further verb without introducing another subject. */
+/**
+ * The token kinds that can appear between a sentence's subject and a later verb without introducing another subject.
+ */
 const connecting: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
   ...(["it", "whether", "not", "word", "label"] as const),
@@ -71,31 +79,33 @@ function hasUnknownVerb(words: readonly Token[]): boolean {
   return false;
 }
 
-/** Reads the tokens of one sentence from left to right and collects facts. */
+/** Reads the tokens of one sentence from left to right and collects statements, such as "S3 crashes". */
 class SentenceParser {
   readonly facts: Fact[] = [];
   isAsked = false;
   hasNumbers = false;
   private subject: ServerReference | undefined;
-  /** True once the current subject has a predicate, so the next server name starts a new subject. */
+  /**
+   * True once the sentence has said something about its current subject, so the next server name starts a new subject.
+   */
   private hasPredicate = false;
   private isNot = false;
-  /** The meaning of the next list of servers: the observers, or the start order. */
+  /** What the next list of servers in the sentence means: the observers (after "observers are"), or the start order. */
   private awaits: "observers" | "order" | undefined;
   private asksHere = false;
   private hasTalk = false;
-  /** True if "then" was read and no event has followed it yet. */
+  /** True if the parser has read "then" and no event has followed it yet. */
   private isThen = false;
-  /** True if "too" or "also" was read, so the previous event also applies to the current subject. */
+  /** True if the parser has read "too" or "also", so the previous event also applies to the current subject. */
   private isAlso = false;
-  /** The field that was mentioned last. A later bare number is a value of the same field. */
+  /** Whether the sentence last mentioned a zxid or an epoch. A later unlabelled number is a value of that field. */
   private lastField: "zxid" | "epoch" | undefined;
   private subjectFrom = 0;
   private unknownFrom: number | undefined;
-  /** Index of the word that is being handled. */
+  /** The index of the first token of the word or server reference that the parser is handling. */
   private trigger = 0;
   private notAt = 0;
-  /** Indexes of the words that name the subject. */
+  /** The indexes of the tokens that name the sentence's current subject. */
   private subjectWords: number[] = [];
   private readonly consumed = new Set<number>();
   private readonly actions: number[] = [];
@@ -110,7 +120,7 @@ class SentenceParser {
   }
 
   read(text: string): ParsedSentence {
-    // A yes/no question: `Is S3 the leader?`
+    // Detect a yes/no question, such as `Is S3 the leader?`
     if (this.isQuestion && /^(?:is|are)$/.test(this.words[0]?.text ?? "")) this.ask();
     while (this.at < this.words.length) this.word();
     this.finishSubject();
@@ -188,7 +198,7 @@ class SentenceParser {
     // In `the rack of server 3`, the subject remains the rack, which may hold other servers too.
     if (this.subject?.meant === "network" && !this.hasPredicate && before?.text === "of") return;
     if (this.subject?.meant === "newLeader" && !this.hasPredicate && !this.asksHere && who.sids.length === 1) {
-      // `The winner is S3`
+      // The server is named as the election's result, as in `The winner is S3`.
       this.add({ says: "leader", sid: who.sids[0] ?? 0, isOutcome: true });
       this.subject = who;
       this.hasPredicate = true;
@@ -224,7 +234,8 @@ class SentenceParser {
       this.subject = { ...this.subject, sids: [...new Set([...this.subject.sids, ...who.sids])] };
       return;
     } else if (this.subject && !this.hasPredicate && !this.isOrderAt(next)) {
-      // `3 servers: 1, 2 and 4`; `S1, S2 and S4, three servers`
+      // A count next to a list of that many servers defines the ensemble: `3 servers: 1, 2 and 4`, or `S1, S2 and S4,
+      // three servers`.
       const { subject } = this;
       if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
         this.addPredicate({ says: "members", sids: who.sids });
@@ -245,7 +256,10 @@ class SentenceParser {
     return this.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
   }
 
-  /** Finishes the current subject before the next one begins, and records any fact that is only implied for it. */
+  /**
+   * Finishes the sentence's current subject before the next one begins, and records what is only implied for it, such
+   * as the crash of S3 in `S5 crashes, then S3`.
+   */
   private finishSubject(): void {
     const { subject } = this;
     if (subject?.any !== undefined && !subject.isPart && !this.hasPredicate)
@@ -255,7 +269,8 @@ class SentenceParser {
     const lastWord = this.subjectWords.at(-1);
     if (lastWord !== undefined && isInRemark(this.words, lastWord)) this.consumeSubject();
     const last = this.facts.findLast(({ says }) => says !== "count");
-    // `S5 crashes, then S3`; `S5 crashes, and so does the leader`
+    // A subject without a verb repeats the previous event: `S5 crashes, then S3`, or `S5 crashes, and so does the
+    // leader`.
     const isSame = this.isThen || this.isAlso;
     if (isOpen && isSame && last?.says === "event") {
       this.addAboutSubject({ says: "event", event: last.event, who: subject, isFurther: true });
@@ -264,12 +279,12 @@ class SentenceParser {
       this.addAboutSubject({ says: "start", who: subject });
     else if (isOpen && (this.unknownFrom !== undefined || this.isAlso || last?.says === "event"))
       this.addAboutSubject({ says: "unsupported", isRecognized: false });
-    // "S1 crashes, then the rest"
+    // Reject a group of servers that has no verb of its own, as in "S1 crashes, then the rest".
     const isGroup =
       /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !this.hasPredicate && !this.hasTalk;
     if (isGroup && isSame && !this.asksHere && last !== undefined && actionFacts.has(last.says))
       this.addAboutSubject({ says: "unsupported", isRecognized: true });
-    // "Who wins among S1 and S2?" is answered only if no other server is up.
+    // Read "Who wins among S1 and S2?" as a statement that only S1 and S2 are up, which is checked later.
     const opener = this.words[(this.subjectWords[0] ?? 0) - 1]?.text ?? "";
     const isAmong = /^(?:among|between|of)$/.test(opener) || this.words[(lastWord ?? -2) + 1]?.text === "中";
     if (
@@ -295,13 +310,16 @@ class SentenceParser {
     return isUnknown && isSpecific(this.subject) && !this.hasPredicate && !this.hasTalk && !this.asksHere;
   }
 
-  /** Adds a fact that accounts for the subject and for the words of the current step. */
+  /** Records a parsed statement, and marks the subject and the tokens just read as used. */
   private add(content: Content): void {
     this.consume();
     this.addAboutSubject(content, this.trigger);
   }
 
-  /** Adds a fact that accounts for the subject only. `origin` is the index of the word that produced it. */
+  /**
+   * Records a parsed statement, and marks only the subject's tokens as used. `origin` is the index of the token that
+   * produced the statement.
+   */
   private addAboutSubject(content: Content, origin = this.subjectWords[0] ?? this.trigger - 1): void {
     const isAboutOthers = (content.says === "zxid" || content.says === "epoch") && content.of.length === 0;
     if (!isAboutOthers) this.consumeSubject();
@@ -321,7 +339,7 @@ class SentenceParser {
     this.addPredicate({ says: "unsupported", isRecognized: false });
   }
 
-  /** Marks the words of the current step as accounted for. */
+  /** Marks the tokens just read as used, so that they are not reported as not understood. */
   private consume(): void {
     for (let at = this.trigger; at < this.at; at++) this.consumed.add(at);
   }
@@ -330,13 +348,16 @@ class SentenceParser {
     for (const at of this.subjectWords) this.consumed.add(at);
   }
 
-  /** Accounts for the pending negation. Call this only where the negation has been taken into account. */
+  /** Marks the pending "not" as used and clears it. Call this only after applying the negation. */
   private consumeNot(): void {
     if (this.isNot) this.consumed.add(this.notAt);
     this.isNot = false;
   }
 
-  /** Whether the words before the current verb name servers other than the parsed subject: "and another node crashes". */
+  /**
+   * Returns true if the words before the current verb name servers other than the parsed subject: "and another node
+   * crashes".
+   */
   private hasUnparsedSubject(): boolean {
     const { subject, words, trigger } = this;
     if (subject?.any !== undefined) return false;
@@ -357,7 +378,10 @@ class SentenceParser {
     return before.some((word) => !connecting.has(word.kind) && !this.actions.includes(words.indexOf(word)));
   }
 
-  /** Adds a fact about the subject. If the subject is a count ("five servers"), adds that count as a fact too. */
+  /**
+   * Records a statement about the sentence's subject. If the subject is a count ("five servers"), also records that
+   * count.
+   */
   private addPredicate(content: Content): void {
     if (this.subject?.any !== undefined && !this.subject.isPart && !this.hasPredicate)
       this.add({ says: "count", count: this.subject.any });
@@ -392,7 +416,7 @@ class SentenceParser {
     }
     if (this.isNot) {
       if (isNamed(subject)) this.refuse();
-      // "The others do not fail" changes nothing.
+      // Accept a negated event about unnamed servers, such as "The others do not fail", because it changes nothing.
       else if (subject?.any === undefined && subject?.meant !== "it") this.consume();
       this.consumeNot();
       return;
@@ -408,7 +432,7 @@ class SentenceParser {
       if (following || meant) {
         this.at = following?.next ?? this.at + 1;
         who = following?.found ?? { sids: [], ...(meant && { meant }) };
-        // `loses 2`
+        // In `loses 2`, the bare number is a count of servers, not a sid.
         if (following && this.words[following.next - 1]?.kind === "number" && who.sids.length === 1)
           who = { sids: [], any: who.sids[0] ?? 0 };
       }
@@ -425,7 +449,9 @@ class SentenceParser {
     this.hasPredicate = true;
   }
 
-  /** Returns what the words around the current event say about its place among the events. */
+  /**
+   * Returns what the words around the current event ("first", "then", "after") say about its order among the events.
+   */
   private orderOfEvent(): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
     const clause = clauseAround(this.words, this.trigger);
     const from = this.words.indexOf(clause[0] as Token);
@@ -478,7 +504,7 @@ class SentenceParser {
     const { found: values, next } = parseNumberList(this.words, this.at);
     if (next === this.at) return;
     this.at = next;
-    // `Its zxid is 9`
+    // In `Its zxid is 9`, "its" refers to the server that was named last.
     const last = this.words.slice(0, this.at - 1).findLast(isServerNameToken)?.value;
     if (isIts && of.length === 0 && values.length === 1) {
       if (last === undefined) {
@@ -487,7 +513,7 @@ class SentenceParser {
       }
       of = [last];
     }
-    // In "S1 starts with zxid 9", the value is not that of every server.
+    // A single value applies to all servers only if the clause says "all". In "S1 starts with zxid 9", it does not.
     const isShared =
       this.subject?.sids.length === 1 && clauseAround(this.words, this.trigger).some(({ kind }) => kind === "all");
     const isAboutSome = isSpecific(this.subject) || this.subject?.isPart;
@@ -495,14 +521,15 @@ class SentenceParser {
     this.addPredicate(says === "sid" ? { says: "members", sids: values } : { says, of, values });
   }
 
-  /** The handler for each token kind. Kinds without a handler are skipped. */
+  /** The function that the sentence parser calls for each kind of token. Tokens of other kinds are skipped. */
   private readonly handlers: { readonly [kind in TokenKind]?: (word: Token) => void } = {
     leader: () => {
       const before = this.words[this.at - 2];
       const preceding = this.words.slice(0, this.at - 1).filter(({ kind }) => kind !== "fill");
-      // `S3 is elected as the leader, S1 and S2 follow`
+      // Skip "leader" after "elected", which already recorded it: `S3 is elected as the leader, S1 and S2 follow`.
       if (preceding.findLast(({ kind }) => kind !== "is")?.kind === "elected" && this.hasPredicate) return;
-      // `S3 wins the election and is the leader, S1 and S2 follow`
+      // Detect "is the leader" as a second verb of the same subject: `S3 wins the election and is the leader, S1 and S2
+      // follow`.
       const own = preceding.slice(
         preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1,
       );
@@ -571,7 +598,7 @@ class SentenceParser {
       if (!this.subject || this.hasPredicate) this.setSubjectByRole("others");
     },
     all: () => {
-      // `S3 leads, all servers restart`; but `S3 and S5 fail, both restart`.
+      // "All" starts a new subject in `S3 leads, all servers restart`, but not in `S3 and S5 fail, both restart`.
       const [before, word] = this.words.slice(Math.max(0, this.at - 2), this.at).slice(-2);
       const isWhole = before?.kind === "kind" || ensembleNouns.test(word?.text ?? "");
       if (!this.subject || (this.hasPredicate && isWhole)) this.setSubjectByRole("all");
@@ -581,11 +608,11 @@ class SentenceParser {
     },
     down: () => this.addEvent("fail"),
     lose: () => {
-      // `The cluster loses its leader`
+      // Skip the pronoun in `The cluster loses its leader`.
       while (this.words[this.at]?.kind === "it") this.at++;
       const isLeader = this.words.slice(this.at, this.at + 3).some(({ kind }) => kind === "leader");
       if (!parseServerReference(this.words, this.at) && !isLeader) {
-        // `S3 loses its rack`
+        // Reject a named server that loses something other than a server, as in `S3 loses its rack`.
         if (isNamed(this.subject)) this.refuse();
         return;
       }
@@ -632,7 +659,7 @@ class SentenceParser {
     sid: () => this.field("sid"),
     ask: () => {
       const before = this.words.slice(0, this.at - 1).findLast(({ kind }) => kind !== "fill");
-      // `It learns who leads`
+      // "Who" after a verb does not ask a question, as in `It learns who leads`.
       if (!this.isQuestion && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
       this.finishSubject();
       this.ask();
@@ -643,13 +670,14 @@ class SentenceParser {
     not: () => {
       this.isNot = true;
       this.notAt = this.trigger;
-      // "No data" and "not a majority" need no fact. A negation about a particular server does.
+      // Negations such as "no data" and "not a majority" are safe to ignore. A negation about a particular server is
+      // not.
       const clause = clauseAround(this.words, this.trigger);
       const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
       const isAboutData =
         clause.some(({ text }) => /^(?:data|history|据)$/.test(text)) &&
         (!isSpecific(this.subject) || this.facts.at(-1)?.says === "members");
-      // 不同 means "different".
+      // 不同 means "different", so its 不 is not a negation.
       const isIdiom = this.words[this.at]?.text === "同" && this.words[this.at - 1]?.text === "不";
       const isAboutNobody =
         !this.subject &&
@@ -669,7 +697,7 @@ class SentenceParser {
       this.isThen ||= isThen;
     },
     talk: () => {
-      // `S3 explodes during the election`
+      // A word about voting does not excuse an unknown verb before it, as in `S3 explodes during the election`.
       if (!this.isUnclear()) this.hasTalk = true;
     },
     up: () => {
@@ -701,10 +729,10 @@ class SentenceParser {
     number: ({ value = 0 }) => {
       const before = this.words.slice(0, this.at - 1).findLast(({ kind }) => kind !== "fill" && kind !== "is");
       const [sid, ...more] = this.hasPredicate ? [] : (this.subject?.sids ?? []);
-      // `Server 1 has a zxid of 100, server 2 one of 90`
+      // An unlabelled number after a server continues the last field: `Server 1 has a zxid of 100, server 2 one of 90`.
       if (sid !== undefined && more.length === 0 && this.lastField !== undefined && before?.value === sid)
         this.addPredicate({ says: this.lastField, of: [sid], values: [value] });
-      // `3 votes`, `votes for 3`
+      // A number is unexplained unless it is next to a word about voting, as in `3 votes` or `votes for 3`.
       else if (this.words[this.at]?.kind !== "talk" && before?.kind !== "talk") this.hasNumbers = true;
       else if (!/^(?:zxid|epoch)$/.test(this.words[this.at]?.kind ?? "")) this.consume();
     },
@@ -719,7 +747,7 @@ class SentenceParser {
   private start(): void {
     const { subject } = this;
     if (this.asksHere) {
-      // "Who leads after startup?"
+      // In a question such as "Who leads after startup?", the word for starting adds no step.
       if (!isSpecific(subject)) this.consume();
       return;
     }
@@ -749,11 +777,11 @@ class SentenceParser {
             ? "first"
             : undefined;
       const following = subject && subject.any === undefined ? undefined : parseServerReference(this.words, this.at);
-      // `3 servers: start 1, then 2`
+      // If servers follow the verb, as in `3 servers: start 1, then 2`, finish the earlier subject first.
       if (following) this.finishSubject();
       const who = following?.found ?? subject;
       this.at = following?.next ?? this.at;
-      // "At startup" names nobody, and all servers start by default.
+      // Ignore a phrase such as "at startup" that names no server, because all servers start by default.
       if (
         !who &&
         !clauseAround(this.words, this.trigger).some(
@@ -793,7 +821,7 @@ class SentenceParser {
       this.refuse();
       return;
     }
-    // `5号和4号先后宕机`
+    // Here the order applies to crashes, restarts or pauses rather than starts: `5号和4号先后宕机` ("5 and 4 crash in turn").
     if (subject && (this.isNear("down") || this.isNear("back") || this.isNear("pause"))) {
       if (subject.sids.length > 1) this.consume();
       return;
@@ -820,7 +848,7 @@ class SentenceParser {
     this.hasPredicate = true;
   }
 
-  /** Adds "first", "later" or "last" to the preceding start fact, as in `S3 starts last`. */
+  /** Adds "first", "later" or "last" to the start that was just parsed, as in `S3 starts last`. */
   private markLastStart(when: "first" | "later" | "last"): void {
     const last = this.facts.at(-1);
     const isNext = this.words[this.at - 2]?.text === ",";
@@ -853,7 +881,7 @@ class SentenceParser {
       }
     }
     const [first, second, ...more] = groups;
-    // `into 1, 2 and 3, 4, 5`
+    // If there is only one list, split it at its last "and": `into 1, 2 and 3, 4, 5` gives two sides.
     const { sids = [], before } = first ?? {};
     const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
     if (this.isNot || !first || more.length > 8 || (!second && before === undefined)) this.refuse();
@@ -861,7 +889,7 @@ class SentenceParser {
   }
 }
 
-/** Parses one sentence. `words` are the words of `text`. */
+/** Parses one sentence into statements such as "S3 crashes". `words` are the tokens of `text`. */
 export function parseSentence(text: string, words: readonly Token[]): ParsedSentence {
   return new SentenceParser(words, text.includes("?")).read(text);
 }

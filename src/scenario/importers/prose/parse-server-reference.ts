@@ -4,19 +4,24 @@ import type { Token } from "./tokenize.ts";
 /** The servers that a phrase refers to: by sid, by role or pronoun, or only by their number. */
 export interface ServerReference {
   readonly sids: readonly number[];
-  /** A reference by role or pronoun, in addition to `sids`. */
+  /**
+   * The servers that a phrase refers to by role or pronoun ("the leader", "it", "the others"), in addition to any sids.
+   */
   readonly meant?: "leader" | "newLeader" | "followers" | "it" | "others" | "all" | "network";
   /** The number of servers, if the phrase does not say which ones: `2 servers`. */
   readonly any?: number;
-  /** True if `any` counts only part of the ensemble: `2 followers`. */
+  /** True if the phrase counts only part of the ensemble (`2 followers`), so the number is not the ensemble's size. */
   readonly isPart?: boolean;
-  /** The number of sids before the last "and". It divides `1, 2 and 3, 4, 5` into the two sides of a partition. */
+  /**
+   * The number of sids before the last "and" in a list. It is 2 in `1, 2 and 3, 4, 5`, and divides such a list into the
+   * two sides of a partition.
+   */
   readonly before?: number;
 }
 
 interface Found<What> {
   readonly found: What;
-  /** The index of the first token after the match. */
+  /** The index of the first token after the parsed phrase. */
   readonly next: number;
 }
 
@@ -65,7 +70,7 @@ const maxRangeLength = 100;
 
 /** Returns true if the number at `at` is a count rather than a sid: `2 servers`, `2台`. */
 function isCounted(words: readonly Token[], at: number): boolean {
-  // In `3和5服务器`, the numbers are sids.
+  // In `3和5服务器` ("servers 3 and 5"), the number before the noun is a sid, not a count.
   const isListed = words[at - 1]?.kind === "and" && words[at - 2]?.kind === "number";
   if (isListed && /^\p{Script=Han}/u.test(words[at + 1]?.text ?? "") && words[at + 1]?.kind === "kind") return false;
   const following = words[at + 1]?.text === "-" ? words[at + 2] : words[at + 1];

@@ -69,7 +69,8 @@ export function readProseWithList(text: string, file: string, readList: ReadList
 
 /** Removes the sentences from the text and parses the rest as a list. Returns undefined if it is not a list. */
 function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
-  // Try keeping headings such as `Votes are written (sid, zxid)` first, because the list may depend on them.
+  // First try to parse the list with any line such as `Votes are written (sid, zxid)` kept, because that line explains
+  // the list's numbers.
   const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
   const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
   return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
@@ -122,7 +123,7 @@ function tryReadList(text: string, readList: ReadList): Description | undefined 
   }
 }
 
-/** Applies the facts from the sentences to the scenario that was read from the list. */
+/** Applies what the sentences state, such as "S2 crashes", to the scenario that was read from the server list. */
 function applySentences(list: Description, sentences: readonly Sentence[], text: string, file: string): Description {
   const facts = collectFacts(sentences, text, file);
   const whole = addMentionedServers(list, facts);
@@ -145,7 +146,10 @@ function applySentences(list: Description, sentences: readonly Sentence[], text:
   return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
 }
 
-/** @throws {InputError} if `fact` is an event that is understood, but the text does not say which servers it affects */
+/**
+ * Throws a specific InputError if a parsed event does not say which servers it affects: "the leader crashes" with no
+ * known leader, or "two servers crash".
+ */
 function refuseIncomplete(
   sentences: readonly Sentence[],
   fact: Fact | undefined,
@@ -160,7 +164,7 @@ function refuseIncomplete(
   if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
 }
 
-/** Throws an InputError if a sentence that produced no facts names a server that is not in the list. */
+/** Throws an InputError if a sentence from which nothing was parsed names a server that is not in the server list. */
 function rejectUnknownServers(
   sentences: readonly Sentence[],
   sids: readonly number[],
@@ -212,7 +216,8 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // An added server starts as running if it is the initial leader, or if it crashes while there is a leader.
+  // A server that only the sentences mention starts as running if it is the initial leader, or if it crashes while
+  // there is a leader. Otherwise it is down from the start.
   const isLed = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(isLed && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

@@ -10,7 +10,10 @@ interface Read {
   readonly parsed: ParsedSentence;
 }
 
-/** The kinds of fact, other than starts, that are kept in a step-by-step narrative. */
+/**
+ * The kinds of parsed statement, other than starts, that are kept in a step-by-step narrative. Others, such as "S2
+ * leads", are results and are dropped.
+ */
 const happens: ReadonlySet<Fact["says"]> = new Set(["event", "split", "heal", "absent", "observers", "zxid", "epoch"]);
 
 function startOf({ parsed }: Read): Fact | undefined {

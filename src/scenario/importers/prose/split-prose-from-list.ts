@@ -27,7 +27,7 @@ export function isProse(text: string): boolean {
   if (/[=|\t]/.test(text)) return false;
   const words = text.trim().split(/\s+/).length;
   const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
-  // A glossary entry: `LOOKING: seeks a leader`
+  // A glossary entry such as `LOOKING: seeks a leader` counts as prose even if it is short.
   const isEntry = /:\s*\S/.test(text) && !/\d/.test(text);
   const least = isEntry || /[.!?。;:]$/.test(text.trimEnd()) ? 3 : 5;
   return words >= least || characters >= least || /^\s*[A-Z][a-z]+ [A-Za-z ]+$/.test(text);
@@ -36,10 +36,11 @@ export function isProse(text: string): boolean {
 /** Returns true if the sentence is not part of the server list: it is a question, an event, or unrelated prose. */
 function isOutsideList({ text, parsed, general }: Sentence, textHasVotes = false): boolean {
   const { facts, isAsked, hasUnreadEvent, hasNumbers, hasTalk, names } = parsed;
-  // `S1 votes for S2`
+  // Detect a sentence that does not change the scenario: a general rule, or a remark such as `S1 votes for S2`.
   const isNothing = general !== undefined || (!hasNumbers && !hasUnreadEvent && (hasTalk || names.length === 0));
   if (facts.length === 0 && !isAsked && isNothing) return isProse(text);
-  // `The SIDs are 1 to 5, S3 is the leader, and the zxids are in the table below`
+  // A sentence about a leader or an event stays prose even if it repeats data from the list, as in `The SIDs are 1 to
+  // 5, S3 is the leader, and the zxids are in the table below`.
   const isStory = facts.some(({ says }) => says === "leader" || says === "event");
   const isAgain = (says: Fact["says"]) =>
     isStory && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
@@ -117,7 +118,10 @@ export function splitProseFromList(text: string): readonly Sentence[] {
   });
 }
 
-/** Returns the clauses before the first number if they describe an event: "When it crashes, S1 has…". A list would skip them as its title. */
+/**
+ * Returns the clauses before a sentence's first number if they describe an event, as in "When it crashes, S1 has…". The
+ * list parser would otherwise skip them as a title.
+ */
 function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];
   if (title === undefined) return [];

@@ -13,7 +13,10 @@ export interface TextFragment {
 
 export interface Sentence extends TextFragment {
   readonly parsed: ParsedSentence;
-  /** The facts of a sentence about elections in general. They are kept apart from the facts about this ensemble. */
+  /**
+   * The statements parsed from a sentence about elections in general ("If the leader fails, …"). They are kept separate
+   * because they do not describe the ensemble to simulate.
+   */
   readonly general?: readonly Fact[];
 }
 
@@ -44,7 +47,10 @@ export function splitAtBoundaries(text: string, from: number, end: RegExp): read
   return [...parts, { text: text.slice(begin), at: from + begin }].filter((part) => part.text.trim() !== "");
 }
 
-/** Parses a clause that is known to be about these servers, even if it would be a general rule by itself. */
+/**
+ * Parses a clause that is known to describe the ensemble to simulate, without checking whether it is a general rule
+ * about elections.
+ */
 export function readSpecific({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);
   return { text, at, parsed: parseSentence(plain, tokenize(plain)) };
@@ -54,7 +60,7 @@ export function readSentence({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);
   const words = tokenize(plain);
   const parsed = parseSentence(plain, words);
-  // In "When it crashes, …", "it" is a server of an earlier sentence.
+  // In "When it crashes, …", "it" is a server from an earlier sentence, so the sentence is not a general rule.
   const subject = words.find(({ kind }) => /^(?:it|leader|follower|observer|kind|others|all|elected)$/.test(kind));
   const refersBack = subject?.text === "it" || subject?.text === "它";
   if (
@@ -72,7 +78,7 @@ export function readSentence({ text, at }: TextFragment): Sentence {
   };
 }
 
-/** Returns true if the fact is about specific servers of this ensemble, and so cannot be a general statement. */
+/** Returns true if a parsed statement is about specific servers of the ensemble, and so cannot be a general rule. */
 function isOfServers(fact: Fact): boolean {
   if (fact.says === "event" || fact.says === "start" || fact.says === "absent") return fact.who.sids.length > 0;
   if (fact.says === "split") return fact.who === undefined;

@@ -5,11 +5,11 @@ export type TokenKind = keyof typeof lexicon | "letter" | "number" | "sign" | "w
 
 export interface Token {
   readonly kind: TokenKind;
-  /** The matched text, in lower case. */
+  /** The token's text, in lower case. */
   readonly text: string;
   /** The offset of the token in the sentence. */
   readonly at: number;
-  /** The value of a number, or the sid of a server name. */
+  /** The token's numeric value: the number itself, or the sid if the token is a server name such as `S3`. */
   readonly value?: number;
 }
 
@@ -21,7 +21,10 @@ const serversInChinese = "(?:服务器|伺服器|节点|机器|主机|服务(?= 
  * `off`. English patterns match whole words only.
  */
 const lexicon = {
-  /** Durations and version numbers. Durations are ignored, because each step runs until the cluster settles. */
+  /**
+   * Words for durations and version numbers. The parser ignores durations, because each step runs until the cluster
+   * settles.
+   */
   time: [
     String.raw`(?:zookeeper|version|release|v) ?\d+\.\d+(?:\.\d+)*|(?:after |in )?\d+(?:\.\d+)? ?(?:ms|s|secs?|seconds?|mins?|minutes?|hours?)(?: later)?`,
     String.raw`\d+ ?(?:毫秒|秒钟?|分钟|小时)(?:[之以]?后)?`,
@@ -31,29 +34,32 @@ const lexicon = {
     String.raw`(?:table|figure|fig\.|example|exercise|chapter|section|step|case|part|port|question|rule|page|version) ?\d+(?:\.\d+)*|\d+[- ]?bits?|(?:\d+|two|three|four|five) (?:cases|situations|scenarios|modes|phases|steps|rules|kinds|types|states|roles|ways|reasons|conditions|things)|by (?:one|1)|one side|(?:\d*n|\d+)(?:[+-]\d+| ?/ ?\d+(?: ?\+ ?\d+)?)`,
     String.raw`[表图例题] ?\d+|第 ?\d+ ?[章节步题次轮]|步骤 ?\d+|[高低前后] ?\d+ ?位|\d+ ?位(?:整数|数字)?|端口 ?\d+|[加增] ?1|(?<![^\n:;。])\(?\d{1,2}[.、)](?= ?\p{L})|[一两二三四五] ?[种个](?=情况|阶段|角色|状态|步骤|条件|模式|规则)`,
   ],
-  /** States which servers are running, and so implies that the others are down. */
+  /** Words that say which servers are running ("still alive"), and so imply that all other servers are down. */
   up: [
     "(?:still |only )*(?:alive|available|up(?! to)|running|left|online)|remains?|(?:takes? part|participates?)(?: in the (?:election|vote))?",
     "(?:参与|参加)(?:了)?(?:本次|这次)?(?:投票|选举)|(?:还|仍然?|都|均)?(?:存活|活着|在线|可用|正常(?:运行|工作)?|在运行)|[还只]?剩(?:下|余)?(?= ?(?:\\d|[一两二三四五六]))",
   ],
-  /** Comparisons of how recent the servers' data is. The zxids decide this. */
+  /** Words that compare how recent the servers' data is, such as "behind" or "newer data". */
   data: [
     "(?:(?:the |its |their )?(?:data|logs?) )?(?:(?:is|are|lags?|lagging|falls?) )?(?:a bit |far |much )?behind|(?:has |have )?(?:the )?(?:older|newer|latest|newest|oldest|same) (?:data|logs?)",
     "的?(?:数据|日志)(?:更|较|最|比较)?[新旧](?:一?些)?|落后于?|数据一样新",
   ],
-  /** A server name with a number, such as `server 3`, as opposed to a count. */
+  /** A server name with a number, such as `server 3` or `3号`. A count such as `3 servers` does not match. */
   name: [
     String.raw`(?:(?<!\d[ -])${servers}(?: (?:id|no\.?|number))?|(?:my|s)?ids?|zk|zoo|s)(?:[ _#-]|[=:] ?| is ){0,2}\d+`,
     String.raw`(?:${serversInChinese} ?(?:id|编号|myid|sid)?|(?:my|s)?id|编号) ?[为是=:]? ?\d+(?! ?[台个秒分])|第?\d+ ?号`,
   ],
-  /** Descriptions of the voting. They add no facts, because the simulation computes the votes. */
+  /**
+   * Words that describe the voting, such as "votes" or "majority". The parser ignores them, because the simulation
+   * computes the votes.
+   */
   talk: [
     `(?:go(?:es)?|went|changes?|changed|switch(?:es|ed)?|turns?|turned|enters?|entered) (?:back )?(?:(?:in)?to )?(?:the |its |their )?(?:looking|state)|(?:(?:is|are) )?(?:shown |listed |given )?(?:below|as follows|in the (?:following )?table(?: below)?)|(?:no |without an? )(?:new )?leader(?: any ?more| any longer| left| yet)?|(?:odd|even) numbers?(?: of ${servers}(?:: ?\\d+(?:(?:,| or| and)+ ?\\d+)*)?)?|(?:begins?|starts?|started|triggers?|holds?|needs?) (?:a |an |the |its )?(?:new |leader |re-?)*(?:elections?|votings?|votes?)|(?:re-?)?elections?|vot(?:es?|ed|ing)|ballots?|notifications?|receives?|sends?|compares?|exchanges?|(?:majority|quorum)(?: of (?:\\d+|two|three|four|five)(?: (?:votes|${servers}))?)?|half|los(?:es|t) the (?:vote|election)|states?|looking|rounds?|itself|themselves|proposals?|equal|larg(?:er|est)|bigg?(?:er|est)|high(?:er|est)|new(?:er|est)|(?:leader )?election (?:starts|begins)`,
     "(?:的?(?:数据|情况|信息))?(?:如下[表图]?(?:所示)?|见下[表图])|[没无]有?了?leader了?|重新选举(?:新的?)?(?:leader)?|选举 ?leader(?:的?(?:规则|流程|过程|算法|机制|原则))?|开始(?:进行)?(?:新的?)?(?:一[次轮])?(?:leader)?选举|选举(?:失败|过程|结果|算法|轮次)?|投票|投给|选票|改投|收到|接收|发送|广播|交换|比较|过半|半数|多数|状态|自己|统计|更新|一致|票|最大|较大|更大|轮",
   ],
-  /** Exclusions: "all except S3". */
+  /** Words that exclude servers, as in "all except S3". */
   except: [`except(?: for)?|but(?= (?:not )?(?:${servers}|s|zk) ?\\d)|apart from|other than`, "除了?|除去|除开"],
-  /** Routine server activity, which does not affect the election. */
+  /** Words for routine server activity, such as "handles" or "syncs", which does not affect the election. */
   work: [
     "handles?|process(?:es)|serves?|accepts?|coordinates?|replicates?|forwards?|answers?|syncs?|synchroni[sz]es?|notices?|noticed|detects?|detected|knows?|waits?|stays?|keeps?|runs?|running|decides?|continues?",
     "处理|负责|提供|转发|同步|协调|发现|检测到?|保持|认为|等待|运行|对外服务|感知",
@@ -76,7 +82,10 @@ const lexicon = {
     "观察者|不(?:能|可以|会)?(?:参与|参加)?(?:投票|选举)|[没无]有?(?:投票|选举)权",
   ],
   follower: ["followers?|following|follows?", "跟随者|追随者|从节点|小弟|从服务器"],
-  /** Nouns for failures. Titles use them without meaning that a failure happens. */
+  /**
+   * Nouns such as "failure" and "failover". They are separate from the verbs because titles use them without meaning
+   * that a server fails.
+   */
   failure: [
     "(?:the|a|every|each) (?:crash|failure|outage)|failures?|failover|crash recovery|outages?|crashing|recovery",
     "崩溃恢复|故障(?:恢复|转移)",
@@ -135,7 +144,7 @@ const lexicon = {
   sid: ["(?:server |my|s)?ids?(?: numbered)?|numbered|numbers?", "(?:服务器)?(?:my|s)?ids?|编号"],
   weight: ["weights?|groups?", "权重|分组"],
   write: ["writ(?:es?|ten)|wrote|commits?|committed|proposes?|proposed", "写入|提交"],
-  /** References to the remaining servers, without their sids. */
+  /** Words that refer to the remaining servers without naming them: "the others", "the rest". */
   others: [
     `(?:all )?(?:the )?(?:others?|rest|remaining|surviving|survivors)(?: (?:${servers}|of them|ones))?|everybody else`,
     `(?:所有)?(?:其[他它余]|剩[下余]的?|另外的?)(?:几[台个])?的?${serversInChinese}?`,

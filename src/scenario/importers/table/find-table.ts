@@ -7,7 +7,10 @@ import type { Description } from "../../model/description.ts";
 import { matchColumnName, parseCellValue } from "../../values/field-names.ts";
 import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
 
-/** The header must be among this many non-empty lines at the start. The lines above it are titles. */
+/**
+ * The number of non-empty lines at the start of the input that are searched for a table header. Lines above the header
+ * are titles.
+ */
 const maxHeaderSearchLines = 20;
 
 /**
@@ -23,7 +26,7 @@ export function readTable(text: string, file: string): Description | undefined {
   for (const separator of separators) {
     const rowAt = (line: string, at: number) => parseRow(line, at + 1, separator);
     const below = (line: number) => withoutComments(lines, line).map((one, at) => rowAt(one, line + at));
-    // The header may be written as a comment.
+    // Ignore a leading `#`, because a table's header may be written as a comment.
     const head = begin.map((at) => rowAt((lines[at] ?? "").replace(/^\s*#+/, blanked), at));
     const header = head.find(isHeader);
     const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
@@ -79,8 +82,8 @@ function findUnclearComments(
 }
 
 /**
- * Returns the lines from index `from`, with comment lines blanked. If all start with `#`, it is part of the server
- * names.
+ * Returns the lines from index `from`, with comment lines blanked. If every line starts with `#`, none is blanked,
+ * because `#` is then part of the server names (`#1`, `#2`).
  */
 function withoutComments(lines: readonly string[], from: number): readonly string[] {
   const below = lines.slice(from);

@@ -22,9 +22,9 @@ import { buildServerFromFields, isStatusColumn, serversToDescription } from "../
 import { expandVoteColumns, parseVoteTuple } from "../../values/vote-tuples.ts";
 
 export interface Table {
-  /** The row with the column names. */
+  /** The table's header row, with the column names. */
   readonly header: Row;
-  /** The non-empty rows below the header. */
+  /** The table's non-empty rows below the header. */
   readonly rows: readonly Row[];
 }
 
@@ -69,7 +69,7 @@ export function tableToDescription(written: Table, file: string): Description {
   const rows = serverRows(table, columns, report).flatMap((row) => expandSidRange(row, columns.indexOf("sid")));
   const isUsed = columns.map((_, at) => rows.some(({ cells }) => (cells[at]?.text ?? "") !== ""));
   const parsed = rows.map(({ cells }) => {
-    // An unnamed first column is allowed, because it may hold row numbers.
+    // Find a value in a column that has no name. Only the first column may be unnamed, because it may hold row numbers.
     const spare = cells.find(({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "");
     if (spare) report(spare, other(spare));
     return buildServerFromFields(
@@ -116,7 +116,8 @@ function mayBeZxids({ header, rows }: Table, at: number): boolean {
 }
 
 /**
- * Returns the servers whose name in a second identifier column suggests a different sid. Undefined if there are none.
+ * For a table with two identifier columns, returns the servers whose name suggests a different sid than the sid column,
+ * such as `zk1` with myid 3. Returns undefined if there are none.
  */
 function findMismatchedNames(header: Row, rows: readonly Row[], sidAt: number): NamedServer[] | undefined {
   const at = header.cells.findIndex(({ text }, index) => index !== sidAt && matchColumnName(text)?.column === "sid");
@@ -145,7 +146,8 @@ function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
 }
 
 /**
- * Drops status columns whose cells cannot all be parsed, and a counter column that cannot form a zxid with an epoch.
+ * Returns the table's columns without the unusable ones: a yes/no status column with a cell that cannot be parsed, and
+ * a zxid counter column that has no epoch column or duplicates a zxid column.
  */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const isHalf = columns.includes("epoch") && !columns.includes("zxid");
@@ -153,7 +155,7 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
     if (column === "counter") return isHalf ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
-    // If other cells explicitly say no, an empty cell is ambiguous.
+    // In an "is up" column where other cells explicitly say no, an empty cell is ambiguous.
     const isOpen =
       column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
     return !isOpen && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
