@@ -8,11 +8,14 @@ const timeNames = /^(?:@?timestamp|_?time|date|datetime|timegenerated|timestamp 
 
 interface Row {
   readonly cells: readonly string[];
-  /** The 1-based line on which the row begins. */
+  /** The 1-based number of the line on which a CSV row begins. A quoted cell can span several lines. */
   readonly line: number;
 }
 
-/** Returns the separator of a table whose header has a time column and a message column. Otherwise undefined. */
+/**
+ * Returns the column separator if the input starts like a CSV or TSV log export, with a header that has a time column
+ * and a message column. Otherwise returns undefined.
+ */
 export function detectSeparator(head: string): string | undefined {
   const [first = ""] = head.replace(/^(?:\xef\xbb\xbf|\ufeff)/, "").split("\n", 1);
   if (first.length > 2000) return undefined;
@@ -27,7 +30,10 @@ function cellsOf(line: string, separator: string): readonly string[] {
   return row?.cells.map((cell) => cell.trim()) ?? [];
 }
 
-/** Converts each row into a line of JSON, and returns those lines with their original line numbers. */
+/**
+ * Converts each row of a CSV or TSV log export into a line of JSON, and returns those lines with their original line
+ * numbers.
+ */
 export function csvToJsonLines(text: string, separator: string): { lines: string[]; numbers: number[] } {
   const [head, ...rows] = rowsIn(text.replace(/^\ufeff/, ""), separator);
   const names = (head?.cells ?? []).map((cell) => cell.trim());
@@ -58,7 +64,7 @@ function rowsIn(text: string, separator: string): Row[] {
       cell = text.slice(at + 1, end).replaceAll('""', '"');
       at = end + 1;
     }
-    // Text after the closing quote also belongs to the cell.
+    // Read up to the next separator or line break. In a quoted cell, this adds any text after the closing quote.
     let end = at;
     while (end < text.length && text[end] !== separator && text[end] !== "\n") end++;
     cell += text.slice(at, end).replace(/\r$/, "");

@@ -2,7 +2,10 @@
 import { parseShallowJson } from "../../text/json-depth.ts";
 import { jsonMessageOf, jsonTimeOf } from "../layout/json-line.ts";
 
-/** The maximum size of a document in bytes. Larger input is read line by line without conversion. */
+/**
+ * The maximum size in bytes of a JSON, YAML or CSV log export that is converted in memory. Larger input is read line by
+ * line without conversion.
+ */
 export const maxLength = 64 << 20;
 const maxNesting = 12;
 
@@ -13,7 +16,10 @@ export function isJsonDocument(head: string): boolean {
   return second === "" || !/^\s*\{.*\}\s*$/.test(first);
 }
 
-/** The records of an export as lines, each with its line number in the original file. */
+/**
+ * A log export (JSON, YAML or CSV) converted to one line per log record. `numbers` has each record's line number in the
+ * original file.
+ */
 export interface ExportedRecords {
   readonly lines: readonly string[];
   readonly numbers: readonly number[];

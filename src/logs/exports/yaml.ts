@@ -29,7 +29,8 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
     }
     fields = {};
   };
-  // `path` holds the enclosing keys with their indentation. `item` is the indentation of the list of records.
+  // Track the position in the YAML: `path` holds the enclosing keys with their indentation, and `item` is the
+  // indentation of the list of log records.
   const path: { readonly indent: number; readonly name: string }[] = [];
   let item = Number.POSITIVE_INFINITY;
   for (let at = 0; at < lines.length; ) {

@@ -17,7 +17,8 @@ const numberedName =
  * convention a pod's sid is its number plus one.
  */
 export function sidFromName(name: string, pod: boolean): number | undefined {
-  // A Docker Swarm task is named SERVICE.SLOT.ID.
+  // Split the name of a Docker Swarm task, SERVICE.SLOT.ID. If the service name has no server number, the slot is the
+  // sid.
   const [, service, task] = /^(.+)\.(\d{1,3})\.[a-z\d]{20,}(?:@.*)?$/.exec(name) ?? [];
   if (service !== undefined) return sidFromName(service, pod) ?? Number(task);
   for (const part of name.split(/[/\\]/).reverse()) {

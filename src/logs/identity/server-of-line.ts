@@ -6,50 +6,72 @@ import { YearAndZoneResolver } from "../time/year-and-zone.ts";
 import type { Zone } from "../time/zone.ts";
 import { serverLabelFromName, sidFromName } from "./id-from-name.ts";
 
-/** The maximum number of writers in one log. More than this means that the names are not real server names. */
+/**
+ * The maximum number of servers tracked in one log. If there seem to be more, the line prefixes are not real server
+ * names.
+ */
 export const maxWriters = 1000;
 
-/** A line's timestamp. The fields have the same meaning as in `LogRecord`. */
+/** A log line's timestamp: as written (`at`), in ms since 1970 (`ms`), and its resolution in ms (`tickMs`). */
 export interface LineTime {
   readonly at: string;
   readonly ms: number;
   readonly tickMs: number;
 }
 
-/** One server that writes to a log. It remains the same writer after a restart. */
+/** The state kept for one server that writes lines to a log. The same object is used after the server restarts. */
 export interface Writer {
-  /** See `LogRecord.stream`. Undefined while this may still turn out to be the previous writer. */
+  /**
+   * A number that identifies this server's lines in this log (`LogRecord.stream`). Undefined while the lines may still
+   * turn out to be from the server that wrote the preceding lines.
+   */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
   /** The server's id, or undefined until a line reveals it. */
   sid: number | undefined;
-  /** The time of the writer's last line that had a timestamp. */
+  /** The time of this server's last log line that had a timestamp. */
   last: LineTime | undefined;
-  /** True if the writer's lines have a layout header, so a line without one continues the previous entry. */
+  /**
+   * True if this server's log lines have a header (level, thread or class). A line without one then continues the
+   * previous log message.
+   */
   headed: boolean;
-  /** The latest time so far, in ms. */
+  /** The latest timestamp seen so far in this server's log lines, in ms since 1970. */
   latestMs: number;
-  /** The sids that it failed to connect to while its own id was unknown. It cannot be one of those servers. */
+  /** The sids that this server failed to connect to while its own id was unknown. Its own id cannot be one of them. */
   readonly called: Set<number>;
-  /** The writer's first lines. If one of them appears again, a duplicate of the log begins there. */
+  /** This server's first log lines. If one of them appears again, a second copy of the log begins there. */
   readonly early: Set<string>;
-  /** Lines up to this time, in ms, are duplicates. */
+  /**
+   * This server's log lines up to this time (ms since 1970) have already been read once, and are skipped as duplicates.
+   */
   repeatedMs: number;
-  /** The previous writer, if this one began at a process start or at the start of a concatenated log. */
+  /**
+   * The server that wrote the preceding lines, if this server's lines began at a process start or where two logs were
+   * concatenated.
+   */
   readonly before: Writer | undefined;
-  /** True if this cannot be the previous writer, because it started before that one's last line. */
+  /**
+   * True if this server cannot be the one that wrote the preceding lines, because its process started before the last
+   * of those lines.
+   */
   readonly isOther: boolean;
-  /** The known writer that this one turned out to be. */
+  /**
+   * Set once lines from an unidentified server turn out to come from an already known server: points to that server.
+   */
   same: Writer | undefined;
 }
 
-/** The writers that share one line prefix in a log. `current` wrote the most recent line. */
+/**
+ * The servers whose lines in a log have the same prefix, such as a container name. `current` wrote the most recent
+ * line.
+ */
 interface Group {
   readonly prefix: string;
   readonly pod: boolean;
   readonly writers: Writer[];
   current: Writer;
-  /** The writers after the first whose id is still unknown. */
+  /** The servers with this line prefix that appeared later in the log and whose id is still unknown. */
   nameless: Writer[];
 }
 
@@ -60,9 +82,9 @@ interface Group {
 const ownIdMessage =
   /\b(?:my ?id ?[=:] {0,2}|Detected Zookeeper ID |EXISTING_ID=)(\d{1,16})\b|\b(\d{1,16}) (?:\(myid\)|is accepting connections now)/i;
 /**
- * Extra keywords for lines that match no pattern but help to identify the writer. They reveal its id, or give the
- * server and time for the exception below them. None is shorter than the shortest pattern keyword, which would slow the
- * search.
+ * Search keywords for log lines that are not otherwise parsed, but show which server writes the log: they contain its
+ * id, or give the server and time for the exception below them. Keep each at least as long as the shortest message
+ * keyword, because a shorter one slows the search.
  */
 export const idKeywords: readonly string[] = [
   "my id = ",
@@ -76,11 +98,14 @@ export const idKeywords: readonly string[] = [
 ];
 /** The first message that a server logs, before it knows its id (QuorumPeerConfig.parse). */
 const firstMessage = "Reading configuration from: ";
-/** Threads log slightly out of order, so only a larger step backwards than this counts as a clock change. */
+/**
+ * A log's timestamps must step back by more than this many ms to count as a clock change, because threads log slightly
+ * out of order.
+ */
 export const maxClockJitterMs = 1000;
 /** Matches the heading that `head` and `tail` print before each file: "==> zk1/zookeeper.log <==". */
 const fileHeading = /^==> (\S.*) <==$/;
-/** The parts of a file heading that are long enough to be search keywords. */
+/** Search keywords that find the `==> zookeeper.log <==` lines which `head` and `tail` print before each file. */
 export const fileHeadingKeywords: readonly string[] = [".log <==", ".out <==", ".log.1 <=="];
 
 /** Tracks the servers that write to one log, and attributes each line to one of them. */
@@ -88,7 +113,9 @@ export class Writers {
   private readonly groups = new Map<string, Group>();
   private count = 0;
   private loose: Writer | undefined;
-  /** The name in the last file heading, if several files were concatenated. */
+  /**
+   * The file name in the last `==> name <==` line, which `head` and `tail` print when they concatenate several logs.
+   */
   private heading = "";
   private readonly nextStream: () => number;
   private readonly zone: Zone;
@@ -101,8 +128,8 @@ export class Writers {
   }
 
   /**
-   * Returns the writer of a line: the server whose id it shows, or else the last writer with the same prefix. Lines
-   * before the first id belong to the server with that id.
+   * Returns the server that wrote a log line: the one whose id the line shows, or else the one that wrote the last line
+   * with the same prefix. Lines before the first id are attributed to the server with that id.
    */
   of(line: Line): Writer {
     const group = this.groupOf(line);
@@ -121,10 +148,11 @@ export class Writers {
   }
 
   /**
-   * Starts a provisional new writer if a process starts or the time goes backwards, as in concatenated logs. The next
-   * id shows whether it is really another server. Otherwise returns `writer`.
+   * Detects that another server's log may begin at this line, because a process starts or the time goes backwards, as
+   * in concatenated logs. If so, returns a new server without an id; a later line shows whether it really is another
+   * server. Otherwise returns `writer`.
    *
-   * @param writer the result of `of` for this line
+   * @param writer the server that `of` returned for this line
    * @param ms the line's time, if it has one
    */
   next(writer: Writer, line: Line, ms: number | undefined): Writer {
@@ -142,7 +170,7 @@ export class Writers {
     return group.current;
   }
 
-  /** Returns the placeholder writer for lines that cannot be attributed to any server. */
+  /** Returns a placeholder server for log lines that cannot be attributed to any real one. */
   nobody(): Writer {
     if (!this.loose) {
       this.loose = this.add(undefined);
@@ -151,7 +179,10 @@ export class Writers {
     return this.loose;
   }
 
-  /** Assigns an id to the current writer, merging it with a known writer that has the same id. */
+  /**
+   * Gives `sid` to the so far unidentified server that wrote the latest lines. If a known server has that sid, merges
+   * the two.
+   */
   private name(group: Group, sid: number): void {
     const { current } = group;
     const known = group.writers.find((writer) => writer.sid === sid);
@@ -179,7 +210,10 @@ export class Writers {
     if (group.current === writer) group.current = known;
   }
 
-  /** Merges each writer without an id into the previous one, unless they must be different servers. */
+  /**
+   * Attributes lines whose server is still unidentified to the server that wrote the preceding lines, unless the two
+   * must be different servers.
+   */
   settle(): void {
     for (const group of this.groups.values()) this.settleIn(group);
     const all = [...this.groups.values()].flatMap(({ writers }) => writers).filter((writer) => writer !== this.loose);
@@ -198,13 +232,13 @@ export class Writers {
   }
 
   /**
-   * As a last resort, derives the ids that are still unknown from file names and line prefixes.
+   * As a last resort, derives the server ids that are still unknown from file names and line prefixes.
    *
    * @param file the name of the log
    * @param isFromZero true if the logs' names number servers from 0, as pod names do
    * @param pods the names that are known to be pods
    * @param unnamed the fallback id if the name has no number
-   * @param said the writers that have records; the others are skipped
+   * @param said the servers that have parsed records; all other servers are skipped
    * @returns each name tried and the sid derived from it, which is undefined if there is none
    */
   resolve(
@@ -215,7 +249,7 @@ export class Writers {
     said: ReadonlySet<Writer>,
   ): { name: string; sid: number | undefined }[] {
     const resolved = [];
-    // If one prefix has the number 0, all are numbered from 0, like pods.
+    // If any line prefix has the number 0 (zk-0), assume that all prefixes are numbered from 0, like pods.
     const isZero = [...this.groups.values()].some(({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0);
     const all = [...this.groups.values()].flatMap((group) => group.writers.map((writer) => ({ ...group, writer })));
     for (const { prefix, pod, writers, writer: current } of all) {
@@ -227,7 +261,8 @@ export class Writers {
       const isNext = shown !== undefined && current.called.has(shown) && !current.called.has(shown + 1);
       const isCalled = shown !== undefined && current.called.has(shown);
       const sid = isNext ? shown + 1 : isCalled ? undefined : shown;
-      // A file's name identifies only one of the servers in it.
+      // A file name identifies only one of the servers in the file, so use its sid only if no other server there has
+      // it.
       const isFree = !writers.some((writer) => writer.sid === sid);
       current.sid = isFree ? (sid ?? unnamed) : unnamed;
       resolved.push({ name, sid: isFree ? sid : undefined });
@@ -268,7 +303,7 @@ export class Writers {
   }
 }
 
-/** The maximum number of dialled sids to record. No real ensemble is larger. */
+/** The maximum number of sids recorded as failed connection targets of one server. No real ensemble is larger. */
 const maxCalled = 100;
 
 function noteCalled({ called }: Writer, message: string): void {

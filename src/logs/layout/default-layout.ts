@@ -6,7 +6,10 @@ import { daysFromCivil } from "../time/zone.ts";
 const composeName = /^([\w.@-]+) +$/;
 /** The text after the timestamp in ZooKeeper's default layout, since 3.5. */
 const idBefore = " [myid:";
-/** The text before the thread name: `usual` lists the common cases, and `level` matches any level. */
+/**
+ * The text between the timestamp and the thread name for the two most common log levels. It is checked before the
+ * slower pattern for all levels.
+ */
 const usual = [" - INFO  [", " - WARN  ["];
 const level = / - (?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +\[/y;
 const classAtEnd = /:[\w.$]+@[\d?]+$/y;
@@ -14,7 +17,7 @@ const threadId = /\[myid=(\d{1,15})\]/;
 /** The length of a timestamp such as `2026-11-22 09:54:13,058`. */
 const timeLength = 23;
 
-/** The maximum line length for this fast path. */
+/** Log lines longer than this skip the fast parser for ZooKeeper's default layout. */
 const maxLineLength = 2000;
 const knownName = memoize((text) => composeName.exec(text)?.[1]);
 
@@ -114,7 +117,8 @@ function stampAt(text: string, from: number): Line["stamp"] {
   const two = (at: number) => text.charCodeAt(from + at) * 10 + text.charCodeAt(from + at + 1) - 528;
   const seconds = (two(11) * 60 + two(14)) * 60 + two(17);
   const ms = day.ms + seconds * 1000 + (text.charCodeAt(from + 20) - 48) * 100 + two(21);
-  // In V8, a slice of more than 12 characters keeps the whole line in memory, and timestamps are kept for a long time.
+  // Build the timestamp text from two short strings. In V8, a slice of more than 12 characters would keep the whole
+  // line in memory, and timestamps are kept for a long time.
   const at = day.date + text.slice(from + 11, from + timeLength);
   return { at, local: ms, offset: undefined, yearless: undefined, tickMs: 1 };
 }

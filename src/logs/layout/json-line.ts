@@ -3,27 +3,35 @@ import { completeTimestamp, findTimestamps, type Timestamp, timestampFromEpochMs
 
 /** The fields extracted from a JSON log line. */
 export interface JsonLine {
-  /** The first line that the server wrote, usually in its own layout. `below` has the remaining lines. */
+  /**
+   * The first line of the message in a JSON log record. It is usually a complete log line in the server's own layout.
+   */
   readonly text: string;
   readonly below: readonly string[];
   readonly stamp: Timestamp | undefined;
   readonly thread: string;
   readonly myid: string | undefined;
-  /** The name of the pod, container or host. */
+  /** The name of the pod, container or host that a JSON log record came from. */
   readonly name: string;
   readonly pod: boolean;
 }
 
 type Leaf = readonly [path: string, value: string | number];
 
-/** Patterns that identify fields by the end of their path. */
+/**
+ * Patterns that recognize the fields of a JSON log record (message, time, thread and so on) by the end of their dotted
+ * path.
+ */
 const fields = {
   text: /(?:^|\.)(?:log|MESSAGE|message|@message|msg|line|textPayload|event\.original|full_message|short_message|_raw|LogMessage|LogEntry|body|content|text)$/,
   time: /(?:^|\.)(?:@timestamp|timestamp|time|ts|asctime|datetime|date|timeMillis|__REALTIME_TIMESTAMP|_SOURCE_REALTIME_TIMESTAMP|eventTime|receiveTimestamp|timeUnixNano|t)$/i,
   thread: /(?:^|\.)(?:thread|thread[._]?name)$/i,
   logger: /(?:^|\.)(?:logger|logger_?name|log\.logger|class|category)$/i,
   myid: /(?:^|\.)myid$/i,
-  /** The class and the message of an exception, which ECS stores separately from the log message. */
+  /**
+   * Matches the field with an exception's class. Elastic Common Schema stores it and the exception's text separately
+   * from the log message.
+   */
   errorType: /(?:^|\.)(?:error|err|exception)\.(?:type|class|class_?name)$/i,
   errorText: /(?:^|\.)(?:error|err|exception|thrown|cause)\.(?:localized)?(?:message|msg)$/i,
   stack: /(?:stack_?trace|extendedStackTrace|\bexception|thrown\.\w+|throwable)$/i,
@@ -47,7 +55,7 @@ export function parseJsonLine(text: string): JsonLine | undefined {
   const leaves = leavesOf(tryParseJson(text.slice(from, text.lastIndexOf("}") + 1)), "", 0);
   const said = textOf(leaves);
   if (said === undefined) return undefined;
-  // A log shipper may have wrapped a line that was already JSON.
+  // If the message is itself JSON, parse it too: a log shipper may have wrapped a line that was already JSON.
   const within = said.startsWith("{") ? parseJsonLine(said) : undefined;
   const outer = findTimestamps(text.slice(0, from)).at(-1)?.stamp;
   const stamp = completedBy(within?.stamp, completedBy(timeOf(leaves), outer));
@@ -93,7 +101,7 @@ function tryParseJson(text: string): unknown {
 function leavesOf(value: unknown, path: string, depth: number): Leaf[] {
   if (typeof value === "string" || typeof value === "number") return [[path, value]];
   if (typeof value !== "object" || value === null || depth > maxNesting) return [];
-  // journald writes text as a byte array if it contains control characters.
+  // Decode an array of bytes as text. journald writes a message that way if it contains control characters.
   if (
     Array.isArray(value) &&
     value.length > 0 &&
@@ -101,7 +109,7 @@ function leavesOf(value: unknown, path: string, depth: number): Leaf[] {
   ) {
     return [[path, new TextDecoder().decode(Uint8Array.from(value as number[]))]];
   }
-  // OpenTelemetry has { key, value: { stringValue } } for each attribute.
+  // Flatten an OpenTelemetry attribute, `{ key, value: { stringValue } }`, to a field named after its key.
   const { key, value: own } = value as { key?: unknown; value?: unknown };
   if (typeof key === "string" && typeof own === "object" && own !== null) {
     return Object.values(own).flatMap((each) => leavesOf(each, `${path}.${key}`, depth + 1));
@@ -118,7 +126,7 @@ function textOf(leaves: readonly Leaf[]): string | undefined {
     ([path, value]) =>
       fields.text.test(path) && !fields.errorText.test(path) && typeof value === "string" && value.trim() !== "",
   );
-  // If several fields match, the longest has the complete message.
+  // If several fields look like the log message, return the longest, which is the complete one.
   return named.map(([, value]) => String(value)).sort((one, other) => other.length - one.length)[0];
 }
 

@@ -69,7 +69,10 @@ const threadFirst = /\[(.*?)\] +/y;
 const classFirst =
   /(?![A-Z]+ )((?:[\w$]+\.)+[A-Z][\w$]*|[A-Z][a-z\d_$]*[A-Z][\w$]*|Leader|Learner|Follower|Observer)(?<!Exception|Error)(?::\d+)?(?: -|:) /y;
 const classLast = / \(((?:[\w$]+\.)*[A-Z][\w$]*)(?::\d+)?\)(?: \[(.*)\])?$/;
-/** The maximum length of a trailing class and thread. It bounds the matching time on hostile input. */
+/**
+ * How many characters at the end of a log line are searched for a class and thread name. The limit bounds the matching
+ * time.
+ */
 const maxPlace = 1000;
 const threadId = /\[myid=(\d+)\]/;
 
@@ -213,7 +216,11 @@ function monthDayStamp([, at, month, day, ...time]: RegExpExecArray): Timestamp 
   return withoutYear(at as string, Number(month), Number(day), time);
 }
 
-/** @param time the hour, minute, second and fraction of a second */
+/**
+ * Builds a timestamp from a date that has no year, such as syslog's "Nov 22 09:54:13".
+ *
+ * @param time the hour, minute, second and fraction of a second
+ */
 function withoutYear(at: string, month: number, day: number, time: readonly (string | undefined)[]): Timestamp {
   const local = daysFromCivil(0, month, day) * 86_400_000 + msOfDay(...time);
   return { at, local, offset: undefined, yearless: month, tickMs: time[3] === undefined ? 1000 : 1 };

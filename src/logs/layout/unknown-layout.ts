@@ -9,11 +9,14 @@ import { translateGlibcMessages } from "../os-messages/glibc.ts";
 import { completeTimestamp, findTimestamps } from "../time/timestamp.ts";
 import { parseSid } from "./layouts.ts";
 
-/** The maximum number of characters examined before and after a message. */
+/** In a log line with an unknown layout, the maximum number of characters examined before and after the message. */
 const maxAround = 2000;
 /** The maximum length of a class or thread name. */
 const maxName = 200;
-/** The maximum numbers of start and end positions tried for a message. */
+/**
+ * In a log line with an unknown layout, the maximum number of positions tried as the start of the message, and as its
+ * end.
+ */
 const maxStarts = 16;
 const maxEnds = 48;
 
@@ -23,7 +26,10 @@ const searchCommand = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/
 /** Matches a line of a shell script up to a position inside the text that the script would print. */
 const printCommand = /(?:^|[\s;&({"'])(?:echo|printf) +(?:(?:-[neE]+|>&2) +)*(?:"[^"]*|'[^']*|[^"'|;&>]*)$/;
 
-/** A message found in a line. `entry` is undefined if the line only reveals its writer's id. */
+/**
+ * A known ZooKeeper message found in a log line with an unknown layout. `entry` is undefined if the line only reveals
+ * the server's id.
+ */
 export interface FoundMessage {
   readonly line: Line;
   readonly entry: Entry | undefined;
@@ -36,12 +42,12 @@ interface Hit {
   readonly pattern: Pattern | undefined;
 }
 
-/** Finds known messages anywhere in a line by their keywords. */
+/** Finds known ZooKeeper messages anywhere in a log line by their keywords, without knowing the line's layout. */
 export class MessageFinder {
   readonly #patterns: readonly Pattern[];
   readonly #others: readonly string[];
 
-  /** @param others the keywords of messages that match no pattern but reveal an id */
+  /** @param others search keywords for log messages that are not parsed but reveal the server's id */
   constructor(patterns: readonly Pattern[], others: readonly string[]) {
     this.#patterns = patterns;
     this.#others = others;
@@ -66,8 +72,8 @@ export class MessageFinder {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
         // One message can be a prefix of another, so the longest match wins.
         if (!("entry" in found) || end <= reach) continue;
-        // A state is one word that any sentence may contain, and a member may be part of a list (ZOO_SERVERS). Both
-        // must directly follow a layout header.
+        // Accept a bare state (LOOKING) or a `server.N=` line only directly after a log header. Any sentence may
+        // contain a state's name, and `server.N=` may be part of a list such as ZOO_SERVERS.
         const { kind } = found.entry;
         if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
         [longest, reach] = [found, end];
@@ -85,7 +91,7 @@ export class MessageFinder {
     return false;
   }
 
-  /** Yields the position of each keyword in the text, in pattern order. */
+  /** Yields the position of each known message's keyword in the text, in the order of `patterns`. */
   *#hits(text: string, patterns: readonly Pattern[]): Generator<Hit> {
     let isKnown = false;
     for (const pattern of patterns) {
@@ -177,7 +183,10 @@ const classes =
   /(?:\b(?:[a-z][\w-]*\.)+[A-Z][\w$]*|\b(?=\w*[a-z])[A-Z]\w*[A-Z][\w$]*|\b(?:Leader|Learner|Listener|Follower|Observer|Login)\b)(?:\.java)?(?:[@:]\d+)?/;
 const onlyClass = new RegExp(`^${classes.source}:?$`);
 
-/** Checks whether `before` ends like a layout header rather than like part of a sentence. */
+/**
+ * Checks whether `before` ends like the header of a log line (a level, class or bracket) rather than like part of a
+ * sentence.
+ */
 function endsLikeHeader(before: string): boolean {
   const [said = "", last = ""] = before.slice(-maxName).trimEnd().split(/\s+/).slice(-2);
   if (
@@ -186,10 +195,11 @@ function endsLikeHeader(before: string): boolean {
     /^\d*:?$/.test(last)
   )
     return true;
-  // Accept a level or class as the last of several colon-separated parts, or a field such as "pod=zk-0".
+  // The text ends like a log header if its last word ends in a level or class (`zk1:INFO`), or is a field such as
+  // `pod=zk-0`.
   const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
   if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
-  // Some layouts put the method name after the class.
+  // Also accept a class followed by a method name, which some log layouts put before the message.
   return onlyClass.test(said) && /^[a-z]\w*$/.test(last);
 }
 
@@ -245,7 +255,7 @@ function* groupsIn(text: string): Generator<string> {
   }
 }
 
-/** The maximum number of words in a line's server name. */
+/** The maximum number of words from the start of a log line that are used as the name of its server. */
 const maxNames = 4;
 
 /** Words that often precede a message but do not identify a server. */
@@ -275,7 +285,10 @@ function nameIn(text: string, time: number): string {
   return names.slice(0, maxNames).join(" ");
 }
 
-/** Returns the offset of the first level, bracket or class, where the name must end. */
+/**
+ * Returns the offset at which the server or container name in a log line's prefix must end: the first level, bracket or
+ * class.
+ */
 function endOfName(text: string): number {
   const at = text.search(/\[(?!\d+\])|\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/);
   const named = text.search(classes);

@@ -8,10 +8,13 @@ const maxSids = 1000;
 
 /** Tracks the peers that a server contacts after a reconfiguration, which closes all its election connections. */
 export class DialledPeerTracker {
-  /** The peers heard from or dialled since the reconfiguration. Undefined if there has been none. */
+  /**
+   * The sids of the peers that the server has heard from or tried to connect to since its last reconfiguration.
+   * Undefined if there has been none.
+   */
   #met: Set<number> | undefined;
 
-  /** Processes the next entry of the server's log. */
+  /** Updates the set of contacted peers from the next parsed message in the server's log. */
   add(entry: Entry): void {
     if (entry.kind === "start") this.#met = undefined;
     else if (entry.kind === "reconfigured") this.#met = new Set();
@@ -22,7 +25,8 @@ export class DialledPeerTracker {
   }
 
   /**
-   * Returns the servers that it has not contacted, although it would have if they were still members.
+   * Returns the peers that the server has not contacted since a reconfiguration, although it would have if they were
+   * still members.
    *
    * @param known the previously known peers
    * @param lookedMs how long the server has been LOOKING

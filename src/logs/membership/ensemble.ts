@@ -8,15 +8,15 @@ import { findDepartures } from "./removed-servers.ts";
 import { findZeroWeightServers } from "./zero-weight.ts";
 
 export interface Ensemble {
-  /** Every server that was ever a member. */
+  /** Every server that was a member of the ensemble at any time. */
   readonly members: readonly Member[];
-  /** The membership over time, if it changes. */
+  /** The ensemble's membership over time, if reconfigurations change it. */
   readonly history?: MemberHistory | undefined;
-  /** Servers that stopped after a reconfiguration, keyed by the record that shows it. */
+  /** The sids of servers that stopped after a reconfiguration, keyed by the leader's log record that shows it. */
   readonly departures?: ReadonlyMap<LogRecord, number>;
 }
 
-/** A member as listed in a configuration file. */
+/** A member of the ensemble as listed in a configuration file. */
 export type ConfiguredMember = Omit<Member, "inferred">;
 
 /**
@@ -35,7 +35,7 @@ export function inferEnsemble(
   latest: readonly ConfiguredMember[] = configured,
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
-  // Groups are known only for the members in a configuration, so no history is built if groups are used.
+  // Build no membership history if nothing was reconfigured, or if the ensemble uses groups, which logs do not show.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
   const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
   const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);

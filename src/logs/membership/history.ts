@@ -8,7 +8,7 @@ import { DialledPeerTracker } from "./contacted-peers.ts";
 import { MemberTracker } from "./member-tracker.ts";
 import { Members } from "./members.ts";
 
-/** The members at one time. A server on neither list is not a member. */
+/** The members of an ensemble at one time. A server on neither list is not a member. */
 export interface Membership {
   readonly voters: readonly number[];
   readonly observers: readonly number[];
@@ -29,11 +29,14 @@ const togetherMs = 2000;
 
 /** The known membership during the period between two reconfigurations. */
 interface Era {
-  /** The record that starts the period. Undefined for the period before the first reconfiguration. */
+  /**
+   * The log record of the reconfiguration that starts this membership period. Undefined for the period before the first
+   * one.
+   */
   readonly record: LogRecord | undefined;
   readonly roles: ReadonlyMap<number, TraceServer["role"]>;
   readonly outsiders: ReadonlySet<number>;
-  /** True if the logs may not name every member of this period. */
+  /** True if the logs may not name every server that was a member during this period between reconfigurations. */
   readonly isPartial: boolean;
 }
 
@@ -44,7 +47,8 @@ export function isReconfigured(records: readonly LogRecord[]): boolean {
 }
 
 /**
- * Builds the membership history. Returns undefined if every server was a member throughout.
+ * Builds the history of an ensemble's membership from its logs. Returns undefined if every server was a member
+ * throughout.
  *
  * @param last the final membership, if a configuration provides it
  */
@@ -59,7 +63,7 @@ interface ServerActivity {
   state: PeerState | undefined;
   /** True if the server has a leader but is not serving yet. Known only for releases that log phases. */
   isJoining: boolean;
-  /** The times at which the server entered its state and wrote its last record, in ms since 1970. */
+  /** When the server entered its current state, in ms since 1970. `untilMs` is the time of its last log record. */
   sinceMs: number;
   untilMs: number;
   readonly calls: DialledPeerTracker;
@@ -71,13 +75,16 @@ class Eras {
   readonly #activities = new Map<number, ServerActivity>();
   readonly #eras: Era[] = [];
   /**
-   * The time at which each former member was found to have left, by sid. Later changes do not add it back by default.
+   * By sid: when a former member was found to have left the ensemble. It counts as a member again only if a later log
+   * record shows it as one.
    */
   readonly #former = new Map<number, number>();
   #ms = Number.NEGATIVE_INFINITY;
   #begun: { readonly record: LogRecord | undefined; ms: number } = { record: undefined, ms: Number.NEGATIVE_INFINITY };
 
   /**
+   * Updates the membership history with the next log record.
+   *
    * @param timed the record with its time corrected for clock skew
    * @param record the original record
    */
@@ -91,8 +98,8 @@ class Eras {
       calls: new DialledPeerTracker(),
     };
     this.#activities.set(sid, course);
-    // A server that is LOOKING or joining is only learning of an earlier change. A new ensemble also assigns a version
-    // to its first configuration at that point.
+    // Count a reconfiguration only if the server was serving. One that is LOOKING or joining is only learning of an
+    // earlier change, or is in a new ensemble that assigns a version to its first configuration.
     const isServing = course.state !== undefined && course.state !== "LOOKING" && !course.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#begun.ms > togetherMs) {
@@ -124,7 +131,7 @@ class Eras {
     return isPlain ? undefined : { first, changes };
   }
 
-  /** Ends the current period and stores its membership. */
+  /** Ends the current period between reconfigurations, and stores who was a member during it. */
   #close(): void {
     const known = this.#members.list(new Set());
     const sids = known.map(({ sid }) => sid);
@@ -132,7 +139,8 @@ class Eras {
       const others = sids.filter((sid) => sid !== own);
       return state === "LOOKING" ? calls.missing(others, untilMs - sinceMs) : [];
     });
-    // Servers never dial observers, so an observer that was not dialled may still be a member.
+    // Treat a server that nobody tried to connect to as removed, unless it is an observer: servers never connect to
+    // observers.
     const removed = uncalled.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
     const former = [...this.#former].flatMap(([sid, ms]) => (this.#tracker.listedMs(sid) <= ms ? [sid] : []));
     const outsiders = new Set([...this.#tracker.outsiders.map(({ sid }) => sid), ...removed, ...former]);
@@ -161,10 +169,10 @@ function updateActivity(course: ServerActivity, { entry, ms }: LogRecord): void 
 }
 
 /**
- * Returns the membership during a period.
+ * Returns the ensemble's membership during one period between reconfigurations.
  *
- * @param next the following membership; if the logs are incomplete, its otherwise unseen servers count as earlier
- * members
+ * @param next the membership of the following period; if the logs are incomplete, its servers that are not seen in this
+ * period count as members here too
  */
 function membershipIn({ roles, outsiders, isPartial }: Era, next: Membership | undefined): Membership {
   const all = new Map(roles);

@@ -4,7 +4,7 @@ import type { LogRecord } from "../model/record.ts";
 
 type Role = TraceServer["role"];
 
-/** A server that is not in the configuration, and the record that shows it. */
+/** A server that is not in the ensemble's configuration, and the log record that shows it. */
 export interface UnlistedServer {
   readonly sid: number;
   /**
@@ -42,15 +42,20 @@ export class MemberTracker {
   /** The time of the last membership change, in ms since 1970. */
   changedMs = Number.NEGATIVE_INFINITY;
 
-  /** @param state the state of the server that wrote the record */
+  /**
+   * Updates what is known about membership from one log record.
+   *
+   * @param state the state of the server that wrote the record
+   */
   add(record: LogRecord, state: PeerState | undefined): void {
     const { entry, sid, ms, tickMs } = record;
     if (entry.kind === "notification") {
-      // A server logs notifications only from servers that it considers voters (FastLeaderElection.validVoter).
+      // A logged notification shows that its sender is a member, because a server logs notifications only from servers
+      // that it considers voters (FastLeaderElection.validVoter).
       const role = entry.state === "OBSERVING" ? "observer" : "participant";
       if (entry.from !== sid) this.#lists(entry.from, role, ms);
     } else if (tickMs === Number.POSITIVE_INFINITY) {
-      // Without timestamps, the latest record cannot be identified.
+      // Ignore other records without a timestamp, because it is unknown which of them is the latest.
       return;
     } else if (entry.kind === "learner") {
       if (entry.role !== null) this.#lists(entry.sid, entry.role, ms);

@@ -7,7 +7,10 @@ export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group" | "me
   readonly inferred: boolean;
 };
 
-/** The entry kinds that only a member logs. A server whose id is not in the member list logs only its start. */
+/**
+ * The kinds of log message that only a member of the ensemble writes. A server whose id is not in the member list logs
+ * only its start.
+ */
 const memberOnlyKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
@@ -21,7 +24,7 @@ const memberOnlyKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "unreachable",
 ] as const);
 
-/** The entry kinds that reveal a server's state. */
+/** The kinds of log message that reveal the state of the server that wrote them. */
 const stateRevealingKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
@@ -80,7 +83,7 @@ export class Members {
         this.#seen.add(entry.to);
         break;
       case "failure":
-        // The server with the smaller id drops the connection and waits for the other one to connect.
+        // "Have smaller server identifier" names a peer that this server connected to, so that peer is a member.
         if (entry.signature === "smaller-id") this.#seen.add(Number(entry.args["sid"] ?? entry.args["to"]));
         break;
       case "unreachable":

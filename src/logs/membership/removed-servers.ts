@@ -6,7 +6,10 @@
 import type { LogRecord } from "../model/record.ts";
 import type { OrderedRecord } from "../timeline/sort-by-time.ts";
 
-/** How long the logs must continue after a departure, in ms. Otherwise, all servers may just be shutting down. */
+/**
+ * How long the logs must continue after the leader loses a learner, in ms, for that learner to count as stopped.
+ * Otherwise all servers may just be shutting down.
+ */
 export const minSurvivalMs = 3000;
 
 /** Drops a log's "closing socket to learner" records up to its first reconfiguration. */
@@ -20,11 +23,16 @@ export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[
   }
 }
 
-/** Maps each record in which the leader lost a learner to that learner's sid, if the process is never seen again. */
+/**
+ * Finds learners that stopped: the leader closed their connection, and their process is never seen again. Returns their
+ * sids, keyed by the leader's log record.
+ */
 export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord, number> {
   const endMs = records.at(-1)?.ms ?? 0;
   const found = new Map<LogRecord, number>();
-  /** By sid: true if the server's next sign of activity comes from the same process. */
+  /**
+   * By sid: true if the server is active later in the logs without restarting first. The records are scanned backwards.
+   */
   const goesOn = new Map<number, boolean>();
   for (const { record, ms } of records.toReversed()) {
     const { sid, entry } = record;

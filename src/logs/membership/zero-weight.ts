@@ -25,7 +25,8 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
   const chosen = new Set<number>();
   for (const { sid, ms, tickMs = 1, entry } of records) {
     if (entry.kind === "failure" && entry.signature.endsWith("-stranger")) {
-      // The vote was ignored because the server is not considered a member, not because of its weight.
+      // This vote was ignored because a server is not considered a member, so it is no evidence that the candidate has
+      // weight 0.
       chosen.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;

@@ -17,65 +17,73 @@ export const nonMemberVotePatterns: readonly Pattern[] = [
 
 /** Messages about errors that prevent votes from arriving or being counted. */
 export const connectionErrorPatterns: readonly Pattern[] = [
-  // QuorumCnxManager.initiateConnection, from 3.5.
+  // A TLS connection to a peer's election port failed (QuorumCnxManager.initiateConnection, since 3.5).
   defineFailure(
     "no-secure-channel",
     ["Cannot open secure channel to "],
     /^Cannot open secure channel to (?<to>\d+) at election address (?<address>\S+)/,
   ),
-  // QuorumPeer.QuorumServer.recreateSocketAddresses, 3.4 and 3.5.
+  // A peer's host name could not be resolved (QuorumPeer.QuorumServer.recreateSocketAddresses, 3.4 and 3.5).
   defineFailure("unresolved", ["Failed to resolve address: "], /^Failed to resolve address: (?<host>[^\s"]+)/),
-  // QuorumCnxManager.handleConnection (3.5.8, 3.6).
+  // A peer connected with this server's own sid (QuorumCnxManager.handleConnection, since 3.5.8 and 3.6).
   defineFailure(
     "own-id",
     ["We got a connection request from a server with our own ID"],
     /^We got a connection request from a server with our own ID/,
   ),
-  // QuorumCnxManager.RecvWorker.run: earlier versions accept a connection from their own id.
+  // A connection to a peer with this server's own sid broke. Older releases accept such connections
+  // (QuorumCnxManager.RecvWorker.run).
   defineFailure("own-id", ["Connection broken for id"], /^Connection broken for id (\d+), my id = \1(?!\d)/),
-  // QuorumCnxManager.startConnection from 3.5; initiateConnection before, which names the other server first.
+  // The server with the smaller sid drops its connection and waits for the peer to connect. Logged by
+  // QuorumCnxManager.startConnection since 3.5, and earlier by initiateConnection, which names the peer first.
   defineFailure(
     "smaller-id",
     ["Have smaller server identifier"],
     /^Have smaller server identifier, so dropping the connection: \((?:myId:(?<my>\d+) --> sid:(?<sid>\d+)|(?<to>\d+), \d+)\)/,
   ),
   ...nonMemberVotePatterns,
-  // QuorumCnxManager.connectOne.
+  // The server tried to connect to a sid that is not in its configuration (QuorumCnxManager.connectOne).
   defineFailure("unknown-sid", ["Invalid server id: "], /^Invalid server id: (?<to>-?\d+)/),
-  // Learner.findLeader.
+  // The elected leader's sid is not in this server's configuration (Learner.findLeader).
   defineFailure(
     "unknown-leader",
     ["Couldn't find the leader with id"],
     /^Couldn't find the leader with id ?= ?(?<leader>-?\d+)/,
   ),
-  // ZKTrustManager.performHostVerification, on the verifying side. The other side only sees its certificate rejected.
+  // TLS host name verification failed (ZKTrustManager.performHostVerification). Only the verifying server logs this.
+  // Its peer only sees its certificate rejected.
   defineFailure("host-unverified", ["Failed to verify host"], /^Failed to verify host(?:name| address): (?<host>\S+)$/),
-  // QuorumCnxManager.handleConnection, startConnection: TLS failed on the first read, or the peer disconnected.
+  // The first read or write on an election connection failed, because of TLS or because the peer disconnected
+  // (QuorumCnxManager.handleConnection, startConnection).
   defineFailure(
     "challenge",
     ["exception reading or writing challenge", "Exception reading or writing challenge"],
     /xception reading or writing challenge/,
   ),
-  // SaslQuorumServerCallbackHandler.handleAuthorizeCallback: with Kerberos, the peer's host must be in a server line.
+  // With Kerberos, a peer is rejected if its host is in no `server.N` line
+  // (SaslQuorumServerCallbackHandler.handleAuthorizeCallback).
   defineFailure(
     "sasl-stranger",
     ["SASL authorization completed, "],
     /^SASL authorization completed, (?<principal>\S+) is not authorized to connect$/,
   ),
-  // SaslQuorumAuthServer.authenticate, if peers must authenticate; LearnerHandler.authenticateLearner.
+  // A connecting peer failed the required SASL authentication (SaslQuorumAuthServer.authenticate,
+  // LearnerHandler.authenticateLearner).
   defineFailure(
     "sasl-refused",
     ["Failed to authenticate using SASL", "Server failed to authenticate quorum learner"],
     /^(?:Failed to authenticate using SASL$|Server failed to authenticate quorum learner, addr: (?<address>[^\s,]+))/,
   ),
-  // QuorumCnxManager.receiveConnection: names the peer that is disconnected after a SASL or TLS failure.
+  // A peer is disconnected after a SASL or TLS failure. The message has its address
+  // (QuorumCnxManager.receiveConnection).
   defineFailure(
     "turned-away",
     [", closing server connection"],
     /^Exception handling connection, addr: (?<address>[^\s,]+), closing server connection/,
   ),
-  // SecurityUtils.createSaslClient, since 3.9. Clients such as zkCli.sh log it as "Client" and are excluded.
-  // The pattern after it is QuorumCnxManager.initiateConnection: the connecting server failed to authenticate.
+  // FIPS mode disables DIGEST-MD5 authentication (SecurityUtils.createSaslClient, since 3.9). Clients such as zkCli.sh
+  // log this as "Client" and are excluded. In the next pattern, the connecting server failed to authenticate
+  // (QuorumCnxManager.initiateConnection).
   defineFailure(
     "fips-digest",
     ["because FIPS mode is enabled"],
@@ -86,7 +94,8 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     [", closing learner connection"],
     /^Exception while connecting, id: \[?(?<to>\d+)\b.*, closing learner connection/,
   ),
-  // QuorumCnxManager.handleConnection, since 3.5, on InitialMessageException. Other versions log the exception's text.
+  // The first message on an election connection was invalid (InitialMessageException in
+  // QuorumCnxManager.handleConnection, since 3.5). Some versions log the exception's text instead.
   defineFailure("bad-greeting", ["Initial message parsing error"], /^Initial message parsing error/),
   defineFailure("bad-greeting", ["Badly formed address"], /\bBadly formed address: (?<address>\S+)/),
   defineFailure(

@@ -1,13 +1,17 @@
 import { maskSecrets } from "../../text/mask-secrets.ts";
 import type { Entry, Pattern } from "../model/record.ts";
 
-/** The maximum length of the stored message text. It is enough to recognize the line. */
+/**
+ * The maximum length of the text stored with a parsed failure message. It is enough for a reader to recognize the log
+ * line.
+ */
 const maxText = 300;
 
 /**
- * Defines the pattern for a failure message. The entry's `args` are the expression's named groups, plus the message as
- * `text`.
+ * Defines how to find and parse one failure message in a log. The result's `args` are the expression's named groups,
+ * plus the message as `text`.
  *
+ * @param signature the identifier by which other code recognizes this message, such as "own-id"
  * @param words the search keywords; see {@link Pattern}
  */
 export function defineFailure(signature: string, words: readonly string[], expression: RegExp): Pattern {
@@ -28,7 +32,8 @@ function shorten(text: string): string {
 }
 
 /**
- * An entry with facts from the thread name: `isClosed` if there is no client port, `handler` for a learner's address.
+ * A parsed log message plus what its thread name shows: `isClosed` if the server has no client port, and `handler` for
+ * the address of the learner that the thread serves.
  */
 export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly handler?: string };
 
@@ -36,8 +41,9 @@ export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly hand
 const served = /^LearnerHandler-\/?(\S+:\d+)/;
 
 /**
- * Wraps a pattern to add facts from the thread name. Since 3.5.5, QuorumPeer's thread name shows whether the server has
- * any client port. No other log text accounts for ports set in server lines and dynamic files.
+ * Wraps a log message pattern so that its result also has what the thread name shows: a learner's address, or that the
+ * server has no client port. QuorumPeer's thread name shows the ports since 3.5.5, and is the only log text that
+ * includes ports set in `server.N` lines and dynamic files.
  */
 export function withClientPortCheck({ words, parse }: Pattern): Pattern {
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");

@@ -5,16 +5,19 @@ import type { Entry, Pattern } from "../model/record.ts";
 import { parseCountedVote, parseJavaLong, parseNotification, parseProposal, parseSending } from "./notification.ts";
 
 /**
- * Keywords for messages that consist of only a state. Each includes an adjacent character, such as a space or the end
- * of a colour code, because the shortest keyword limits the speed of the whole search. A colon also precedes the states
- * in notifications, so it counts only if the state ends the line.
+ * Search keywords for the log messages that consist only of a state, such as LOOKING. Each keyword adds an adjacent
+ * character, such as a space or the end of a colour code, because short keywords slow the whole search. A colon also
+ * precedes the states in notifications, so it counts only if the state ends the line.
  */
 const stateWords = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"].flatMap((state) => [
   ...[" ", "m", "\t", "\n", '"', "=", "|", "]"].map((before) => `${before}${state}`),
   ...["\n", "\r"].map((end) => `:${state}${end}`),
 ]);
 
-/** The patterns of every kind of entry but `failure`. */
+/**
+ * The patterns for the log messages of a normal election and synchronization. Failure messages are defined in other
+ * files.
+ */
 export const electionPatterns: readonly Pattern[] = [
   { words: ["Notification: "], parse: (message) => parseNotification(message) ?? parseSending(message) },
   { words: ["Updating proposal: "], parse: parseProposal },
@@ -50,7 +53,10 @@ export const electionPatterns: readonly Pattern[] = [
 
 const long = "(0x[0-9a-f]{1,16}|-?\\d{1,19})";
 
-/** FastLeaderElection.lookForLeader. Up to 3.5 there are two spaces before the id, and 3.4.0 is worded differently. */
+/**
+ * Matches "New election. My id = …" (FastLeaderElection.lookForLeader). Up to 3.5 there are two spaces before the id,
+ * and 3.4.0 is worded differently.
+ */
 const look = new RegExp(`^New election\\. My id = {1,2}\\d{1,19}, [pP]roposed zxid ?= ?${long}$`);
 
 function parseLook(message: string): Entry | undefined {
@@ -118,7 +124,10 @@ function parseSync(message: string): Entry | undefined {
   return undefined;
 }
 
-/** Logged by Leader.startZkServer, with one set of sids per active configuration. Before 3.4.6, it has no sids. */
+/**
+ * Matches the new leader's "Have quorum of supporters" (Leader.startZkServer). It lists one set of sids per active
+ * configuration, or none before 3.4.6.
+ */
 const supporters = new RegExp(
   `^Have quorum of supporters(?:, sids: \\[([\\d\\s,[\\]]*)\\])?; starting up and setting last processed zxid: ${long}$`,
 );
@@ -130,10 +139,10 @@ function parseQuorum(message: string): Entry | undefined {
   return { kind: "quorum", sids: [...sids].sort((a, b) => a - b), zxid: parseJavaLong(match[2]) };
 }
 
-/** Load times below this, in ms, are not recorded. */
+/** A snapshot's load time is kept only if it is at least this many ms. */
 const longLoadMs = 10_000;
 
-/** Parses the message of ZKDatabase.loadDataBase, logged since 3.6. */
+/** Parses "Snapshot loaded in … ms, highest zxid is …" (ZKDatabase.loadDataBase, since 3.6). */
 function parseLoaded(message: string): Entry | undefined {
   const match = /^Snapshot loaded in (\d+) ms, highest zxid is (0x[0-9a-f]{1,16}), digest is -?\d+$/.exec(message);
   if (!match) return undefined;

@@ -4,9 +4,11 @@ import { defineFailure } from "./define-message.ts";
 
 /** Messages that are logged when a process dies or cannot be launched, and the exceptions below them. */
 export const exitErrorPatterns: readonly Pattern[] = [
-  // ZooKeeperCriticalThread.handleException, ZooKeeperServer.takeSnapshot, SyncRequestProcessor.run up to 3.4.
+  // The server exits after a fatal error (ZooKeeperCriticalThread.handleException, ZooKeeperServer.takeSnapshot, and
+  // SyncRequestProcessor.run up to 3.4).
   defineFailure("cannot-go-on", ["Severe unrecoverable error"], /^Severe unrecoverable error, (?:exiting|from thread)/),
-  // Printed by java, zkServer.sh or an image's entry point before logging starts. Client exceptions are excluded.
+  // The JVM could not start. java, zkServer.sh or an image's entry point prints this before logging begins. Client
+  // exceptions are excluded.
   defineFailure(
     "no-jvm",
     [
@@ -60,7 +62,8 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:(?:\S+: )?exec (?:\S+|user process caused): (?:exec format error|no such file or directory|permission denied)|(?:.*\.\.\. ?)?(?:start )?already running as process \d+\.?|nohup: failed to run command .+|No CA found\. Thus exiting\.|F(?:ai|ia)led to (?:extract|parse) .*ordinal .+|The container name "[^"]*(?:zoo|zk)[^"]*" is already in use by container.*|\S*(?:zoo|zk)\S*\.service: start operation timed out.*|(?:\S+: )?(?:\d+: )?\S+: Syntax error: .+|Error response from daemon: (?!No such |manifest |pull access ).+|ERROR: for \S*(?:zoo|zk)\S* +Cannot start service .+|.*[Jj]ava.* was unexpected at this time\.|'"?java"?' is not recognized as an internal.*|(?:java\.io\.IOException: )?Could not start ZK at requested port of .+|Starting zookeeper \.\.\. FAILED TO START|Classpath is empty\. Please build.+|.*(?:zoo|zk).*(?:port is already allocated|Ports are not available: .+)|(?:\S+: )?(?:\d+: )?\S*(?:zk|zoo|entrypoint|start)\S*\.sh: (?:command )?not found|\S*sh: \d+: .+: (?:Permission denied|Read-only file system|No space left on device|No such file or directory)|ZOO[A-Z_]+ is required\.?|(?:\S+: )?\S*sh(?:\^M)?: bad interpreter: .+|(?:\S*env: )['"‘]?\w*sh\\r['"’]?: No such file or directory|keytool error: .+|\[Errno \d+\] .+|ERROR +==> .+|Error executing '.+|Command \[.+\] FAILED !|(?:java\.io\.IOException: )?Could not find my address: .+|(?:[\w.-]+: )?[\w./-]+: line \d+: .+|(?:ls|mkdir|cp|mv|rm|ln|touch|chown|chmod|cat|tee|sed|find|install|ba?sh|sh): .*: (?:Permission denied|Operation not permitted|Read-only file system|No space left on device|Input\/output error)|(?:(?:cp|mv|ln|sed|chown|chmod): |grep: (?=\S+\/bin\/\.\.\/))(?:cannot \w+ |can't \w+ )?['"‘]?\S+\.(?:cfg|properties)['"’]?: No such file or directory)$/,
   ),
-  // QuorumPeerConfig.parseProperties, up to 3.4, which then fails for another reason.
+  // A `server.N` line is malformed (QuorumPeerConfig.parseProperties, up to 3.4). The start then fails with a different
+  // error.
   defineFailure("config-hint", [" does not have the form host:port"], /^\S.* does not have the form host:port/),
   // A script could not find a configuration file. The server itself only reports that its configuration is invalid.
   defineFailure(
@@ -75,26 +78,28 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ["Thread Thread[", "Exception occurred from thread", 'Exception in thread "'],
     /^(?:Thread Thread\[.* died$|Exception occurred from thread |Exception in thread "(?:(?:Worker(?:Receiver|Sender)|QuorumPeer|QuorumConnectionThread)\b|(?:Send|Recv)Worker:|(?:Sync|Process)Thread\b|(?:Commit|(?:Follower|Observer)?Request)Processor:|LearnerHandler-|LearnerCnxAcceptor|ListenerHandler-|NIOServerCxn|SessionTracker|ConnnectionExpirer|RequestThrottler|Snapshot Thread|ReadOnlyRequestProcessor))/,
   ),
-  // HotSpot's crash report.
+  // The JVM crashed: matches HotSpot's crash report.
   defineFailure(
     "jvm-crashed",
     [") at pc=0x", "Internal Error ("],
     /^#? *(?:SIG[A-Z]+ \(0x[0-9a-f]+\)|Internal Error \().* at pc=|^#? *Internal Error \(/,
   ),
-  // FollowerZooKeeperServer.commit; Learner.syncWithLeader; CommitProcessor.run; Leader, Learner.
+  // The server cannot process a packet or request, for example a commit that is out of order
+  // (FollowerZooKeeperServer.commit, Learner.syncWithLeader, CommitProcessor.run, Leader, Learner).
   defineFailure(
     "packet-error",
     ["but next pending txn 0x", "Not able to truncate the log", "Got unexpected packet from leader", ". Exiting"],
     /^(?:Committing zxid .* but next pending txn |Not able to truncate the log|Got unexpected packet from leader|Throttled request .*Exiting)/,
   ),
-  // Printed by the JVM, or logged as an exception by any thread.
+  // The JVM ran out of memory. The JVM prints this itself, or any thread logs it as an exception.
   defineFailure("out-of-memory", ["OutOfMemoryError"], /\bjava\.lang\.OutOfMemoryError(?:: (?<reason>.+))?/),
-  // An exception line on its own, in case the message that it belongs to is missing.
+  // The disk is full or read-only. This matches the exception line by itself, in case the log message above it is
+  // missing.
   defineFailure(
     "disk-error",
     [": No space left on device", ": Read-only file system"],
     /^(?:Caused by: |Suppressed: )?(?:[a-z]\w*\.)+[A-Z][\w$]*Exception: .*(?:No space left on device|Read-only file system)/,
   ),
-  // The cause of the preceding exception. If there are several, the root cause comes last.
+  // A "Caused by:" line of a stack trace. If a trace has several, the root cause comes last.
   defineFailure("caused-by", ["Caused by: "], /^Caused by: (?<cause>(?:[\w$]+\.)+[\w$]+(?:: .*)?)$/),
 ];

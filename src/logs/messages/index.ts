@@ -7,7 +7,10 @@ import { replicationErrorPatterns } from "./replication-errors.ts";
 import { startupErrorPatterns } from "./startup-errors.ts";
 import { truncatedPatterns } from "./truncated-messages.ts";
 
-/** The patterns for all failure messages of ZooKeeper 3.4 to 3.9 that no other entry kind covers. */
+/**
+ * The patterns for all failure messages in the logs of ZooKeeper 3.4 to 3.9. Normal election messages are in
+ * `election.ts`.
+ */
 export const failurePatterns: readonly Pattern[] = [
   ...startupErrorPatterns,
   ...connectionErrorPatterns,

@@ -19,7 +19,7 @@ const leader = "(-?\\d{1,19})";
 const named = new RegExp(
   `^Notification: my state:${state}; n\\.sid:${sid}, n\\.state:${state}, n\\.leader:${leader}, n\\.round:${long}, ` +
     `n\\.peerEpoch:${long}, n\\.zxid:${long}, ` +
-    // The text after the vote may be truncated.
+    // The version fields after the vote are optional, because a copied log line may be truncated there.
     "(?:message format version:0x([0-9a-f]+), n\\.config version:0x[0-9a-f]+|(?!.*n\\.config version:0x)[a-z\\d :,.…]*)$",
 );
 

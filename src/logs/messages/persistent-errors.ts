@@ -5,8 +5,9 @@
 import type { Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-message.ts";
 
-// In this order: SecretUtils, X509Util, ZKConfig; MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory;
-// ZooKeeperServer; FileTxnSnapLog; CommitProcessor; SaslServerCallbackHandler, SecurityUtils; ServiceUtils.
+// The beginnings of error messages whose effect lasts until a restart. They are logged by, in this order: SecretUtils,
+// X509Util, ZKConfig; MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory; ZooKeeperServer;
+// FileTxnSnapLog; CommitProcessor; SaslServerCallbackHandler, SecurityUtils; ServiceUtils.
 const texts = [
   ...[
     "Exception occurred when reading secret from file",

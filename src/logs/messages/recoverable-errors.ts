@@ -3,31 +3,34 @@ import { defineFailure } from "./define-message.ts";
 
 /** Errors that a server survives but that indicate a fixable problem. */
 export const recoverableErrorPatterns: readonly Pattern[] = [
-  // QuorumPeer.setLastSeenQuorumVerifier, and setQuorumVerifier, whose "Error closing file" names no file.
+  // The dynamic configuration file could not be written (QuorumPeer.setLastSeenQuorumVerifier, and setQuorumVerifier,
+  // whose "Error closing file" names no file).
   defineFailure(
     "members-unwritten",
     ["Error writing next dynamic config file to disk", "Error closing file"],
     /^Error (?:writing next dynamic config file to disk|closing file):? ?$/,
   ),
-  // QuorumPeer.setLastSeenQuorumVerifier.
+  // The server was given an older membership configuration than the one it has (QuorumPeer.setLastSeenQuorumVerifier).
   defineFailure(
     "members-stale",
     ["setLastSeenQuorumVerifier called with stale config"],
     /^setLastSeenQuorumVerifier called with stale config /,
   ),
-  // QuorumPeer.writeLongToFile up to 3.4; AtomicFileOutputStream, if it cannot write or rename a file.
+  // An epoch file could not be written or renamed (QuorumPeer.writeLongToFile up to 3.4, AtomicFileOutputStream).
   defineFailure(
     "epoch-unwritten",
     ["Failed to write new file ", "Unable to delete tmp file ", "Unable to abort file "],
     /^(?:Failed to write new file (?<path>\S+)$|Unable to (?:delete tmp file(?: during abort)?|abort file) (?<file>\S+Epoch)\.tmp)/,
   ),
-  // Util.readTxnBytes, which also logs it before a failed start; LearnerHandler, TxnLogProposalIterator.
+  // A transaction log is damaged (LearnerHandler, TxnLogProposalIterator, and Util.readTxnBytes, which also logs this
+  // before a failed start).
   defineFailure(
     "log-damaged",
     ["Last transaction was partial.", "Unable to read txnlog from disk"],
     /^(?:Last transaction was partial\.|Unable to read txnlog from disk)$/,
   ),
-  // FileSnap.deserialize and findNValidSnapshots, SnapStream.isValidCheckedStream.
+  // A snapshot file is damaged or unreadable (FileSnap.deserialize and findNValidSnapshots,
+  // SnapStream.isValidCheckedStream).
   defineFailure(
     "snapshot-damaged",
     [
@@ -38,35 +41,39 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:problem reading snap file|invalid snapshot|Read incorrect number of bytes from|Unable to open file(?= snap)) (?<path>\S+)/,
   ),
-  // Leader.lead.
+  // Enough followers connected, but they did not synchronize within initLimit (Leader.lead).
   defineFailure(
     "init-short",
     ["Perhaps the initTicks need to be increased"],
     /^Enough followers present\. Perhaps the initT/,
   ),
-  // LearnerHandler.run, from 3.5.
+  // The leader refused to synchronize a learner because too many are synchronizing at once (LearnerHandler.run, since
+  // 3.5).
   defineFailure("syncs-limited", ["too many concurrent s"], /^too many concurrent (?:snapshots: |sync\.?)/),
-  // DatadirCleanupManager.PurgeTask.run.
+  // The automatic purge of old snapshots and logs failed (DatadirCleanupManager.PurgeTask.run).
   defineFailure("unpurged", ["Error occurred while purging."], /^Error occurred while purging\.$/),
-  // SaslQuorumServerCallbackHandler and SaslServerCallbackHandler.handleNameCallback, handlePasswordCallback.
+  // A SASL user is unknown or has no password (handleNameCallback and handlePasswordCallback in
+  // SaslQuorumServerCallbackHandler and SaslServerCallbackHandler).
   defineFailure(
     "user-unknown",
     ["not found in list of DIGEST-MD5 authenticateable users", "No password found for user: "],
     /^(?:User '(?<user>[^']*)' not found in list of DIGEST-MD5|No password found for user: (?<named>\S+))/,
   ),
-  // ZooKeeperServer.processSasl; SecurityUtils.createSaslServer, ZooKeeperSaslServer before 3.5.
+  // The server cannot authenticate SASL clients, because it has no SaslServer (ZooKeeperServer.processSasl,
+  // SecurityUtils.createSaslServer, ZooKeeperSaslServer before 3.5).
   defineFailure(
     "no-login",
     ["cnxn.saslServer is null", "failed to create a SaslServer", "while creating a SaslServer using"],
     /^(?:cnxn\.saslServer is null|Zookeeper (?:Server|Quorum [Mm]ember) .*(?:failed to create a SaslServer to interact with a client|while creating a SaslServer using a JAAS))/,
   ),
-  // LearnerHandler.run, on the quorum port.
+  // The leader received an unexpected handshake packet on its quorum port (LearnerHandler.run).
   defineFailure(
     "learner-strange",
     [" is not FOLLOWERINFO or OBSERVERINFO!", " is not ACKEPOCH"],
     /^(?:First packet .* is not FOLLOWERINFO or OBSERVERINFO!|.* is not ACKEPOCH)$/,
   ),
-  // FileChangeWatcher, when X509Util reloads a changed store; X509AuthenticationProvider; X509Util; JettyAdminServer.
+  // A TLS key store or trust store could not be loaded (X509Util, X509AuthenticationProvider, JettyAdminServer, and
+  // FileChangeWatcher when a changed store is reloaded).
   defineFailure(
     "keys-unread",
     [
@@ -77,13 +84,14 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:Error from callback$|Failed to create (?:key|trust) manager$|Error creating SSL context and options$|unable to set up SslAuthProvider\b|No trust manager available\b|Failed to load authentication certificates for admin server)/,
   ),
-  // FileChangeWatcher, if its folder is deleted or its thread ends; NettyServerCnxnFactory, since 3.7.
+  // Certificate files are not being watched for changes (FileChangeWatcher, if its folder is deleted or its thread
+  // ends; NettyServerCnxnFactory, since 3.7).
   defineFailure(
     "keys-unwatched",
     ["Watch key no longer valid", "unable to set up client certificate reload filewatcher", "Error in runLoop()"],
     /^(?:Watch key no longer valid|unable to set up client certificate reload filewatcher|Error in runLoop\(\))/,
   ),
-  // Login: the thread that renews the Kerberos ticket.
+  // The Kerberos ticket could not be renewed (the refresh thread of the class Login).
   defineFailure(
     "login-ended",
     [
@@ -93,44 +101,46 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:Could not renew TGT due to problem|The TGT cannot be renewed beyond|Could not refresh TGT for principal|Failed to refresh TGT: refresh thread|next ?[Rr]efresh: ?.*(?:is in the past: exiting refresh thread|is later than expiry))/,
   ),
-  // ProviderRegistry.initialize: a class named by authProvider.N cannot be loaded.
+  // An authentication provider class named by authProvider.N could not be loaded (ProviderRegistry.initialize).
   defineFailure("auth-unloaded", ["Problems loading "], /^Problems loading (?<path>[\w$]+(?:\.[\w$]+)+)$/),
-  // ZooKeeperServer.processPacket, when a client tries to authenticate.
+  // A client's attempt to authenticate failed (ZooKeeperServer.processPacket).
   defineFailure(
     "auth-refused",
     ["No authentication provider for scheme: ", "Authentication failed for scheme: ", "from AuthenticationProvider: "],
     /^(?:No authentication provider for|Authentication failed for|Caught runtime exception from AuthenticationProvider:)(?: scheme:)? (?<path>\S+)/,
   ),
-  // EnsembleAuthenticationProvider.handleAuthentication, from 3.6.
+  // A client gave an ensemble name that is not this ensemble's (EnsembleAuthenticationProvider.handleAuthentication,
+  // since 3.6).
   defineFailure(
     "ensemble-strange",
     ["Unexpected ensemble name: "],
     /^Unexpected ensemble name: ensemble name: (?<path>.*) client ip: /,
   ),
-  // FileTxnLog.truncate: it failed to delete a log file that is newer than the truncation point.
+  // The server failed to delete a transaction log file that is newer than the truncation point (FileTxnLog.truncate).
   defineFailure("log-uncut", ["Unable to truncate "], /^Unable to truncate (?<path>\S+)$/),
-  // FileTxnSnapLog.restore, from 3.6.
+  // The transaction log ends before the zxid of the snapshot's digest (FileTxnSnapLog.restore, since 3.6).
   defineFailure(
     "log-short",
     [" is not covering the snapshot digest"],
     /^Highest txn zxid 0x[0-9a-f]+ is not covering the s/,
   ),
-  // Follower.processPacket, Learner.syncWithLeader; FollowerZooKeeperServer.commit.
+  // A follower missed a proposal (Follower.processPacket, Learner.syncWithLeader, FollowerZooKeeperServer.commit).
   { words: ["Got zxid 0x"], parse: parseGap },
   defineFailure(
     "proposal-missed",
     [" without seeing txn", ", but got no proposal", ", but next proposal is "],
     /^Committing (?:0x)?[0-9a-f]+(?: without seeing txn|, but (?:got no|next) proposal)/,
   ),
-  // SyncRequestProcessor.run: the previous snapshot is still being written.
+  // A snapshot was skipped because the previous one is still being written (SyncRequestProcessor.run).
   defineFailure("snapshots-skipped", ["Too busy to snap, skipping"], /^Too busy to snap, skipping$/),
-  // ZooKeeperServer.checkQuota since 3.7, if quotas are enforced; DataTree.checkQuota before that.
+  // A znode quota was exceeded (ZooKeeperServer.checkQuota since 3.7, if quotas are enforced; DataTree.checkQuota
+  // before that).
   defineFailure(
     "quota-exceeded",
     ["Quota exceeded: "],
     /^(?:(?:\[\d+ times\] )?Message: ?)?Quota exceeded: (?<path>\S+) (?:.*\b(?<hard>hard)(?:Count|Byte)Limit)?/,
   ),
-  // FastLeaderElection, from 3.5.
+  // A malformed election notification was skipped (FastLeaderElection, since 3.5).
   defineFailure(
     "vote-unread",
     ["partial / malformed response message"],

@@ -3,7 +3,7 @@ import { defineFailure } from "./define-message.ts";
 
 /** Messages in which a leader loses a learner or hands over the leadership. */
 export const departurePatterns: readonly Pattern[] = [
-  // LearnerHandler.closeSocket, since 3.6. It identifies the learner.
+  // The leader closes its connection to a learner, and names the learner's sid (LearnerHandler.closeSocket, since 3.6).
   defineFailure(
     "learner-closed",
     ["closing socket to learner "],
@@ -19,7 +19,8 @@ export const departurePatterns: readonly Pattern[] = [
 
 /** Messages about problems after a leader has been elected. */
 export const replicationErrorPatterns: readonly Pattern[] = [
-  // QuorumPeer.run. The exception shows what Leader.getEpochToPropose or waitForEpochAck was waiting for.
+  // Leading or following ended with an exception (QuorumPeer.run). On a leader, the exception shows what
+  // Leader.getEpochToPropose or waitForEpochAck was waiting for.
   defineFailure("peer-exception", ["Unexpected exception"], /^Unexpected exception$/),
   // Learner.connectToLeader (LeaderConnector since 3.6): the connection to the leader's quorum port failed.
   defineFailure(
@@ -46,22 +47,25 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   defineFailure("goodbye", ["******* GOODBYE "], /^\*+ GOODBYE (?<address>\S+) /),
   // NIOServerCnxn, NettyServerCnxn: a client is rejected because the server has no leader or has not started.
   defineFailure("not-running", ["ZooKeeperServer not running", ": ZK down"], /ZooKeeperServer not running|: ZK down$/),
-  // PrepRequestProcessor.run, at shutdown. Up to 3.4.6 it also exits on an exception while the leader keeps leading.
+  // The thread that prepares requests ended (PrepRequestProcessor.run). That is normal at shutdown, but up to 3.4.6 it
+  // also ends on an exception while the leader keeps leading.
   defineFailure("requests-end", ["PrepRequestProcessor exited loop!"], /^PrepRequestProcessor exited loop!$/),
-  // NettyServerCnxnFactory.CnxnChannelHandler: 3.6.0 to 3.6.3 and 3.7.0 fail if clients connect while there is no
-  // leader.
+  // An exception on a client connection (NettyServerCnxnFactory.CnxnChannelHandler). 3.6.0 to 3.6.3 and 3.7.0 fail this
+  // way if clients connect while there is no leader.
   defineFailure(
     "netty-exception",
     ["Exception caught", "Unexpected exception in receive"],
     /^(?:Exception caught|Unexpected exception in receive)$/,
   ),
-  // NettyServerCnxnFactory.CertificateVerifier, since 3.5. The TLS exception is in the preceding entry.
+  // A client's TLS handshake failed (NettyServerCnxnFactory.CertificateVerifier, since 3.5). The exception is in the
+  // preceding log message.
   defineFailure(
     "client-handshake",
     ["Unsuccessful handshake with session"],
     /^Unsuccessful handshake with session 0x[0-9a-f]+$/,
   ),
-  // CertificateVerifier and X509AuthenticationProvider: the TLS handshake succeeded, possibly without a certificate.
+  // A client's certificate is missing or not trusted, although the TLS handshake succeeded (CertificateVerifier,
+  // X509AuthenticationProvider).
   defineFailure(
     "client-certificate",
     ["Error getting peer certificates", "Failed to trust certificate", "No certificate chain available"],
@@ -79,7 +83,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["due to transaction timeout"],
     /^Closing connection to peer due to transaction timeout/,
   ),
-  // Leader.startZkServer and Leader.tryToCommit, with reconfigEnabled.
+  // With reconfigEnabled, the new configuration names another server as its leader, so this leader may not commit
+  // (Leader.startZkServer, Leader.tryToCommit).
   defineFailure(
     "not-designated",
     ["is not the designated leader"],
@@ -87,8 +92,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   ),
   // QuorumPeer.updateVote: a reconfiguration names the new leader without an election.
   defineFailure("suggested-leader", ["Suggested leader: "], /^Suggested leader: (?<leader>\d{1,15})$/),
-  // Environment.logEnv, for releases that send pre-3.4 clients an unexpected byte (ZOOKEEPER-4814).
-  // The pattern after it is ZooKeeperServer.processConnectRequest, logged for each such client.
+  // The server runs a release that sends pre-3.4 clients an unexpected byte (Environment.logEnv, ZOOKEEPER-4814). The
+  // next pattern is logged for each old client that connects (ZooKeeperServer.processConnectRequest).
   defineFailure(
     "odd-answers",
     ["zookeeper.version=3.9."],
@@ -99,7 +104,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Connection request from old client"],
     /^Connection request from old client \/?(?<client>\S+):\d+; will be dropped/,
   ),
-  // PrepRequestProcessor, since 3.5. The last keywords are the client's errors, which Kubernetes operators log.
+  // A reconfiguration was refused (PrepRequestProcessor, since 3.5). The last keywords are the client's errors, which
+  // Kubernetes operators log.
   defineFailure(
     "reconfig-refused",
     [
@@ -112,15 +118,15 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:Reconfig operation requested but reconfig feature is (?<off>disabled)|Reconfig failed - .*must include (?<few>at least).*|Reconfig failed - .*|Incremental reconfiguration requested but .* has a (?<groups>non-majority) quorum system|No quorum of new config is connected.*|(?:org\.apache\.zookeeper\.)?KeeperException.* = (?:NewConfigNoQuorum|(?<auth>NoAuth) for \/zookeeper\/config))/,
   ),
-  // Leader.waitForNewLeaderAck.
+  // A learner acknowledged NEWLEADER for a different epoch than the leader's (Leader.waitForNewLeaderAck).
   defineFailure(
     "other-epoch",
     [" is from a different epoch"],
     /^NEWLEADER ACK from sid: (?<from>\d+) is from a different epoch - current (?<current>\S+) rece?ie?ved (?<received>\S+)/,
   ),
-  // FileTxnSnapLog.save.
+  // The server writes a snapshot (FileTxnSnapLog.save).
   defineFailure("snapshot", ["Snapshotting: 0x"], /^Snapshotting: (?<zxid>0x[0-9a-f]{1,16}) to /),
-  // JvmPauseMonitor, from 3.6.
+  // The JVM or the machine paused, for example for garbage collection (JvmPauseMonitor, since 3.6).
   defineFailure(
     "pause",
     ["Detected pause in JVM or host machine"],
@@ -128,72 +134,80 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   ),
   // BinaryInputArchive.checkLength: a packet exceeds jute.maxbuffer.
   defineFailure("too-long", ["Unreasonable length"], /Unreasonable length ?= ?(?<length>-?\d+)/),
-  // NIOServerCnxn.readLength, NettyServerCnxn.receiveMessage, on the client port. It names the client since 3.8.
+  // A message on the client port has an invalid length (NIOServerCnxn.readLength, NettyServerCnxn.receiveMessage). The
+  // log line names the client since 3.8.
   defineFailure(
     "len-error",
     ["Len error"],
     /Len error\.? +(?:A message from \/?(?<client>\S+?):\d+ with advertised length of )?(?<length>-?\d+)/,
   ),
-  // Leader.getEpochToPropose and waitForEpochAck, if the exception text is in the message itself.
+  // A new leader timed out waiting for a quorum to agree on its epoch (Leader.getEpochToPropose, waitForEpochAck). This
+  // matches if the exception text is in the message itself.
   defineFailure(
     "epoch-timeout",
     ["Timeout while waiting for epoch"],
     /Timeout while waiting for epoch (?:from quorum|to be acked by quorum)/,
   ),
-  // Follower.followLeader, Observer.observeLeader.
+  // A learner rejects a leader whose epoch is lower than the learner's acceptedEpoch (Follower.followLeader,
+  // Observer.observeLeader).
   defineFailure(
     "old-epoch",
     ["is less than our accepted epoch"],
     /^Proposed leader epoch (?<leader>\S+) is less than our accepted epoch (?<accepted>\S+)/,
   ),
-  // X509Util.createSSLContextAndOptionsFromConfig. Only this store is required: the trust store defaults to Java's, and
-  // clients need no keys.
+  // No key store is configured for TLS between servers (X509Util.createSSLContextAndOptionsFromConfig). Only this store
+  // is required: the trust store defaults to Java's, and clients need no keys.
   defineFailure(
     "no-key-store",
     ["ssl.quorum.keyStore.location not specified"],
     /^(?:zookeeper\.)?ssl\.quorum\.keyStore\.location not specified$/,
   ),
-  // Netty, for each connecting client: NettyServerCnxnFactory.initSSL cannot read the stores.
+  // A client's TLS connection failed because the server cannot read its key or trust store
+  // (NettyServerCnxnFactory.initSSL). Netty logs this for each client.
   defineFailure("client-store", ["Failed to initialize a channel"], /^Failed to initialize a channel\b/),
-  // Learner.enforceContinuousProposal, since 3.9.4. "Exception when following the leader" follows it.
+  // A DIFF synchronization skipped a proposal (Learner.enforceContinuousProposal, since 3.9.4). The server then logs
+  // "Exception when following the leader".
   defineFailure("sync-gap", ["DIFF sync got proposal 0x"], /^DIFF sync got proposal (?<got>0x[0-9a-f]+), last queued /),
-  // DataTree.compareDigest, since 3.6: the data differs from the leader's after the same transactions.
+  // The server's data differs from the leader's after the same transactions (DataTree.compareDigest, since 3.6).
   // compareSnapshotDigests logs only the message of reportDigestMismatch, through RateLogger.
   defineFailure(
     "digest",
     ["First digest mismatch on txn", "Digests are not matching"],
     /^(?:First digest mismatch on txn: |(?:\[\d+ times\] )?Message: ?Digests are not matching)/,
   ),
-  // FileTxnSnapLog.fastForwardFromEdits, ZKDatabase.fastForwardDataBase, ZooKeeperServer.takeSnapshot: 10 s or longer.
+  // Loading transactions or taking a snapshot took 10 s or longer (FileTxnSnapLog.fastForwardFromEdits,
+  // ZKDatabase.fastForwardDataBase, ZooKeeperServer.takeSnapshot).
   defineFailure(
     "slow-data",
     [" txns loaded in ", "fastForwardFromEdits elapsed", "Snapshot taken in "],
     /^(?:\d+ txns loaded|fastForwardFromEdits elapsed|Snapshot taken)(?: in)? (?<ms>\d{5,15}) ?ms$/,
   ),
-  // FileTxnLog.commit.
+  // Syncing the transaction log to disk was slow (FileTxnLog.commit).
   defineFailure(
     "slow-fsync",
     ["fsync-ing the write ahead log in "],
     /^fsync-ing the write ahead log in .* took (?<ms>\d+)ms/,
   ),
-  // Leader.propose, XidRolloverException.
+  // The 32-bit counter of the zxid overflowed, which forces a new election (Leader.propose, XidRolloverException).
   defineFailure("zxid-rollover", ["zxid lower 32 bits have rolled over"], /zxid lower 32 bits have rolled over/),
-  // Leader.reportLookingSid, from 3.6.
+  // A new leader gives up because a voter is LOOKING again (Leader.reportLookingSid, since 3.6).
   defineFailure("voter-left", ["Quit leading due to voter changed mind"], /^Quit leading due to voter changed mind/),
-  // NIOServerCnxn and NettyServerCnxn, from 3.4.10: AbstractFourLetterCommand.
+  // A four-letter command was refused because it is not in the whitelist (NIOServerCnxn, NettyServerCnxn and
+  // AbstractFourLetterCommand, since 3.4.10).
   defineFailure(
     "command-blocked",
     ["is not executed because it is not in the whitelist"],
     /^Command (?<command>\w+) is not executed because it is not in the whitelist/,
   ),
-  // ZooKeeperServer.processSasl, from 3.6; AuthenticationHelper.enforceAuthentication, from 3.7.
+  // A client is disconnected because it did not authenticate (ZooKeeperServer.processSasl since 3.6,
+  // AuthenticationHelper.enforceAuthentication since 3.7).
   defineFailure(
     "client-refused",
     ["Closing client connection due to ", "does not match with any of the expected"],
     /^(?:Closing client connection due to .*SASL authentication|Client authentication scheme\(s\) .* does not match with any)/,
   ),
-  // NIOServerCnxnFactory.run; since 3.5 AcceptThread.doAccept, which prefixes an error label and a repeat count; since
-  // 3.6 also NettyServerCnxnFactory.
+  // A client host exceeded maxClientCnxns. Logged by NIOServerCnxnFactory.run; since 3.5 by AcceptThread.doAccept,
+  // which prefixes an error label and a repeat count; since 3.6 also by NettyServerCnxnFactory.
   defineFailure(
     "too-many-connections",
     ["Too many connections from "],

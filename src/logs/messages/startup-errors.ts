@@ -3,13 +3,15 @@ import { defineFailure } from "./define-message.ts";
 
 /** Messages that show which ensemble a server belongs to, or that it runs standalone. */
 export const ensembleIdentityPatterns: readonly Pattern[] = [
-  // QuorumPeerMain.initializeAndRun: there are no server lines, or only one.
+  // The server runs standalone, because its configuration has at most one `server.N` line
+  // (QuorumPeerMain.initializeAndRun).
   defineFailure(
     "stand-alone",
     ["in standalone mode"],
     /^Either no config or no quorum defined in config, running +in standalone mode/,
   ),
-  // QuorumCnxManager.Listener.run; "2 is accepting connections now, my election bind port: " from 3.5.
+  // The server listens on its election port (QuorumCnxManager.Listener.run). Since 3.5 the text is "2 is accepting
+  // connections now, my election bind port: ".
   defineFailure(
     "listens",
     ["election bind port: "],
@@ -42,61 +44,66 @@ const configurationSignatures: ReadonlySet<string> = new Set([
   "peer-type",
 ]);
 
-/** Checks whether an entry is one of the configuration messages that precede "Starting quorum peer". */
+/** Checks whether a parsed log message is one of those about the configuration that precede "Starting quorum peer". */
 export function isBeforeStart(entry: Entry): boolean {
   return entry.kind === "member" || (entry.kind === "failure" && configurationSignatures.has(entry.signature));
 }
 
 /** Messages about errors that prevent a server from starting or from taking part in elections. */
 export const startupErrorPatterns: readonly Pattern[] = [
-  // QuorumHierarchical.parse logs three counts: weights, servers in groups, and groups. Only the class name identifies
-  // it.
+  // The server uses hierarchical quorums. QuorumHierarchical.parse logs only three counts (weights, servers in groups,
+  // and groups), so the line is found by its class name.
   defineFailure("hierarchical", ["QuorumHierarchical"], /^\d+, \d+, \d+$/),
   ...ensembleIdentityPatterns,
   hostPattern,
-  // ServerCnxnFactory.initMaxCnxns, since 3.6. At log level WARN, it is the only sign of a start.
+  // The server is starting (ServerCnxnFactory.initMaxCnxns, since 3.6). At log level WARN, no other line shows a start.
   defineFailure("begins", ["maxCnxns is not configured"], /^maxCnxns is not configured/),
   // QuorumPeerMain.main: the exception below says what is wrong with zoo.cfg or myid (QuorumPeerConfig.parse).
   defineFailure("invalid-config", ["Invalid config, exiting abnormally"], /^Invalid config, exiting abnormally/),
   abortedPattern,
-  // QuorumPeer.start. Some layouts print the exception on the same line as the message.
+  // The server's myid is in no `server.N` line (QuorumPeer.start). Some layouts print this exception on the same line
+  // as the log message.
   defineFailure("not-in-list", ["not in the peer list"], /My id (?<id>-?\d+) not in the peer list/),
-  // QuorumPeerConfig.checkValidity from 3.5, parseProperties before.
+  // The myid file is missing (QuorumPeerConfig.checkValidity since 3.5, parseProperties before that).
   defineFailure("myid-missing", ["myid file is missing"], /(?<!\S)(?<path>\S*)\bmyid file is missing/),
-  // QuorumPeerConfig.setupMyId, parseProperties before 3.5.
+  // The myid file does not contain a number (QuorumPeerConfig.setupMyId, parseProperties before 3.5).
   defineFailure("myid-not-number", [" is not a number"], /\bserverid (?<id>.*) is not a number/),
-  // QuorumPeerConfig.setupPeerType.
+  // The peerType setting contradicts the role in the server's own `server.N` line (QuorumPeerConfig.setupPeerType).
   defineFailure(
     "peer-type",
     ["Peer type from servers list"],
     /^Peer type from servers list \((?<listed>\w+)\) doesn't match peerType \((?<type>\w+)\)/,
   ),
-  // FileTxnSnapLog.restore from 3.6, with db.autocreate=false and without a file "initialize".
+  // The data folder is empty, with db.autocreate=false and no "initialize" file (FileTxnSnapLog.restore, since 3.6).
   defineFailure("no-database", ["Unexpected empty data tree"], /^Unexpected empty data tree, setting zxid to -1/),
-  // ZKDatabase.addCommittedProposal, since 3.9.4. It then throws an exception with the same text.
+  // The committed transactions have a gap (ZKDatabase.addCommittedProposal, since 3.9.4). An exception with the same
+  // text follows.
   defineFailure("log-gap", ["Committed proposal cached out of order"], /^Committed proposal cached out of order: /),
-  // QuorumPeer.loadDataBase: the exception says which numbers disagree.
+  // The server cannot load its data (QuorumPeer.loadDataBase). The exception below the line says which numbers
+  // disagree.
   defineFailure("database", ["Unable to load database on disk"], /^Unable to load database on disk/),
-  // QuorumCnxManager.Listener.run; from 3.8 ListenerHandler.acceptConnections, which names the address.
+  // The server cannot listen on its election port (QuorumCnxManager.Listener.run; since 3.8
+  // ListenerHandler.acceptConnections, which names the address).
   defineFailure(
     "cannot-listen",
     ["Exception while listening"],
     /^Exception while listening(?: to address (?<address>\S+))?\s*$/,
   ),
-  // QuorumCnxManager.Listener.run: with "after 3 errors." in 3.5; from 3.6 ListenerHandler.run, for each address.
+  // The server gives up listening on its election port (QuorumCnxManager.Listener.run, which adds "after 3 errors." in
+  // 3.5; since 3.6 ListenerHandler.run, once per address).
   defineFailure(
     "listener-left",
     ["As I'm leaving the listener thread", "Leaving listener thread for address"],
     /^(?:As I'm leaving the listener thread.* any longer:?|Leaving listener thread for address) ?(?<address>\S*?)\.?(?: after \d+ errors\.)?(?: Use .*)?$/,
   ),
-  // QuorumPeerConfig.parseProperties. It is also logged if the port is in the server line, so it proves nothing by
-  // itself.
+  // The clientPort setting is absent (QuorumPeerConfig.parseProperties). This is also logged if the port is in the
+  // `server.N` line, so by itself it does not show a problem.
   defineFailure("no-plain-port", ["clientPort is not set"], /^clientPort is not set/),
   defineFailure("no-secure-port", ["secureClientPort is not set"], /^secureClientPort is not set/),
-  // NIOServerCnxnFactory.configure, NettyServerCnxnFactory.start: the client port.
+  // The server binds its client port (NIOServerCnxnFactory.configure, NettyServerCnxnFactory.start).
   defineFailure("client-port", ["binding to port "], /^binding to port (?<address>\S+)$/),
-  // Opening any socket or file can fail with this.
+  // The process has run out of file descriptors. Opening any socket or file can fail with this error.
   defineFailure("open-files", ["Too many open files"], /\bToo many open files\b/),
-  // Leader.<init>, createServerSocket from 3.6: the quorum port.
+  // A new leader cannot bind its quorum port (Leader's constructor; Leader.createServerSocket since 3.6).
   defineFailure("cannot-bind", ["Couldn't bind to "], /^Couldn't bind to (?:port )?(?<address>\S+)/),
 ];

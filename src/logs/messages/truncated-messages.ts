@@ -31,14 +31,14 @@ const elected = defineFailure(
   /^(?<state>FOLLOWING|LEADING|OBSERVING) - LEADER ELECTION TOOK - \d+/,
 );
 
-/** These patterns must come after those for the complete messages. */
+/** The patterns for truncated log messages. They must be tried after the patterns for the complete messages. */
 export const truncatedPatterns: readonly Pattern[] = [notification, quorum, elected];
 
 export function isTruncatedEntry(entry: Entry | undefined): boolean {
   return entry?.kind === "failure" && entry.signature.startsWith("half-");
 }
 
-/** Checks whether an unrecognized message is the start of a known one. */
+/** Checks whether an unrecognized log message is the truncated beginning of a known one. */
 export function isMessagePrefix(message: string): boolean {
   return truncatedPatterns.some(({ parse }) => parse(message, "") !== undefined);
 }

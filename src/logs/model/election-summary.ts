@@ -17,16 +17,17 @@ export interface ElectionSummary {
   readonly number: number;
   readonly start: LogPoint;
   /**
-   * When the leader decided, or another server if the leader's log is missing. Null if no leader was elected.
+   * The log line at which the election was decided: the leader's, or another server's if the leader's log is missing.
+   * Null if no leader was elected.
    */
   readonly decided: LogPoint | null;
   /** When the last LOOKING server found a leader or stopped. Null if the election is still in progress. */
   readonly end: LogPoint | null;
-  /** The servers that were LOOKING and why, in the order they started. */
+  /** The servers that were LOOKING in this election and why, in the order in which they began. */
   readonly looking: readonly {
     readonly sid: number;
     readonly reason: StateReason;
-    /** The reason as written in the log. */
+    /** Why the server started an election, in the words of its log. */
     readonly detail?: string;
   }[];
   /** The highest electionEpoch of any server in this election. */
@@ -35,7 +36,10 @@ export interface ElectionSummary {
     | {
         readonly kind: "elected";
         readonly leader: number;
-        /** The servers whose votes had been counted at the decision. Others may have voted for the leader too. */
+        /**
+         * The servers whose votes for the leader had been counted when the election was decided. Others may have voted
+         * for it too.
+         */
         readonly supporters: readonly number[];
         /** Other servers that were also elected and lead at the same time. A single ensemble never has two leaders. */
         readonly rivals?: readonly number[];

@@ -1,4 +1,4 @@
-/** The maximum number of cached results, and the maximum length of a cached key. */
+/** The maximum number of results that `memoize` caches, and the maximum length of a cached key. */
 const maxEntries = 1000;
 const maxKeyLength = 1000;
 

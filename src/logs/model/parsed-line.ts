@@ -2,18 +2,24 @@ import type { Timestamp } from "../time/timestamp.ts";
 
 /** A log line split into its fields. */
 export interface Line {
-  /** The source name added by docker compose, `kubectl logs --prefix` or syslog, or "" if there is none. */
+  /**
+   * The container, pod or host name that docker compose, `kubectl logs --prefix` or syslog put before a log line, or ""
+   * if there is none.
+   */
   readonly prefix: string;
-  /** True if the prefix is a Kubernetes pod name. */
+  /** True if the name before the log line is a Kubernetes pod name. */
   readonly pod: boolean;
   readonly stamp: Timestamp | undefined;
-  /** The writer's sid, if it appears in the layout or the thread name. */
+  /** The sid of the server that wrote the log line, if the line's header or thread name shows it. */
   readonly myid: number | undefined;
-  /** The thread name, or else the class name, or "" if the layout has neither. */
+  /** The log line's thread name, or else its class name, or "" if it has neither. */
   readonly thread: string;
   readonly message: string;
-  /** True if a level, thread or class precedes the message, which means that the line starts a log entry. */
+  /**
+   * True if a level, thread or class precedes the message. The line then starts a log message and does not continue
+   * one.
+   */
   readonly headed: boolean;
-  /** True if the layout shows exactly where the message starts. */
+  /** True if the log line's layout shows exactly where its message starts. */
   readonly certain: boolean;
 }

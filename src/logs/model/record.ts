@@ -1,22 +1,25 @@
-/** The types for parsed server logs: records, their entries, message patterns and warnings. */
+/**
+ * The types for parsed server logs: a recognized line (`LogRecord`), its meaning (`Entry`), message patterns and
+ * warnings.
+ */
 import type { PeerState } from "../../trace/format/events.ts";
 
 /** A recognized log line, with its position, time and server. */
 export interface LogRecord {
-  /** The log as the user named it, `-` for standard input. */
+  /** The name of the log file as the user gave it, or `-` for standard input. */
   readonly file: string;
   /** The 1-based line number. */
   readonly line: number;
   /**
-   * Identifies the writer, uniquely across all logs that are read together. A file is one stream unless it interleaves
-   * several servers, as docker compose output does.
+   * A number that identifies one server's lines in one log, unique across all logs that are read together. A file has
+   * one such stream unless it interleaves several servers, as docker compose output does.
    */
   readonly stream: number;
-  /** The server that wrote the line. */
+  /** The sid of the server that wrote the log line. */
   readonly sid: number;
   /** The timestamp as written in the log, or "" if there is none. */
   readonly at: string;
-  /** The timestamp in ms since 1970 (UTC), by that server's own clock. */
+  /** The log line's timestamp in ms since 1970 (UTC), by the clock of the server that wrote it. */
   readonly ms: number;
   /** The timestamp's resolution in ms: 1000 for whole seconds, Infinity without a timestamp, and undefined for 1 ms. */
   readonly tickMs?: number | undefined;
@@ -30,7 +33,7 @@ export interface LoggedVote {
   readonly leader: number | null;
   readonly zxid: bigint;
   readonly peerEpoch: number;
-  /** Logged as n.round. */
+  /** The vote's election round, which ZooKeeper logs as `n.round`. */
   readonly electionEpoch: number;
 }
 
@@ -48,28 +51,33 @@ export type Entry =
       readonly kind: "notification";
       readonly from: number;
       readonly vote: LoggedVote;
-      /** The sender's state. */
+      /** The state of the server that sent the notification. */
       readonly state: PeerState;
       readonly myState: PeerState;
       /**
-       * The first release that uses this line format. The server runs that release or a later one with the same format.
+       * The first ZooKeeper release that logs notifications in this format. The server runs that release or a later one
+       * with the same format.
        */
       readonly release: "3.4.0" | "3.4.6" | "3.6.0";
       /**
-       * Set if the message had no format version although the receiver supports them, so the sender is an older
-       * release.
+       * Set if the notification had no format version although its receiver supports versions, which means that the
+       * sender runs an older release.
        */
       readonly unversioned?: true;
     }
   /** A new configuration took effect and reset the logical clock to 0 ("Restarting Leader Election"). */
   | { readonly kind: "reconfigured" }
-  /** "Notification time out: 400". `next` is the next timeout in ms, already doubled. */
+  /**
+   * The server timed out waiting for votes: "Notification time out: 400". `next` is the next timeout in ms, already
+   * doubled.
+   */
   | { readonly kind: "timeout"; readonly next: number }
   /**
-   * A bare LOOKING, FOLLOWING, LEADING or OBSERVING line (QuorumPeer.run). `isInferred` is set if inferred from votes.
+   * A log message that is only a state: LOOKING, FOLLOWING, LEADING or OBSERVING (QuorumPeer.run). `isInferred` is set
+   * if the line is missing and the state was inferred from votes.
    */
   | { readonly kind: "state"; readonly state: PeerState; readonly isInferred?: true }
-  /** "Peer state changed: following - synchronization - diff" (from 3.6). */
+  /** The server enters a phase of Zab: "Peer state changed: following - synchronization - diff" (since 3.6). */
   | {
       readonly kind: "phase";
       readonly state: PeerState;
@@ -81,10 +89,17 @@ export type Entry =
    * none, as for snapshots before 3.4.11 and in 3.5 before 3.5.5.
    */
   | { readonly kind: "sync"; readonly mode: "DIFF" | "SNAP" | "TRUNC"; readonly zxid: bigint | null }
-  /** "Have quorum of supporters, sids: [[1, 2]]; starting up …: 0x…". Before 3.4.6, the message has no sids. */
+  /**
+   * A quorum has synchronized with the new leader: "Have quorum of supporters, sids: [[1, 2]]; starting up …: 0x…".
+   * Before 3.4.6, the message has no sids.
+   */
   | { readonly kind: "quorum"; readonly sids: readonly number[]; readonly zxid: bigint }
   /** The database was loaded ("highest zxid is 0x…"). */
-  | { readonly kind: "loaded"; readonly zxid: bigint /** Set only for a slow load. */; readonly tookMs?: number }
+  | {
+      readonly kind: "loaded";
+      readonly zxid: bigint /** The load time in ms, if it was 10 s or more. */;
+      readonly tookMs?: number;
+    }
   /**
    * The server stops following, observing or leading. `reason` is the logged reason, or "". A learner that loses its
    * leader logs two such entries: "Exception when following the leader", with the exception as the record's `cause`,
@@ -98,9 +113,12 @@ export type Entry =
     }
   /** The process ends ("Exiting JVM with code 14", "QuorumPeer main thread exited"). */
   | { readonly kind: "exit"; readonly code: number | null }
-  /** "Connection broken for id 3, my id = 5". */
+  /** An election connection to the server `to` broke: "Connection broken for id 3, my id = 5". */
   | { readonly kind: "broken"; readonly to: number }
-  /** "Cannot open channel to 3 at election address …". The record's `cause` has the reason. */
+  /**
+   * A connection to the server `to` failed: "Cannot open channel to 3 at election address …". The record's `cause` has
+   * the reason.
+   */
   | { readonly kind: "unreachable"; readonly to: number; readonly address: string }
   /**
    * A learner has connected to the leader ("Follower sid: 4 : info : …", "Synchronizing with Learner sid: 4"). If it is
@@ -112,15 +130,24 @@ export type Entry =
       readonly role: "participant" | "observer" | null;
       readonly unlisted?: bigint;
     }
-  /** A `server.N=…` line echoed in the log. */
+  /** A `server.N=…` configuration line that was printed in the log. */
   | { readonly kind: "member"; readonly sid: number; readonly value: string }
-  /** "zookeeper.fastleader.minNotificationInterval = 200 ms". */
+  /** The configured minimum or maximum wait for votes: "zookeeper.fastleader.minNotificationInterval = 200 ms". */
   | { readonly kind: "interval"; readonly which: "min" | "max"; readonly ms: number }
-  /** DEBUG: "Sending Notification: 3 (n.leader), 0x0 (n.zxid), 0x1 (n.round), 2 (recipient), 3 (myid), 0x0 (n.peerEpoch)". */
+  /**
+   * The server sends its vote to `to`. Logged at DEBUG level: "Sending Notification: 3 (n.leader), 0x0 (n.zxid), 0x1
+   * (n.round), 2 (recipient), 3 (myid), 0x0 (n.peerEpoch)".
+   */
   | { readonly kind: "sending"; readonly to: number; readonly vote: LoggedVote }
-  /** DEBUG: "Updating proposal: 3 (newleader), 0x0 (newzxid), 2 (oldleader), 0x0 (oldzxid)". */
+  /**
+   * The server changes its vote. Logged at DEBUG level: "Updating proposal: 3 (newleader), 0x0 (newzxid), 2
+   * (oldleader), 0x0 (oldzxid)".
+   */
   | { readonly kind: "proposal"; readonly leader: number; readonly zxid: bigint }
-  /** DEBUG: "Adding vote: from=2, proposed leader=3, proposed zxid=0x0, proposed election epoch=0x1". */
+  /**
+   * The server counts a received vote. Logged at DEBUG level: "Adding vote: from=2, proposed leader=3, proposed
+   * zxid=0x0, proposed election epoch=0x1".
+   */
   | {
       readonly kind: "counted";
       readonly from: number;
@@ -128,14 +155,17 @@ export type Entry =
       readonly zxid: bigint;
       readonly electionEpoch: number;
     }
-  /** A failure or related message, identified by its signature in `src/logs/messages/`. */
+  /**
+   * A failure or related log message. `signature` is the identifier of its pattern in `src/logs/messages/`, such as
+   * "own-id", and `args` has the values captured from its text.
+   */
   | { readonly kind: "failure"; readonly signature: string; readonly args: Readonly<Record<string, string>> };
 
 /** Describes how to find one kind of message in a log and how to parse it. */
 export interface Pattern {
   /**
-   * Keywords of at least 8 characters, one of which appears in every such message. Only lines with a keyword are
-   * parsed, so more specific keywords make reading faster.
+   * Search keywords for a log message, each at least 8 characters long. Every such message contains one of them. Only
+   * lines with a keyword are parsed, so more specific keywords make reading faster.
    */
   readonly words: readonly string[];
   /**
@@ -147,7 +177,7 @@ export interface Pattern {
   readonly parse: (message: string, thread: string) => Entry | undefined;
 }
 
-/** A warning about the logs themselves. The messages are in `src/locales/`. */
+/** A warning about the log files themselves, such as truncated lines. Its texts are in `src/locales/`. */
 export interface LogWarning {
   readonly file: string;
   /** The 1-based line number. Absent if the warning concerns the whole file. */

@@ -1,13 +1,16 @@
 /**
- * Bounds the work of the regular expressions that read input lines. Many of them retry from every position of a run of similar
- * characters, which takes quadratic time. Lines themselves are not cut: a Java command line or a JSON object can be long and
- * matter to its end.
+ * Shortens extremely long words and runs of spaces in input lines. Many regular expressions retry from every position
+ * of such a run, which takes quadratic time. Whole lines are not truncated, because the end of a long Java command line
+ * or JSON object can matter.
  */
 
 /** Maximum length of a word or of a run of spaces. This is the longest path that Linux accepts. */
 export const maxRun = 4096;
 
-/** Quotes, commas and semicolons end a word, so that lists and JSON without spaces stay whole. */
+/**
+ * The character classes whose long runs are shortened: word characters, spaces and separators. Quotes, commas and
+ * semicolons end a word, so that lists and JSON without spaces stay whole.
+ */
 const classes = ['[^\\s",;]', "[^\\S\\r\\n]", '[",;]'];
 const longRun = new RegExp(classes.map((one) => `(?<!${one})${one}{${maxRun + 1},}`).join("|"), "g");
 

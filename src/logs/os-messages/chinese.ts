@@ -73,7 +73,10 @@ function ordinal(digit: string): number {
   return digit === "" ? 0 : "一二三四五六七八九".indexOf(digit) + 1;
 }
 
-/** The usual message of each exception, assumed if the real one is in an unknown language. */
+/**
+ * The usual English message of each Java network exception. It replaces a message in a language that cannot be
+ * translated.
+ */
 const byClass: Readonly<Record<string, string>> = {
   "java.net.ConnectException": "Connection refused",
   "java.net.NoRouteToHostException": "No route to host",
@@ -88,7 +91,7 @@ export function translateOsMessages(text: string): string {
   );
   const [, name = "", rest = ""] = /(java\.net\.\w+Exception): (.*)$/.exec(said) ?? [];
   const usual = byClass[name];
-  // Keep a message that is already recognizable. Some JDKs print it in both languages.
+  // Keep the exception's message if it is already recognizable English. Some JDKs print it in two languages.
   if (usual === undefined || /refused|timed out|route|in use|assign|reset|unreachable|denied|forbidden/i.test(rest))
     return said;
   return said.replace(rest, usual);

@@ -17,7 +17,10 @@ function isFirstRead(line: number): boolean {
   return line < 400 || (line >= 466 && line <= 474);
 }
 
-/** Marks an entry as `joining` or `unnamed` if the stack trace below it shows that the handshake had not finished. */
+/**
+ * Marks a log message about a lost leader or learner if the stack trace below it shows that the learner had not
+ * finished connecting: `joining` on the learner's side, `unnamed` on the leader's.
+ */
 export function addJoinProgress(entry: Entry, below: LineLookahead | undefined): Entry {
   const isBroken = entry.kind === "failure" && entry.signature === "learner-broken";
   if ((entry.kind !== "left" && !isBroken) || !below) return entry;

@@ -20,7 +20,7 @@ interface CachedLine {
   /** The offset of the timestamp in the line, or the line's length if it has none. */
   readonly timeAt: number;
   readonly read: ParsedLine;
-  /** The rest of the timestamp after the milliseconds, such as a time zone. */
+  /** The part of the cached line's timestamp after the milliseconds, such as a time zone. */
   readonly behind: string;
 }
 
@@ -60,7 +60,10 @@ export class LineCache {
     return read;
   }
 
-  /** Checks that the line has only one time and that it is the timestamp. A second time could imply a time zone. */
+  /**
+   * Checks that a log line can be cached: it contains only one time, which is its timestamp. A second time could imply
+   * a time zone.
+   */
   #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ParsedLine): boolean {
     const { at, local } = this.#time;
     if (!stamp?.at.startsWith(at) || stamp.local !== local) return false;

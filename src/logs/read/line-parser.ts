@@ -10,13 +10,16 @@ import { completeTimestamp } from "../time/timestamp.ts";
 /** The result of parsing one log line. */
 export interface ParsedLine {
   readonly line: Line;
-  /** Undefined if no pattern matches the message. */
+  /** The meaning of the log line, or undefined if its message is not a known one. */
   readonly entry: Entry | undefined;
-  /** The exception on the same line, if any. */
+  /** The exception that is printed on the same log line as the message, if any. */
   readonly cause: string | undefined;
-  /** True if the layout is unknown and the message was found by its text. */
+  /** True if the log line's layout is unknown, and its message was found by searching for known text. */
   readonly isGuessed: boolean;
-  /** The continuation lines, if they are embedded in this line, as in JSON. Undefined if they follow it in the log. */
+  /**
+   * Access to the stack trace lines that are embedded in this log line, as in JSON logs. Undefined if they follow it as
+   * separate lines.
+   */
   readonly below: LineLookahead | undefined;
 }
 
@@ -40,7 +43,10 @@ const frame = /^\s*(?:at |\.\.\. )|[\s|>](?:at [\w$./@-]+\(|\.\.\. \d+ )/;
 const bare =
   /^\s*(?:at [\w$./@-]+\(|\.{3} \d+ |(?:Caused by: |Suppressed: )?(?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
-/** Matches the start of another entry after a lost line break: a timestamp followed by a level, an id or a thread. */
+/**
+ * Matches the position where a second log message starts on the same line, after a lost line break: a timestamp
+ * followed by a level, an id or a thread.
+ */
 const joinedEntryStart =
   /(?<=[^\s[]\s*)(?=\[?\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{3})?\]? *(?:\[|- *[A-Z]{4,5}\b|(?:INFO|WARN|ERROR|DEBUG)\b))/g;
 const level = /\b(?:INFO|WARN|ERROR|DEBUG|TRACE|FATAL)\b/;
@@ -61,25 +67,33 @@ export class LineReader {
   /** Caches the prefix and the exception of each exception line. */
   readonly #exceptionCache = new Map<string, { readonly prefix: string; readonly cause: string }>();
 
-  /** @param idWords the keywords of messages that match no pattern but reveal an id */
+  /** @param idWords search keywords for log messages that are not parsed but reveal the server's id */
   constructor(patterns: readonly Pattern[], idWords: readonly string[]) {
     this.#patterns = patterns;
     this.#messages = new MessageFinder(patterns, idWords);
   }
 
-  /** Parses a line on its own and returns its entry serialized for comparison, or undefined if it has no entry. */
+  /**
+   * Parses a log line by itself and returns its meaning as a string that can be compared with another line's. Returns
+   * undefined if the message is not a known one.
+   */
   says(text: string): string | undefined {
     const { entry } = this.read(text);
     return entry && serializeEntry(entry);
   }
 
-  /** Splits a line into its original entries if their line breaks were lost, as happens in forms and issue trackers. */
+  /**
+   * Splits a line into the original log lines if their line breaks were lost, as happens in web forms and issue
+   * trackers.
+   */
   linesIn(text: string): readonly string[] {
-    // A quick test: in a single entry, the first characters (usually the date) do not appear again.
+    // Return quickly if the line's first characters (usually the date) do not appear again, because it is then a single
+    // log line.
     if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(joinedEntryStart)) {
-      // If no known message precedes this timestamp, the earlier text is a forwarder's prefix.
+      // Split at this timestamp only if a level and a known message precede it. Otherwise the earlier text is a log
+      // forwarder's prefix.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.knows(before)) starts.push(index);
     }
@@ -97,7 +111,8 @@ export class LineReader {
     if (!json) return this.#readWithEnds(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { below } = json;
-    // Docker writes each stack trace line as a separate object. A field that holds only the message is not a guess.
+    // Report an unknown layout only if the JSON message has its own timestamp. A bare message or stack trace line, as
+    // Docker writes them, has no layout to guess.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
@@ -121,7 +136,8 @@ export class LineReader {
     const cause =
       entry && line.message.includes(" at ") && inline.test(line.message) ? findException(line.message) : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // Failure patterns match part of a message, so with an uncertain layout the exact message must still be found.
+    // Accept the parsed message, unless it is a failure in a line whose layout is uncertain. Failure patterns match any
+    // part of a line, so the message's exact position must still be found.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);
@@ -137,11 +153,12 @@ export class LineReader {
   }
 
   /**
-   * Checks whether an unterminated line may be truncated: it matches nothing, or another digit would change its entry.
+   * Checks whether a last line without a line break may be truncated: its message is unknown, or one more digit would
+   * change its meaning.
    */
   isHalf(line: Line, entry: Entry | undefined): boolean {
     if (!entry) return true;
-    // An exit is still an exit if its code is truncated.
+    // Accept a message about the process exiting even if its exit code may be truncated.
     if (entry.kind === "exit") return false;
     const longer = matchPatterns({ ...line, message: `${line.message}1` }, this.#patterns);
     return longer !== undefined && serializeEntry(longer) !== serializeEntry(entry);
@@ -161,8 +178,8 @@ export class LineReader {
       if (first !== undefined && text.includes("\tat ") && !/Exception|Error/.test(text)) continue;
       const known = isGuessed ? undefined : this.#exceptionCache.get(text);
       if (known?.prefix === prefix) return known.cause;
-      // Skip the empty lines left by rejoining, and the markers or line numbers that some viewers put on their own
-      // lines.
+      // Skip lines that are empty because a wrapped line was rejoined, and lines with only a marker or line number from
+      // a log viewer.
       if (/^\W*(?:\w|\d+)?\W*$/.test(text)) continue;
       // Parsing is slow, so first rule out lines from other servers and lines without an exception.
       const name = isGuessed ? undefined : composePrefixOf(text);
@@ -185,11 +202,15 @@ export class LineReader {
     return first;
   }
 
-  /** Returns the message of a following line, or undefined if another server wrote it. */
+  /**
+   * Returns the message part of a line below a log message, or undefined if its prefix shows that another server wrote
+   * it.
+   */
   #messageOf(text: string, prefix: string, isGuessed: boolean): string | undefined {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
-    // A tool that adds prefixes adds them to every line. If this line has none, the prefix was part of the layout.
+    // Accept a stack trace line without a prefix. A tool would add its prefix to every line, so the prefix above came
+    // from the server's own log layout.
     if (bare.test(text)) return text.trim();
     if (isGuessed) return containsName(prefix, text) ? (findException(text) ?? text) : undefined;
     const line = parseLine(text);
@@ -197,7 +218,7 @@ export class LineReader {
   }
 }
 
-/** Returns the entry from the first pattern that matches the line's message. */
+/** Parses a log line's message with the first pattern that matches it. Returns undefined if none does. */
 function matchPatterns({ message, thread }: Line, patterns: readonly Pattern[]): Entry | undefined {
   for (const pattern of patterns) {
     const entry = pattern.parse(message, thread);

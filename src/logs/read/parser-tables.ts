@@ -5,11 +5,17 @@ import type { FoundLine } from "../scan/line-scanner.ts";
 import { LineCache } from "./line-cache.ts";
 import { LineReader } from "./line-parser.ts";
 
-/** The tables and caches that parse lines. They depend only on the patterns, so all logs can share them. */
+/**
+ * The lookup tables and caches used to parse log lines. They depend only on the message patterns, so all logs can share
+ * them.
+ */
 export interface LineParser {
   readonly lines: LineReader;
   readonly patterns: KeywordIndex;
-  /** Parses a single line of printable ASCII, from the cache if possible; returns undefined for any other line. */
+  /**
+   * The cache of parsed log lines. It handles only single lines of printable ASCII, and returns undefined for any other
+   * line.
+   */
   readonly known: LineCache;
 }
 

@@ -32,21 +32,30 @@ export interface ReadOptions {
   readonly zone?: Zone;
   /** The year of the first line if the timestamps have none. Defaults to 2000. */
   readonly year?: number;
-  /** The sid for records whose server is unknown. If omitted, such records are dropped. */
+  /** The sid to use for log records whose server cannot be identified. If omitted, such records are dropped. */
   readonly unnamed?: number;
   /** If true, an otherwise unidentified log is attributed to the sender of its first vote. */
   readonly takesOwnVote?: boolean;
   /** True if file names number servers from 0. By default, they are numbered from 1. */
   readonly isFromZero?: boolean;
-  /** Names that are known to be pods, which are numbered from 0. */
+  /**
+   * The names that are known to belong to Kubernetes pods. Pods are numbered from 0, so a pod's sid is its number plus
+   * one.
+   */
   readonly pods?: ReadonlySet<string>;
-  /** Returns the next stream number. Shared by all logs that are read together. */
+  /**
+   * Returns a new unique number to identify one server's lines in one log. All logs that are read together share this
+   * counter.
+   */
   readonly nextStream: () => number;
   /** Called with the log's warnings, in line order, after it has been read. */
   readonly warn: (warning: LogWarning) => void;
 }
 
-/** The maximum number of records waiting for their server's id or a time. Beyond it, ids are derived from names. */
+/**
+ * The maximum number of log records buffered while their server's id or time is unknown. Beyond it, ids are derived
+ * from file names and line prefixes.
+ */
 const maxHeld = 20_000;
 /** How many of a server's first lines are remembered in order to detect a duplicate of its log. */
 const maxEarly = 50;
@@ -81,7 +90,7 @@ export async function* readLog(source: LogSource, options: ReadOptions): AsyncGe
   if (records.length > 0) yield records;
 }
 
-/** A record whose server or time may not be known yet. */
+/** A parsed log line that is buffered because its server or time may not be known yet. */
 interface PendingRecord {
   readonly writer: Writer;
   readonly line: number;
@@ -90,16 +99,25 @@ interface PendingRecord {
   readonly cause: string | undefined;
 }
 
-/** The entry kinds that can have an exception. One that follows any other kind belongs to a different message. */
+/**
+ * The kinds of log message that can have an exception below them. An exception after any other kind belongs to a
+ * different message.
+ */
 const kindsWithException: ReadonlySet<Entry["kind"]> = new Set(["left", "exit", "broken", "unreachable", "failure"]);
 
-/** Failures that normally have no timestamp: output from scripts or the JVM, and lines within a stack trace. */
+/**
+ * The identifiers of failure messages that normally have no timestamp: output from scripts or the JVM, and lines within
+ * a stack trace.
+ */
 const neverTimed: ReadonlySet<string> = new Set(["caused-by", "script-failed", "no-jvm"]);
 
 /** The raw text of a line, with access to its neighbours. */
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "throws">;
 
-/** The context for an entry that another entry follows on the same line. It has no neighbouring lines. */
+/**
+ * Stands in for the neighbouring lines of a log message that shares its line with a following message, and so has no
+ * stack trace below it.
+ */
 const nothingAround = { ended: true, before: () => undefined, after: () => undefined, throws: () => false };
 
 class LogReader {
@@ -110,15 +128,21 @@ class LogReader {
   private readonly patterns: KeywordIndex;
   private readonly lines: LineReader;
   private readonly known: LineCache;
-  /** The records that have not been returned yet, in line order. */
+  /** The parsed log records that `take` has not returned yet, in line order. */
   private held: PendingRecord[] = [];
   private found = 0;
   private dropped = 0;
-  /** The first line with an unknown layout, and the timestamp found in it, if any. */
+  /**
+   * The number of the log's first line with an unknown layout, and the timestamp found in it, if any. Used for a
+   * warning.
+   */
   private guessed: { readonly number: number; readonly at: readonly string[] } | undefined;
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
-  /** The places where time goes backwards. `known` wrote the previous line, and `writer` wrote this one. */
+  /**
+   * The log lines at which the time goes backwards. `known` is the server that wrote the line before, and `writer` the
+   * one that wrote this line.
+   */
   private readonly backwards: { known: Writer; writer: Writer; line: number; backMs: number }[] = [];
 
   /** @param numberOf maps a line number in the repaired log to its number in the original file */
@@ -207,7 +231,8 @@ class LogReader {
     const { text, ended } = found;
     const isOfScript = entry?.kind === "failure" && entry.signature === "script-failed";
     if (isOfScript && isShellErrorReply(found.before(), text())) return;
-    // Do not warn about a script that only prints the id, because scripts have no layout.
+    // Remember the first line with an unknown layout, for a warning. Skip a script's line that only prints the server's
+    // id, because scripts have no log layout.
     if (isGuessed && !this.guessed && !isStackTraceLine(text()) && (entry || line.stamp))
       this.guessed = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
     const isLoose = !line.stamp && isInSortedExceptions(text(), found.after(1));
@@ -227,13 +252,14 @@ class LogReader {
       this.warnings.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
     }
     for (let count = 1; below && count <= maxLookaheadLines; count++) {
-      // An embedded stack trace can contain entries of its own.
+      // Parse each line of a stack trace embedded in this log line, because it may hold a known message such as "Caused
+      // by".
       const { entry: more } = this.lines.read(sanitizeLine(below(count) ?? ""));
       if (more) this.held.push({ writer, line: number, time, entry: more, cause: undefined });
     }
   }
 
-  /** Determines the writer and time of a line, and detects duplicated logs and backward clock jumps. */
+  /** Determines which server wrote a log line and when, and detects duplicated logs and backward clock jumps. */
   private writtenBy(line: Line, number: number, text: () => string): Pick<PendingRecord, "writer" | "time"> {
     const known = this.writers.of(line);
     const isPart = known.headed && !line.headed;
@@ -259,7 +285,8 @@ class LogReader {
   }
 
   /**
-   * Handles an exception in a sorted log, where exceptions are grouped together and cannot be attributed to a server.
+   * Returns a placeholder server and a time for an exception line in a log that went through `sort`. Sorting separates
+   * exceptions from their messages, so their server is unknown.
    */
   private writtenByNobody(line: Line): Pick<PendingRecord, "writer" | "time"> {
     return { writer: this.writers.nobody(), time: this.writers.of(line).last };
@@ -277,8 +304,8 @@ class LogReader {
   }
 
   /**
-   * Returns the sid in a writer's first notification if that is an initial vote. A server normally receives its own
-   * vote first, because it bypasses the network (FastLeaderElection.WorkerSender).
+   * Guesses a server's sid from the first notification in its log, if that is a vote of the sender for itself. A server
+   * normally receives its own vote first, because that bypasses the network (FastLeaderElection.WorkerSender).
    */
   private ownVoteOf(writer: Writer): number | undefined {
     for (const { entry, writer: other } of this.held) {
@@ -289,7 +316,10 @@ class LogReader {
     return undefined;
   }
 
-  /** Derives missing ids from names, and drops the records that still have no id or time. */
+  /**
+   * Derives the missing server ids from file names and line prefixes, and drops the log records that still have no id
+   * or time.
+   */
   private resolve(): void {
     this.writers.settle();
     const said = new Set(this.held.map(({ writer }) => resolveWriter(writer)));
@@ -320,7 +350,7 @@ class LogReader {
       if (held.time) next.set(writer, held.time);
       else held.time = next.get(writer);
     }
-    // Input with only member lines is a configuration file.
+    // Input with only `server.N=` lines is a configuration file, not a log.
     const isLog = this.held.some(({ entry }) => entry.kind !== "member");
     for (const held of isLog ? this.held : []) {
       if (held.writer.last || held.time) continue;

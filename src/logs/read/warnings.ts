@@ -11,7 +11,11 @@ export class WarningCollector {
   /** The warnings that are reported with a count, and the first line of each. */
   readonly #counted = new Map<Kind, { readonly line: number; count: number }>();
 
-  /** @param line the 1-based line number, or undefined for a warning about the whole log */
+  /**
+   * Adds a warning about the log.
+   *
+   * @param line the 1-based line number, or undefined for a warning about the whole log
+   */
   add(kind: Kind, line: number | undefined, ...args: LogWarning["args"]): void {
     this.#all.push({ kind, args, ...(line !== undefined && { line }) });
   }
@@ -27,7 +31,7 @@ export class WarningCollector {
     else this.#counted.set(kind, { line, count: 1 });
   }
 
-  /** Checks whether `count` has been called for this kind. */
+  /** Checks whether any line has been counted for this kind of warning. */
   has(kind: Kind): boolean {
     return this.#counted.has(kind);
   }

@@ -1,11 +1,11 @@
-/** Rejoins wrapped lines if there are too few to detect the wrap width, as in a short email. */
+/** Rejoins wrapped log lines when there are too few of them to detect the wrap width, as in a short email. */
 import { mapLines } from "./map-lines.ts";
 
-/** The minimum length at which any program wraps lines. */
+/** A log line shorter than this is assumed not to have been wrapped, because no program wraps at a smaller width. */
 const minLength = 40;
 /** How many leading characters are compared to recognize a line prefix such as a container name. */
 const nameLength = 8;
-/** The maximum number of breaks in one line. */
+/** The maximum number of line breaks that are removed to restore one wrapped log line. */
 const maxBreaks = 4;
 
 const exception = /^(?:Caused by: )?(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error): /;
@@ -14,10 +14,13 @@ const headerOnly = /\d:\d\d:\d\d.*(?:-|@\d+\]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR))
 const level = /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
-/** Parses a line and returns its entry serialized for comparison, or undefined if it has no entry. */
+/**
+ * Parses a log line and returns its meaning as a string that can be compared with another line's. Returns undefined if
+ * the message is not a known one.
+ */
 export type LineInterpreter = (line: string) => string | undefined;
 
-/** Callbacks that classify a line before it is repaired. */
+/** Callbacks that classify a log line, used to decide whether it continues a wrapped line. */
 export interface LineClassifier {
   /** Checks whether a line starts a log entry or belongs to a stack trace, and so is not a wrapped continuation. */
   readonly isOwn: (line: string) => boolean;
@@ -26,7 +29,7 @@ export interface LineClassifier {
 
 /** Checks whether any line needs to be joined with the following lines to be understood. */
 export function hasBrokenLines(lines: readonly string[], kinds: LineClassifier): boolean {
-  // Most lines are followed by the start of another entry, which rules out a break.
+  // Most lines are followed by the start of another log message, so test that first: such a line was not wrapped.
   return lines.some(
     (_, at) => !kinds.isOwn(lines[at + 1] ?? "") && countContinuations(lines.slice(at, at + maxBreaks + 2), kinds) > 0,
   );
@@ -62,17 +65,19 @@ function bare(line: string): string {
 
 /** Returns how many of the following lines continue the first one. */
 function countContinuations([line = "", ...below]: readonly string[], { isOwn, says }: LineClassifier): number {
-  // Every original line starts with the prefix, but a wrapped continuation does not.
+  // Take the line's first characters, such as a container name or date. Every original log line starts with them, but
+  // the continuation of a wrapped line does not.
   const name = line.slice(0, nameLength);
   const end = below.findIndex((next) => !/^\S/.test(next) || next.startsWith(name) || isOwn(next));
   if (line.length < minLength || end === 0 || below.length === 0) return 0;
   const most = Math.min(end < 0 ? below.length : end, maxBreaks);
   const next = below[0] ?? "";
-  // Text between an exception and its frames is part of its message. Without frames, it may be the user's own prose.
+  // After an exception, join the lines up to its first stack frame. If no frame follows, the text may be the user's own
+  // prose, so join at most one line that starts with a lower-case letter or digit.
   if (exception.test(line))
     return frame.test(below[most] ?? "") ? most : Number(/^[a-z\d]/.test(next) && !level.test(next));
   const said = says(line);
-  // A recognized line without a timestamp is complete. One with a timestamp may be followed by prose or a line number.
+  // Do not extend a recognized message if it has no timestamp, or if the next line looks like prose or a line number.
   if (said !== undefined && (!isOwn(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
   for (let breaks = 1; breaks <= most; breaks++) {
     if (says(below[breaks - 1] ?? "") !== undefined && !headerOnly.test(line)) return 0;

@@ -6,19 +6,20 @@ import { mapLines } from "./map-lines.ts";
 
 const quote = "(?:> ?)*";
 const stamp = "\\[?\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d[.,\\d]*\\]?";
-/** Matches a line that has only a layout header, or the first part of one. */
+/** Matches a line that has only a log header (time, id, level, thread) or the first part of one, and no message. */
 const headerOnly = new RegExp(
   `^${quote} *${stamp}(?: +-?(?: *\\[myid:\\d*\\])?(?: *-)?(?: *[A-Z]{4,5})?(?: *\\[\\S+\\])?)? *-? *\\r?$`,
 );
 const continuation = new RegExp(`^${quote} *(?!${stamp})(?:- |\\[\\S+\\] +- |[A-Z]{4,5} +\\[)`);
 
-/** Checks whether any line was wrapped within its layout header. */
+/** Checks whether any log line was wrapped within its header, that is, between the time, level, thread and message. */
 export function hasFoldedHeaders(lines: readonly string[]): boolean {
   return lines.some((line, at) => continuation.test(lines[at + 1] ?? "") && headerOnly.test(line));
 }
 
 /**
- * Joins each header with the rest of its line. The first line becomes empty, to keep the line numbers.
+ * Rejoins log lines that were wrapped within their header. The first line of each becomes empty, to keep the line
+ * numbers.
  *
  * @param pieces the chunks; each is consumed before the next is requested
  */

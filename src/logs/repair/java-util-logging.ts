@@ -3,9 +3,9 @@
 import { detectChineseEncoding } from "../../text/encoding.ts";
 import { mapLines } from "./map-lines.ts";
 
-/** Matches an entry's first line, which ends with a class and a method and has no level. */
+/** Matches the first line of a java.util.logging entry, which ends with a class and a method and has no level. */
 const heading = /\d:\d\d:\d\d\b.* (?:[\w$]+\.)+[A-Z][\w$]* [\w$<>]+$/;
-/** Matches the start of an entry's second line: the localized level before the message. */
+/** Matches the start of the second line of a java.util.logging entry: the localized level before the message. */
 const message = /^([^\s:[\]()]{2,40}) ?: (?=\S)/;
 
 /**
@@ -23,7 +23,7 @@ export function isJavaUtilLogging(lines: readonly string[]): boolean {
 }
 
 /**
- * Joins each entry on its second line. The first line becomes empty, to keep the line numbers.
+ * Joins the two lines of each java.util.logging entry. The first line becomes empty, to keep the line numbers.
  *
  * @param pieces the chunks; each is consumed before the next is requested
  */
@@ -44,7 +44,8 @@ function bare(line: string): string {
 }
 
 /**
- * Joins two lines if they form an entry, keeping a shared prefix such as a container name once. Otherwise undefined.
+ * Joins two lines if they form a java.util.logging entry, and otherwise returns undefined. A shared prefix, such as a
+ * container name, is kept only once.
  */
 function joinedLine(first: string, second: string): string | undefined {
   let common = 0;

@@ -1,6 +1,6 @@
 /**
- * Detects and repairs logs in an unusual form: exported, wrapped, duplicated, newest first, or with two lines per
- * entry.
+ * Detects and repairs logs that were changed after the server wrote them: exported, wrapped, duplicated, sorted newest
+ * first, or written with two lines per message.
  */
 
 import { InputError } from "../../errors/input-error.ts";
@@ -20,9 +20,9 @@ import { findTruncatedDates, restoreTruncatedDates } from "./truncated-dates.ts"
 import { hasSplitHeaders, joinSplitHeaders } from "./two-line-entries.ts";
 import { detectWrapWidth, unwrapLines } from "./word-wrapped.ts";
 
-/** How many lines at the start of a log are examined to detect its form. */
+/** How many lines at the start of a log are examined to decide which repairs it needs. */
 const maxLines = 400;
-/** The minimum width of a terminal. */
+/** The smallest terminal width, in columns, at which log lines are assumed to have been wrapped. */
 const minWidth = 40;
 /** The maximum size in bytes of a newest-first log, which has to be reversed in memory. */
 export const maxReversed = 256 << 20;
@@ -30,14 +30,15 @@ export const maxReversed = 256 << 20;
 /** A log with its lines restored to the form in which the server wrote them. */
 export interface RepairedLog {
   readonly pieces: AsyncIterable<Uint8Array>;
-  /** Maps a line number in `pieces` to its number in the original file. */
+  /** Maps a line number in the repaired log to its number in the original file. */
   readonly numberOf: (line: number) => number;
   /** Set if lines are missing from the middle of the log, as in grep output. */
   readonly isExcerpt?: true;
 }
 
 /**
- * Detects the form of a log from its first chunk, and applies the matching repairs.
+ * Detects from a log's first chunk how it was changed (exported, wrapped, reversed and so on), and undoes those
+ * changes.
  *
  * @param pieces the chunks; each is consumed before the next is requested
  * @param file the name for messages
@@ -129,7 +130,7 @@ function latin1(bytes: Uint8Array): string {
 
 function linesOf(text: string): string[] {
   const lines = text.split("\n");
-  // The last line is either empty or continued in the next chunk.
+  // Drop the last line, which is either empty or continued in the next chunk.
   if (lines.length > 1) lines.pop();
   return lines.map((line) => line.replace(/\r$/, ""));
 }
@@ -196,7 +197,7 @@ const minBackwardSteps = 4;
 function isNewestFirst(lines: readonly string[]): boolean {
   let [back, forth, last] = [0, 0, Number.NaN];
   for (const [at, line] of lines.entries()) {
-    // The remaining lines cannot change the answer.
+    // Stop early if the time has gone forwards so often that the log cannot be newest first.
     if (forth * 10 > back + lines.length - at) return false;
     const stamp = findTimestamps(line.slice(0, frontLength))[0]?.stamp;
     if (!stamp) continue;
@@ -216,7 +217,7 @@ async function reverseLog(pieces: AsyncIterable<Uint8Array>, file: string): Prom
     if (length > maxReversed) throw new InputError([{ file, fault: ["newestFirstTooLarge", maxReversed >> 20] }]);
   }
   const log = Buffer.concat(held).toString("latin1");
-  // linesOf drops an unfinished last line, but here that line is the oldest entry.
+  // End the log with a line break. `linesOf` would drop an unfinished last line, which here is the oldest log message.
   const lines = linesOf(log.endsWith("\n") ? log : `${log}\n`);
   const order = orderOf(lines);
   const text = order.map((at) => `${lines[at]}\n`);

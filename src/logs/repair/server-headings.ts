@@ -1,11 +1,17 @@
-/** Handles logs of several servers pasted into one text, each under a heading that names its server, as in issues. */
+/**
+ * Handles the logs of several servers pasted into one text, each below a heading line that names its server, such as
+ * "zk1:" in a bug report.
+ */
 
 import { mapLines } from "./map-lines.ts";
 
-/** Matches a server name in a heading, such as "zk1" or "Server 2". */
+/** Matches a server name, such as "zk1" or "Server 2", in a heading line above a pasted log. */
 const name =
   /(?<![a-z\d])(?:[\w.-]*-)?(?:zookeeper|zoo|zk|server|node|host|myid)[-_. #]{0,2}(\d{1,3})(?![\d]|\.\d)[\w.-]*|(?:节点|服务器|機器|机器) ?(\d{1,3})/gi;
-/** Matches the filler words that a heading may have around the name. A sentence has other words. */
+/**
+ * Matches the filler words that the heading above a pasted log may have around the server name, as in "Here are the
+ * logs of zk1:". Any other word makes the line a sentence.
+ */
 const fillerWords =
   /^(?:\b(?:the|an?|my|our|here|is|are|logs?|configs?|configuration|contents?|of|from|for|on|in|at|output|files?|full|container|pod|leader|follower|txt|out)\b|zookeeper|zk|的|日志|日誌|配置|文件|内容|如下|第|台|[^\p{L}\d=;{}"'|])*$/iu;
 /** Matches a name that can be used as a file name, without its extension or trailing punctuation. */
@@ -15,22 +21,25 @@ const logCommand = /\b(?:kubectl|oc|docker|podman)\b.*? logs\b.*|^\[?[\w.-]+@[\w
 /** Matches the options of kubectl and docker that take a value. */
 const optionWithValue =
   /^(?:-[ncl]|--(?:namespace|container|selector|context|kubeconfig|tail|since|since-time|until))$/;
-/** The maximum length of a heading. */
+/** The maximum length of a heading line, such as "zk1 log:", above a pasted log. */
 const maxTitle = 120;
-/** The maximum number of empty lines and code fences between a heading and its log. */
+/**
+ * The maximum number of empty lines and code fences between a pasted log and the heading above it that names its
+ * server.
+ */
 const maxBetween = 20;
 
 /** Matches a log line, or the output of zkServer.sh that precedes a log. */
 const logged = /\d:\d\d:\d\d|\b(?:INFO|WARN|ERROR|DEBUG)\b|^(?:ZooKeeper JMX enabled|JMX enabled|Using config: )/;
 const between = /^\s*(?:```.*|~~~.*|\{(?:code|noformat).*\}|<\/?(?:pre|code|details|summary).*>)?\s*$/;
 
-/** Checks whether the text around a server name has only the filler words and punctuation of a heading. */
+/** Checks whether the text around a server name has only filler words and punctuation, as in "Logs of zk1:". */
 export function isHeadingDecoration(text: string): boolean {
   return fillerWords.test(text);
 }
 
 /**
- * Like {@link parseServerHeading}, but for an undecoded log line.
+ * Returns the server name if an undecoded line is a heading above a pasted log, such as "zk1:".
  *
  * @param bytes the line, with one character per byte
  */
@@ -38,11 +47,14 @@ function titleOf(bytes: string): string | undefined {
   return bytes.length > maxTitle ? undefined : parseServerHeading(Buffer.from(bytes, "latin1").toString("utf8"));
 }
 
-/** Returns the server name in a heading, with `pod/` before a pod's name. Undefined if the line is not a heading. */
+/**
+ * Returns the server name if the line is a heading above a pasted log, such as "zk1:" or `$ kubectl logs zk-0`. A pod's
+ * name gets the prefix `pod/`. Returns undefined for other lines.
+ */
 export function parseServerHeading(line: string): string | undefined {
   if (line.length > maxTitle || logged.test(line) || line.startsWith("[pod/")) return undefined;
   const command = logCommand.exec(line)?.[0];
-  // Shell variables are not part of the name.
+  // Remove shell variables such as `$NAMESPACE` from the command, because they are not part of the server's name.
   const text = command?.replace(/\$(?:\w+|\{\w+\})-?/g, "") ?? line;
   const found = [...text.matchAll(name)];
   const [first] = found;
@@ -67,7 +79,10 @@ function containerOf(command: string): string | undefined {
     : `${/^(?:kubectl|oc)$/.test(tool) ? "pod/" : ""}${pod}`;
 }
 
-/** Checks whether any server heading is followed by a log line. The lines have one character per byte. */
+/**
+ * Checks whether the text has a line that names a server, such as "zk1:", followed by a log line. The lines have one
+ * character per byte.
+ */
 export function hasServerHeadings(lines: readonly string[]): boolean {
   return lines.some((line, at) => {
     if (titleOf(line) === undefined) return false;
@@ -76,13 +91,17 @@ export function hasServerHeadings(lines: readonly string[]): boolean {
   });
 }
 
-/** Checks whether a name was generated for a heading that had only a number, so it is not a real file name. */
+/**
+ * Checks whether a log name such as "myid-2.log" was generated for a pasted log under a heading like "Server 2", and so
+ * is not a real file name.
+ */
 export function isGeneratedHeadingName(name: string): boolean {
   return /^myid-\d{1,3}\.log$/.test(name);
 }
 
 /**
- * Rewrites each server heading as `==> name.log <==`, the `tail` format that the log reader recognizes.
+ * Rewrites each heading above a pasted log, such as "zk1:", as `==> zk1.log <==`, the `tail` format that the log reader
+ * recognizes.
  *
  * @param pieces the chunks; each is consumed before the next is requested
  */

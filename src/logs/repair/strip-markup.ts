@@ -36,18 +36,22 @@ const kinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   [new RegExp(`(?!\\x1b)${escapeForms}\\[0?m|(?<!\\x1b)\\[0(?:;39)?m`), colour],
   // `aws logs get-log-events --output text` prints the ingestion time, the line, and then the event time.
   [/^EVENTS\t\d+\t/m, "^EVENTS\\t(?:\\d+\\t)+|\\t\\d{13}(?=\\r?$)"],
-  // A quoted email.
+  // Remove the ">" markers from a log that is quoted in an email.
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
   [new RegExp(others), others],
-  // An editor that rejoins wrapped lines leaves double spaces. ZooKeeper itself writes two before "id" and "for".
+  // Collapse the double spaces that an editor leaves when it rejoins wrapped lines. Two spaces before "id" or "for" do
+  // not trigger this, because ZooKeeper itself writes them.
   [/[a-z,] {2}(?!id\b|for\b)[a-z(]|\] - {2}[A-Z]/, "(?<=\\S) +(?= \\S)"],
 ];
 
 /** How many bytes at the start of a log are examined for markup. */
 const headLength = 32 << 10;
 
-/** The sequence that `grep` prints after a highlighted match. It splits keywords, unlike colours on whole lines. */
+/**
+ * The escape sequence that `grep --color` prints after a highlighted match. Such highlighting must be removed, because
+ * it can split a search keyword.
+ */
 const afterWord = "\x1b[K";
 
 /** Matches a line number added by an editor or `cat -n`. */
@@ -55,7 +59,7 @@ const numbered = /^ *(\d{1,6})(?:\t|[:.|] ?| {2,})/;
 
 /** Returns a pattern for increasing line numbers or an indentation, if every line starts with them. */
 function detectLinePrefix(head: string): string[] {
-  // The last line may be incomplete.
+  // Split the start of the log into non-empty lines, without the last one, which may be incomplete.
   const lines = head
     .split("\n")
     .slice(0, -1)

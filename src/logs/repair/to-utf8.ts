@@ -33,17 +33,22 @@ export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): Asyn
   if (half !== "") yield Buffer.from(half, "latin1");
 }
 
-/** Maximum size of a piece. Readers split the first piece into lines, and an archive may deliver a whole file at once. */
+/**
+ * The maximum size in bytes of a chunk passed to the log readers. They split the whole first chunk into lines, and an
+ * archive may deliver a whole file at once.
+ */
 const maxPiece = 1 << 20;
 
 async function* splitLarge(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const chunk of chunks) {
-    // An empty piece signals a pause, and must be passed on.
+    // The loop runs once even for an empty chunk, which signals idle input and must be passed on.
     for (let at = 0; at === 0 || at < chunk.length; at += maxPiece) yield chunk.subarray(at, at + maxPiece);
   }
 }
 
-/** A quick test that avoids the replacement. Most chunks do not even contain the first byte of a Unicode space. */
+/**
+ * Quickly checks whether a chunk contains a common Unicode space, so that most chunks can skip the slow replacement.
+ */
 function hasUnicodeSpace(piece: Buffer): boolean {
   if (!firstBytes.some((byte) => piece.includes(byte))) return false;
   return piece.includes("\u00a0") || piece.includes("\u3000") || piece.includes("\u202f") || piece.includes("\u2009");

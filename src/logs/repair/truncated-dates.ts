@@ -1,10 +1,13 @@
-/** Repairs lines that were copied without their first characters. The rest of the date would parse as another day. */
+/**
+ * Repairs log lines that were copied without their first characters, such as "26-11-22 09:54:13". The rest of the date
+ * would parse as another day.
+ */
 import { mapLines } from "./map-lines.ts";
 
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
 const dated = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
 const cut = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
-/** How many lines ahead to search for a complete date. */
+/** How many lines below a truncated date are searched for a complete date to restore it from. */
 const maxLinesToDate = 50;
 
 /** Returns the missing start of each truncated line, by line index. */

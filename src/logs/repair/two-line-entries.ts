@@ -22,7 +22,10 @@ export function hasSplitHeaders(
   return telling.length >= minSplitEntries && !telling.some((at) => isWhole(lines[at] ?? ""));
 }
 
-/** Joins each header with the message below it. The header's line becomes empty, to keep the line numbers. */
+/**
+ * Joins each line that has only a log header (time, level, thread) with the message on the next line. The header's line
+ * becomes empty, to keep the line numbers.
+ */
 export function joinSplitHeaders(
   pieces: AsyncIterable<Uint8Array>,
   isBegin: (line: string) => boolean,

@@ -21,7 +21,10 @@ function firstWord(line: string): string {
   return line.slice(0, Math.max(0, line.search(/\s|$/)));
 }
 
-/** Returns the wrap width if the next word almost never fits on the broken lines. Otherwise undefined. */
+/**
+ * Returns the column at which a log was word-wrapped, or undefined if it was not. In a wrapped log, the first word of a
+ * continuation almost never fits on the line above.
+ */
 export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine): number | undefined {
   const broken = lines.flatMap((line, at) => {
     const next = lines[at + 1] ?? "";
@@ -30,7 +33,8 @@ export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine):
   // A word that is longer than the width is not broken, so ignore lines with a single word.
   const between = broken.filter(([line]) => line.includes(" "));
   const width = Math.max(0, ...between.map(([line]) => line.length));
-  // A script that restarts repeatedly prints similar lines, which only look wrapped.
+  // The log is not wrapped if most candidate lines start with the same word as the next line, as when a script restarts
+  // repeatedly.
   if (broken.filter(([line, next]) => firstWord(line) === firstWord(next)).length * 2 > broken.length) return undefined;
   const isText =
     between.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));

@@ -1,6 +1,9 @@
 import type { Pattern } from "../model/record.ts";
 
-/** The limits on keywords per line and on cached combinations. Beyond either, all patterns are tried. */
+/**
+ * The maximum number of keywords in one log line, and of cached keyword combinations. Beyond either limit, all message
+ * patterns are tried on the line.
+ */
 const maxWords = 8;
 const maxChoices = 1000;
 
@@ -13,21 +16,22 @@ interface Choice {
 
 /** Selects the patterns to try from the keywords found in a line, so that one or two run instead of a hundred. */
 export class KeywordIndex {
-  /** All keywords to search for. */
+  /** All keywords to search for in a log. */
   readonly words: readonly string[];
   readonly #patterns: readonly Pattern[];
   readonly #root: Choice = { numbers: new Set(), patterns: [], next: new Map() };
   #choices = 0;
 
-  /** @param others extra keywords that belong to no pattern */
+  /** @param others extra search keywords that belong to no message pattern */
   constructor(patterns: readonly Pattern[], others: readonly string[]) {
     this.#patterns = patterns;
     this.words = [...new Set([...patterns.flatMap((pattern) => pattern.words), ...others])];
   }
 
   /**
-   * @param found the keywords in a line, as indexes into `words`
-   * @returns the patterns that have one of those keywords, in their original order
+   * Returns the message patterns that have one of the keywords found in a log line, in their original order.
+   *
+   * @param found the keywords in the line, as indexes into `words`
    */
   of(found: readonly number[]): readonly Pattern[] {
     if (found.length > maxWords) return this.#patterns;

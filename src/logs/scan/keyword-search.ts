@@ -8,18 +8,21 @@
  */
 export type KeywordSearch = (bytes: Uint8Array, end: number) => number[];
 
-/** A four-byte fragment by which a keyword is found. */
+/** A four-byte fragment of a search keyword. The search looks for fragments, then compares the whole keyword. */
 interface Part {
   readonly four: number;
-  /** The fragment's offset in the keyword. */
+  /** The offset of this four-byte fragment within its keyword. */
   readonly offset: number;
-  /** The keyword's last four bytes, or else its first four. Comparing them rejects most false matches quickly. */
+  /**
+   * A second four-byte fragment of the keyword: its last four bytes, or else its first four. Comparing it rejects most
+   * false matches quickly.
+   */
   readonly other: number;
   readonly otherOffset: number;
   readonly word: string;
-  /** The index of the keyword. */
+  /** The keyword's index in the list of all keywords. */
   readonly number: number;
-  /** Another part with the same hash. */
+  /** The next keyword fragment in the same hash bucket. */
   readonly next: Part | undefined;
 }
 
@@ -74,7 +77,8 @@ function hashAt(bytes: DataView, at: number): number {
 
 /** Returns the next position, in steps from `from`, whose hash matches a fragment, or `end` if there is none. */
 function nextPart(bytes: DataView, from: number, end: number, wide: number, places: Uint16Array): number {
-  // The masks only prove to V8 that the sums cannot overflow. They and the unrolled loop make this faster.
+  // The bit masks do not change the values. They prove to V8 that the sums cannot overflow, which, like the unrolled
+  // loop, makes the search faster.
   const step = wide & 0xff;
   let at = from & 0xffffff;
   for (const last = end - 3 * step - 4; at <= last; at = (at + step) & 0xffffff) {
@@ -104,7 +108,10 @@ function insert(found: number[], start: number, number: number): void {
   else found.splice(at, 0, start, number);
 }
 
-/** Builds the fragments, and a table from each hash to the index of its fragment chain. Index 0 means no fragment. */
+/**
+ * Builds the hash table for the keyword search. `parts` holds chains of four-byte keyword fragments, and `places` maps
+ * each hash to the index of its chain, or to 0 for none.
+ */
 function partsOf(words: readonly string[], step: number, sample: Uint8Array): { parts: Parts; places: Uint16Array } {
   const counts = new Uint16Array(hashes);
   const seen = viewOf(sample);

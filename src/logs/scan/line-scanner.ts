@@ -2,11 +2,17 @@ import { detectChineseEncoding } from "../../text/encoding.ts";
 import { shortenLongRuns } from "../model/shorten-repeated-characters.ts";
 import { createKeywordSearch, type KeywordSearch, sharedFinder } from "./keyword-search.ts";
 
-/** The maximum buffer size, in bytes. */
+/** The maximum size of the line scanner's buffer, in bytes. */
 const maxBufferBytes = 2 << 20;
-/** The size of the first scan, which shows what kinds of lines the log has. */
+/**
+ * How many bytes of a log are buffered before the first keyword search. This sample shows what kinds of lines the log
+ * has.
+ */
 const firstBytes = 1 << 20;
-/** The size of later scans: small enough to stay in the CPU cache and to keep the parsed objects short-lived. */
+/**
+ * How many bytes of a log are searched at a time after the first search: few enough to stay in the CPU cache and to
+ * keep the parsed objects short-lived.
+ */
 export const chunkBytes = 256 << 10;
 /** How many leading bytes are sampled to find the rarest keyword fragments. */
 const sampleBytes = 64 << 10;
@@ -17,12 +23,18 @@ export const maxLookaheadLines = 16;
 
 const newline = 10;
 const carriageReturn = 13;
-/** Consecutive lines of one writer share this many bytes after the prefix, usually a "|" and the date. */
+/**
+ * How many bytes after the container name, usually a "|" and the date, are compared to recognize the next log message
+ * of the same server.
+ */
 const sharedPrefixBytes = 12;
 
 /** A line that contains a keyword. The object is reused, so it is valid only during the callback. */
 export interface FoundLine {
-  /** The line is `view` from `start` to `end`, without its line break and at most `maxLineBytes` long. */
+  /**
+   * The buffer that holds the line's bytes, from `start` to `end`. They exclude the line break, and are at most
+   * `maxLineBytes`.
+   */
   readonly view: DataView;
   readonly start: number;
   readonly end: number;
@@ -31,7 +43,7 @@ export interface FoundLine {
   /** Checks whether the line is all printable ASCII. */
   isPlain(): boolean;
   text(): string;
-  /** The indexes of the keywords in the line. */
+  /** The search keywords that the line contains, as indexes into the scanner's keyword list. */
   readonly words: readonly number[];
   /** True if the line ends with a line break. Otherwise, it may be incomplete. */
   readonly ended: boolean;
@@ -40,9 +52,9 @@ export interface FoundLine {
   /** Returns the line that is `count` lines below, for 1 to `maxLookaheadLines`, or undefined if there is none. */
   after(count: number): string | undefined;
   /**
-   * Checks whether an exception may follow this line before its writer's next entry.
+   * Checks whether an exception may follow this log line, before the same server's next log message.
    *
-   * @param name the writer's line prefix, or ""
+   * @param name the line's prefix, such as a container name, or ""
    */
   throws(name: string): boolean;
 }
@@ -53,7 +65,10 @@ export class LineScanner {
   private find: KeywordSearch | undefined;
   private readonly onLine: (line: FoundLine) => void;
   private readonly onLong: (number: number) => void;
-  /** Grows up to `maxBufferBytes` as needed: thousands of short logs may be open at once. */
+  /**
+   * The buffer of log bytes to scan. It starts empty and grows up to `maxBufferBytes`, because thousands of short logs
+   * may be open at once.
+   */
   private bytes = Buffer.from(new ArrayBuffer(0));
   private view = new DataView(this.bytes.buffer);
   private filled = 0;

@@ -13,18 +13,21 @@ const hyphen = 45;
 
 /** Parses timestamps directly from bytes. It caches the last second, which most consecutive lines share. */
 export class ByteTimestampParser {
-  /** The last second parsed: as bytes, as text, and in ms since 1970. */
+  /**
+   * The last timestamp parsed, without its milliseconds. It is cached as bytes here, and as text and ms since 1970
+   * below.
+   */
   readonly #bytes = new DataView(new ArrayBuffer(secondLength));
   #second = "";
   #secondMs = 0;
   #ms = 0;
 
-  /** The last timestamp found, as text. See `Timestamp.at`. */
+  /** The last timestamp found, as written in the log line. */
   get at(): string {
     return this.#second + threeDigits(this.#ms);
   }
 
-  /** The last timestamp found, in ms. See `Timestamp.local`. */
+  /** The last timestamp found, as local time in ms since 1970. */
   get local(): number {
     return this.#secondMs + this.#ms;
   }

@@ -3,9 +3,9 @@ export const outOfOrderMs = 1000;
 
 /** Adjusts the times of one log so that they never decrease, even if the server's clock was set back. */
 export class MonotonicClock {
-  /** The adjusted time of the last record. */
+  /** The time of the log's last record in ms, adjusted so that it never decreases. */
   last = Number.NEGATIVE_INFINITY;
-  /** The offset added to compensate for the clock being set back. */
+  /** The number of ms added to the log's timestamps to compensate for the server's clock being set back. */
   putBackMs = 0;
   readonly #slackMs: number;
 

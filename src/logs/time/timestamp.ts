@@ -5,13 +5,19 @@ import { dateOf, daysFromCivil, timeOfDay } from "./zone.ts";
 export interface Timestamp {
   /** The timestamp as written in the line. */
   readonly at: string;
-  /** The local time in ms since 1970. Without a year it uses year 0, and without a date it counts from midnight. */
+  /**
+   * The timestamp's local time in ms since 1970. A timestamp without a year uses year 0, and one without a date counts
+   * from midnight.
+   */
   readonly local: number;
   /** The time zone offset in ms east of UTC, or undefined if the timestamp has none. */
   readonly offset: number | undefined;
-  /** The month if the timestamp has no year, "time" if it has no date, and otherwise undefined. */
+  /**
+   * Shows what the timestamp lacks: its month (1 to 12) if it has no year, "time" if it has no date, and undefined if
+   * it is complete.
+   */
   readonly yearless: number | "time" | undefined;
-  /** The resolution in ms: 1, or 1000 for whole seconds. */
+  /** The timestamp's resolution in ms: 1, or 1000 for whole seconds. */
   readonly tickMs: number;
 }
 
@@ -137,7 +143,10 @@ export function parseZoneOffset(zone: string): number {
   return (match[1] === "-" ? -minutes : minutes) * 60_000;
 }
 
-/** Time zone offsets are multiples of 15 minutes, and lines are assumed to be forwarded within half of that. */
+/**
+ * A quarter of an hour in ms. Time zone offsets are multiples of it, and a log forwarder's delay is assumed to be less
+ * than half of it.
+ */
 const quarterMs = 15 * 60_000;
 
 /**
@@ -162,7 +171,8 @@ function onDayOf(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;
-  // Whole quarter hours are a time zone difference, and the remainder is the forwarding delay.
+  // Of the difference between the server's and the forwarder's time, whole quarter hours come from time zones, and the
+  // rest is the forwarding delay.
   const zones = Math.round(nearest / quarterMs) * quarterMs;
   return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
 }

@@ -3,11 +3,12 @@ import { daysFromCivil, offsetOf, type Zone } from "./zone.ts";
 
 const dayMs = 86_400_000;
 /**
- * A backward jump larger than this means a new day. It exceeds the one-hour change at the end of daylight saving time.
+ * In a log without dates, a backward jump of more than this many ms means a new day. It exceeds the one-hour change at
+ * the end of daylight saving time.
  */
 const putBackMs = 2 * 3_600_000;
 
-/** Converts one stream's timestamps to UTC, supplying the year, date and time zone if they are missing. */
+/** Converts the timestamps of one server's log to UTC, supplying the year, date and time zone if they are missing. */
 export class YearAndZoneResolver {
   private readonly zone: Zone;
   private year: number;
@@ -36,7 +37,8 @@ export class YearAndZoneResolver {
   /** Assigns a date to a time of day. A large backward jump starts the next day. */
   private onDay(time: number): number {
     const first = daysFromCivil(this.year, 1, 1);
-    // Another thread logged this line just after midnight, but it belongs to the previous day.
+    // Keep a line from just before midnight on the previous day, even if a slow thread logged it after the new day's
+    // first line.
     if (this.days > 0 && time - this.time > dayMs - putBackMs) return (first + this.days - 1) * dayMs + time;
     if (this.time - time > putBackMs) this.days++;
     this.time = time;

@@ -2,7 +2,7 @@
 export type Zone = number | string;
 
 const formats = new Map<string, Intl.DateTimeFormat>();
-/** Offsets change only on quarter hours, so one result can be cached for each quarter hour. */
+/** A quarter of an hour in ms. Time zone offsets change only on quarter hours, so one offset is cached for each. */
 const quarterMs = 15 * 60_000;
 const offsets = new Map<string, Map<number, number>>();
 

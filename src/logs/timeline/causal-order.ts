@@ -1,41 +1,50 @@
 import type { LoggedVote, LogRecord } from "../model/record.ts";
 
-/** A server's pending records. `records[at]` is the next one. */
+/** One server's log records that have not been merged into the timeline yet. `records[at]` is the next one. */
 interface PendingRecords {
   readonly sid: number;
   readonly log: number;
   readonly records: readonly LogRecord[];
   readonly at: number;
-  /** The stream that continues this one, as with rolled log files. */
+  /** The same server's records from its next log file, as with rolled logs. */
   readonly next?: PendingRecords | undefined;
 }
 
-/** How many records ahead to search for the cause of a record. */
+/** How many upcoming log records are searched for the cause of a record, such as the sending of a received vote. */
 const maxAhead = 500;
-/** The maximum number of ballots kept per server. */
+/** The maximum number of a server's own votes that are remembered for ordering log records. */
 const maxBallots = 64;
 
-/** A server's progress through elections within one clock tick. */
+/** A server's progress through elections among the log records that have the same timestamp. */
 interface Progress {
   readonly isLooking: boolean;
-  /** The timestamp, and how many times the server has found a leader at that timestamp. */
+  /**
+   * The timestamp of the server's latest log record. `found` counts how often the server has found a leader at that
+   * timestamp.
+   */
   readonly ms: number;
   readonly found: number;
 }
 
 /**
- * Orders records that their timestamps cannot order, because they have only whole seconds or no time. A vote is cast
- * before it is received. Servers that are LOOKING at the same time are in one election, and all its records precede any
- * later ones.
+ * Orders log records whose timestamps cannot order them, because they have only whole seconds or no time. It uses two
+ * rules: a vote is cast before it is received, and servers that are LOOKING together finish that election before any
+ * later records.
  */
 export class CausalOrder {
-  /** The ballots that each server has logged casting, by sid. */
+  /** By sid: the votes that the server's own log shows it casting. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
-  /** By sid: how many elections the other servers finish in this tick before this server starts LOOKING. */
+  /**
+   * By sid: how many elections the other servers finish, within the current timestamp, before this server starts
+   * LOOKING.
+   */
   readonly #after = new Map<number, number>();
 
-  /** Picks the stream whose next record comes first. Each candidate is a stream and the time of that record. */
+  /**
+   * Picks the server log whose next record comes first. Each candidate is a server's pending records and the time of
+   * the next one.
+   */
   first<T extends PendingRecords>(all: readonly (readonly [T, number])[]): [T, number] | undefined {
     let best: readonly [T, number] | undefined;
     let least = Number.POSITIVE_INFINITY;
@@ -48,10 +57,11 @@ export class CausalOrder {
     return best && [...best];
   }
 
-  /** Updates the state with a record that has been emitted. */
+  /** Updates the known votes and election progress with a log record that has been added to the merged timeline. */
   note(record: LogRecord): void {
     const { sid, entry, ms } = record;
-    // A restart resets the logical clock, so new votes may look like earlier ones.
+    // Forget a server's votes when it restarts. A restart resets its logical clock, so new votes may look like earlier
+    // ones.
     if (entry.kind === "start") this.#cast.delete(sid);
     if (entry.kind === "notification" && entry.from === sid && entry.state === "LOOKING") {
       const cast = this.#cast.get(sid) ?? new Set();
@@ -71,8 +81,9 @@ export class CausalOrder {
   }
 
   /**
-   * Ranks a stream's next record; lower ranks come first. Records are ordered by the number of elections finished in
-   * this tick. Within an election, voting precedes the decision, and the decision precedes the records that follow it.
+   * Ranks the next log record of one server; lower ranks come first. Records with the same timestamp are ordered by the
+   * number of elections finished before them. Within an election, voting comes first, then the decision, then what
+   * follows it.
    */
   #rankOf({ records, at }: PendingRecords, all: readonly (readonly [PendingRecords, number])[]): number {
     const record = records[at] as LogRecord;
@@ -109,8 +120,8 @@ export class CausalOrder {
   }
 
   /**
-   * Checks whether a record's cause has been emitted. A received vote must have been cast, if the sender's log shows
-   * it. A broken connection must follow the last record of the process at the other end.
+   * Checks whether the cause of a log record is already in the merged timeline. A received vote must have been cast, if
+   * the sender's log shows it. A broken connection must follow the last record of the process at the other end.
    */
   #hasCause({ sid, entry, ms }: LogRecord, all: readonly (readonly [PendingRecords, number])[]): boolean {
     if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && endsWithin(other, ms));
@@ -130,7 +141,7 @@ export class CausalOrder {
   }
 }
 
-/** The entry kinds that lead to a new election. */
+/** The kinds of log message that lead to a new election. */
 const electionStartKinds = new Set(["left", "look", "start", "exit"]);
 
 function isDecision(entry: LogRecord["entry"]): boolean {
@@ -143,7 +154,7 @@ function aheadOf({ records, at, next }: PendingRecords): readonly LogRecord[] {
   return own.length < maxAhead && next ? [...own, ...next.records.slice(next.at, next.at + maxAhead)] : own;
 }
 
-/** Checks whether the current process still has records, and its last one is no later than `ms`. */
+/** Checks whether a server's current process has log records left, and the last of them is no later than `ms`. */
 function endsWithin(coming: PendingRecords, ms: number): boolean {
   const ahead = aheadOf(coming);
   const start = ahead.findIndex(({ entry }) => entry.kind === "start");

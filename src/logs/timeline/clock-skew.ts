@@ -5,17 +5,17 @@ import { MonotonicClock } from "../time/monotonic-clock.ts";
 const nearMs = 300;
 /** A sender may log its vote up to this many ms after a receiver logs it. */
 const maxLoggingLagMs = 20;
-/** Clocks count as equal if at most one in this many lines contradicts that. */
+/** Two servers' clocks count as equal if at most one in this many log lines contradicts that. */
 const toleranceRatio = 10;
 /** A LOOKING server repeats its vote within this time, in ms. */
 const maxResendMs = 600_000;
-/** Differences below this, in ms, are ignored, because thread and network delays can be as large. */
+/** Clock differences below this, in ms, are ignored, because thread and network delays can be as large. */
 const minSkewMs = 100;
-/** The maximum number of times recorded per ballot, and of line pairs compared. */
+/** Limits for estimating clock skew: the maximum number of times recorded per vote, and of log line pairs compared. */
 const maxSightings = 400;
 const maxCompared = 10_000;
 
-/** The times at which one server logged each ballot, in ms by its own clock. */
+/** The times at which one server logged each distinct vote, in ms by its own clock. */
 type Sightings = Map<string, number[]>;
 
 /**
@@ -66,7 +66,10 @@ function addSighting(sightings: Map<string, Sightings>, pair: string, ballot: st
   else if (times.length < maxSightings) times.push(ms);
 }
 
-/** Combines pairwise differences into offsets from the lowest sid, going through other servers if necessary. */
+/**
+ * Combines the clock differences between pairs of servers into each server's offset from the lowest sid, going through
+ * other servers if necessary.
+ */
 function fromPairs(
   sids: readonly number[],
   compare: (a: number, b: number) => number | undefined,
@@ -95,8 +98,9 @@ function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: numbe
   const [toA, toB] = [delays(sightings.get(`${b} ${a}`), own(b)), delays(sightings.get(`${a} ${b}`), own(a))];
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
-  // Votes can arrive late, so only one that arrives before it was cast indicates skew. Even that is ignored if nearly
-  // all cast votes arrive promptly, because the early ones then belong to an election missing from the sender's log.
+  // Decide whether the two clocks are equal. Votes can arrive late, so only a vote that arrives before it was cast
+  // indicates skew. Even that is ignored if nearly all cast votes arrive promptly, because the early ones then belong
+  // to an election missing from the sender's log.
   const isLikely = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) => isLikely(possible, heard) || (answered > 0 && isLikely(answered, cast)),
@@ -125,9 +129,9 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * Compares received ballots with the sender's own log. `all` has the delay in ms for every matching pair of lines.
- * `possible` counts those of the `heard` lines that fit equal clocks. `answered` counts those of the `cast` votes that
- * arrived promptly.
+ * Compares when a server received votes with when their sender logged casting them. In the result, `all` has the delay
+ * in ms for every matching pair of lines. `heard` counts the received votes, and `possible` those that fit equal
+ * clocks. `cast` counts the sender's votes, and `answered` those that arrived promptly.
  */
 function delays(
   heard: Sightings | undefined,

@@ -11,9 +11,11 @@ const portTaken = /BindException: Address already in use/;
  * If another program has the port, the server is really down, and the other servers' logs show that.
  */
 export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  /** By stream: the first records of a process, held back until it is clear whether its start succeeded. */
+  /**
+   * For each server log: the first records of a new process, held back until it is clear whether its start succeeded.
+   */
   const starting = new Map<number, LogRecord[]>();
-  /** The streams whose next exit record belongs to a duplicate process. */
+  /** The server logs whose next "exit" record belongs to a duplicate process that found its port in use. */
   const ending = new Set<number>();
   for await (const records of batches) {
     const all: LogRecord[] = [];
@@ -53,7 +55,7 @@ function isAborted(entry: Entry): boolean {
   return entry.kind === "failure" && entry.signature === "aborted";
 }
 
-/** Checks whether an entry is logged only after a process has opened its ports, or when it exits. */
+/** Checks whether a log message is written only after a process has opened its ports, or when it exits. */
 function isAfterStartup({ kind }: Entry): boolean {
   return kind !== "member" && kind !== "interval" && kind !== "failure";
 }

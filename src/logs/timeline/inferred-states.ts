@@ -2,12 +2,15 @@
 import type { LogRecord } from "../model/record.ts";
 import { StateInference } from "./state-inference.ts";
 
-/** How many records are held back as lookahead. Only a later vote shows that an election follows a restart. */
+/**
+ * How many log records are held back as lookahead when inferring states. Only a later vote shows that an election
+ * follows a restart.
+ */
 const lookaheadRecords = 100;
 
 /** Adds inferred start, election and state records to a log that lacks those lines. */
 export async function* addInferredStates(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  /** The inference state of each stream. */
+  /** The state inference for each server log, keyed by `LogRecord.stream`. */
   const courses = new Map<number, StateInference>();
   const courseOf = ({ stream, sid }: LogRecord): StateInference => {
     if (!courses.has(stream)) courses.set(stream, new StateInference(sid));

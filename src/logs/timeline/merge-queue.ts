@@ -13,33 +13,42 @@ const maxAhead = 500;
 const noServers: readonly number[] = [];
 
 interface Stream {
-  /** The position among all streams. It breaks ties. */
+  /**
+   * The order in which this stream (one server's records in one log) was added. It breaks ties between equal
+   * timestamps.
+   */
   readonly index: number;
   readonly sid: number;
-  /** The index of the log that contains this stream. */
+  /** The index of the log file that these records come from. */
   readonly log: number;
   records: LogRecord[];
-  /** The index of the next record to take. */
+  /** The index in `records` of the next log record to merge. */
   at: number;
   readonly clock: MonotonicClock;
-  /** The skew-corrected time of the next record. Computed on first use. */
+  /** The time of the next log record to merge, in ms, corrected for clock skew. Computed on first use. */
   ms: number | undefined;
   claimant: number | undefined;
-  /** The stream that continues this one, as with rolled log files. */
+  /** The same server's records from its next log file, as with rolled logs. */
   next?: Stream;
 }
 
-/** Buffers the records of all streams and merges them chronologically. It also detects when servers die. */
+/**
+ * Buffers the log records of all servers and merges them chronologically. It also detects when servers die. A "stream"
+ * here is one server's records in one log.
+ */
 export class MergeQueue {
   readonly #streams = new Map<number, Stream>();
-  /** All streams, in the order they were added. */
+  /** All streams (one server's records in one log), in the order in which they were added. */
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
-  /** By sid: its streams that have not claimed the sid yet. Every sid that has a stream has an entry. */
+  /**
+   * By sid: the server's logs that have not yet been checked for overlap with its current log. Every sid with a log has
+   * an entry.
+   */
   readonly #unclaimed = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
   readonly #warn: (warning: LogWarning) => void;
-  /** By sid: the stream that currently represents that server. */
+  /** By sid: the `LogRecord.stream` number of the log that is currently being merged for that server. */
   readonly #holders = new Map<number, number>();
   readonly #dead = new Set<number>();
   /**
@@ -50,7 +59,10 @@ export class MergeQueue {
   /** The last server that logged that it was leading. */
   #leader: number | undefined;
   #log = 0;
-  /** `#isCoarse` is true if any timestamp lacks milliseconds. `#now` is then the time assigned to the last record. */
+  /**
+   * True if any log timestamp lacks milliseconds. Records are then ordered by cause, and `#now` is the time given to
+   * the last one.
+   */
   #isCoarse = false;
   #now = Number.NEGATIVE_INFINITY;
   readonly #order = new CausalOrder();
@@ -115,7 +127,7 @@ export class MergeQueue {
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
     first.claimant ??= this.#claim(first, record, firstMs);
-    // A second process that claims the same sid must not affect the real server's state.
+    // Update the causal order only from a server's real log, not from a second process that uses the same sid.
     if (this.#isCoarse && first.claimant === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
@@ -127,7 +139,10 @@ export class MergeQueue {
     return died.length === 0 ? { record, ms: firstMs, claimant } : { record, ms: firstMs, claimant, died };
   }
 
-  /** Activates every stream that begins before the earliest record of the active streams is certain to be over. */
+  /**
+   * Starts merging each waiting log that begins early enough to contain the next record, allowing for the timestamps'
+   * resolution.
+   */
   #activateDue(): void {
     let dueMs: number;
     do {
@@ -139,7 +154,7 @@ export class MergeQueue {
     } while (this.#queue.activateNext(dueMs));
   }
 
-  /** Returns the stream with the earliest next record. */
+  /** Returns the server log whose next record has the earliest timestamp. */
   #firstByTime(): Stream | undefined {
     let first: Stream | undefined;
     let firstMs = Number.POSITIVE_INFINITY;
@@ -153,14 +168,18 @@ export class MergeQueue {
     return first;
   }
 
-  /** For coarse timestamps: uses causal order to pick among the streams that may be earliest. Also updates `#now`. */
+  /**
+   * Returns the server log whose next record comes first when timestamps are too coarse to decide, using cause and
+   * effect. Also updates `#now`.
+   */
   #firstByCause(): Stream | undefined {
     const open: [Stream, number][] = [];
     for (const stream of this.#queue.active) {
       const ms = this.#timeOf(stream);
       if (ms !== undefined && !this.#waits(stream, ms)) open.push([stream, ms]);
     }
-    // Links each stream to one that continues it, which may not be active yet.
+    // Link each server's current log to the next file that continues it, which may not be active yet. `#waits` sets the
+    // link.
     for (const sid of this.#holders.keys()) {
       const holder = this.#holderOf(sid) as Stream;
       if (holder.at === holder.records.length) continue;
@@ -175,14 +194,18 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(near) ?? [undefined, 0];
     if (!first) return undefined;
-    // Within one tick, never go back before the last record taken. A log without timestamps uses the others' times.
+    // Choose a time for the record that lies within its coarse timestamp, but not before the previous record. A log
+    // without timestamps takes its time from the other logs.
     const timed = near.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const least = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(least, shownMs + tickOf(first) - 1));
     return first;
   }
 
-  /** Returns the skew-corrected time of the stream's next record, which is never before its previous record. */
+  /**
+   * Returns the time of a server log's next record in ms, corrected for clock skew and never before its previous
+   * record.
+   */
   #timeOf(stream: Stream): number | undefined {
     if (stream.ms !== undefined) return stream.ms;
     const record = stream.records[stream.at];
@@ -200,7 +223,10 @@ export class MergeQueue {
     stream.at = 0;
   }
 
-  /** Checks whether a stream continues another file whose remaining records must come first, even in the same ms. */
+  /**
+   * Checks whether a server's log must wait because it continues an earlier file whose remaining records come first,
+   * even in the same ms.
+   */
   #waits(stream: Stream, ms: number): boolean {
     if (stream.claimant !== undefined) return false;
     const holder = this.#holderOf(stream.sid);
@@ -215,8 +241,8 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether a stream's buffered records end by about `ms`, the time of another stream's record `first`. No
-   * overlap is allowed if `first` is a start with a coarse timestamp.
+   * Checks whether the buffered records of a server's log end by about `ms`, the time of the record `first` in another
+   * log. No overlap is allowed if `first` is a process start with a timestamp in whole seconds.
    */
   #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
     const last = lastOf(stream);
@@ -226,8 +252,9 @@ export class MergeQueue {
   }
 
   /**
-   * Lets a stream claim its sid. Returns 0 if it is the only stream for that server or continues the previous one. If
-   * it overlaps another, warns and returns its number among the claimants.
+   * Registers a log as the current one for its sid and returns 0, if the server has no other log or this one continues
+   * it. If two logs with the same sid overlap in time, warns and returns a number above 0 that identifies the extra
+   * log.
    */
   #claim(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
@@ -309,7 +336,7 @@ export class MergeQueue {
     return records[at];
   }
 
-  /** Returns the servers that refuse this stream's next attempt to contact them. */
+  /** Returns the sids of the servers that refuse the next connection attempt in this server's log. */
   #refusingServers({ records, at }: Stream): number[] {
     // Usually no server has a refused connection pending, so skip the search.
     if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
@@ -346,12 +373,14 @@ function isTimed(stream: Stream): boolean {
   return tickOf(stream) !== Number.POSITIVE_INFINITY;
 }
 
-/** Returns the timestamp resolution of the stream's next record, in ms. */
+/** Returns the timestamp resolution of the next record in a server's log, in ms. */
 function tickOf({ records, at }: Stream): number {
   return records[at]?.tickMs ?? 1;
 }
 
-/** Checks whether a stream's next record precedes another stream's in the same log file. */
+/**
+ * Checks whether two servers' next records are in the same log file, with the record of `stream` on the earlier line.
+ */
 function isBefore(stream: Stream, other: Stream): boolean {
   return stream.log === other.log && (stream.records[stream.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);
 }

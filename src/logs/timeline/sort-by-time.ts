@@ -13,7 +13,7 @@ export interface OrderedRecord {
  * @param aheadMs returns how far a server's clock is ahead
  */
 export function sortByTime(records: readonly LogRecord[], aheadMs: (sid: number) => number): OrderedRecord[] {
-  // Keep each stream in line order, even if its clock was set back.
+  // Keep each server's records in line order, even if its clock was set back.
   const clocks = new Map<number, MonotonicClock>();
   const timed = records.flatMap((record) => {
     const { sid, stream } = record;

@@ -6,7 +6,7 @@ type Notification = Extract<Entry, { kind: "notification" }>;
 /** How long a server with a quorum waits for a better vote before deciding, in ms (FastLeaderElection.finalizeWait). */
 const finalizeMs = 200;
 
-/** The entry kinds about votes and their timeouts. */
+/** The kinds of log message that are about votes and their timeouts. */
 const voteKinds: ReadonlySet<Entry["kind"]> = new Set([
   "notification",
   "timeout",
@@ -24,7 +24,10 @@ export class StateInference {
   #logsState = false;
   #logsOtherEntries = false;
   #logsVotes = false;
-  /** The last "New election" record, and the electionEpoch of the server's first vote after each such record. */
+  /**
+   * The server's last "New election" log record, until its first own vote is seen. `#rounds` maps each such record to
+   * that vote's electionEpoch.
+   */
   #latest: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
 
@@ -37,17 +40,23 @@ export class StateInference {
   #hasLeft = false;
   /** The server's own last vote in this election. */
   #vote: Notification["vote"] | undefined;
-  /** The last electionEpoch of the current process. */
+  /** The electionEpoch of the server's latest own vote since its process started. */
   #round = 0;
   /** The last notification from each server in this election, including its own. */
   readonly #heard = new Map<number, Notification>();
-  /** The last record of this election. */
+  /** The last notification that the server logged in the current election. */
   #last: LogRecord | undefined;
-  /** Notifications received after a pause in which the server may have decided. Its next vote shows their election. */
+  /**
+   * Notifications held back because they may belong to this election or the next: they came after a pause in which the
+   * server may have decided. The server's next own vote shows which.
+   */
   readonly #held: LogRecord[] = [];
-  /** The known voters. */
+  /** The sids of the servers that are known to be voters. */
   readonly #voters = new Set<number>();
-  /** The highest vote count after which the server kept waiting. That count cannot be a majority. */
+  /**
+   * The highest number of votes for one candidate after which the server kept waiting. That number cannot be a
+   * majority.
+   */
   #tooFew = 1;
 
   constructor(sid: number) {
@@ -84,7 +93,8 @@ export class StateInference {
     }
     const unsaid = this.#before(record);
     if (unsaid.length > 0 || this.#held.length > 0) {
-      // The server decided before it received the held notifications.
+      // Emit an inferred FOLLOWING or LEADING record first, because the server decided before it received the held-back
+      // notifications.
       const decided = unsaid.splice(0, unsaid[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...unsaid);
     }
@@ -110,7 +120,8 @@ export class StateInference {
         this.#start();
         return [];
       case "interval":
-        // A process logs this once, at startup.
+        // Infer a process start from the minNotificationInterval message, which is logged once at startup, if the log
+        // has no start lines.
         return entry.which === "max" || this.#logsStart ? [] : [...this.#decide(record), ...this.#startAt(record)];
       case "look": {
         const isAgain = this.#impliesRestart(this.#rounds.get(record));
@@ -141,16 +152,21 @@ export class StateInference {
     return looks ? [{ ...record, entry: { kind: "look", zxid: null } }] : [];
   }
 
-  /** Returns the remaining inferred and held records at the end of the log. */
+  /**
+   * Returns the log records that remain at the end of the log: an inferred final state, and any notifications held
+   * back.
+   */
   finish(): LogRecord[] {
-    // If the majority is for a server that this one did not vote for, nothing shows that it joined that leader.
+    // Infer a final decision only if the server itself voted for the majority's candidate. Otherwise nothing shows that
+    // it joined that leader.
     const isChosen = this.#vote !== undefined && this.#vote.leader === this.#majority();
     return [...(isChosen ? this.#decide(undefined) : []), ...this.#held];
   }
 
   /** Handles a notification received while the server is not LOOKING. */
   #hear(record: LogRecord, { myState }: Notification): LogRecord[] {
-    // Until the server's own vote arrives, the receiver thread may still log the state from before the election.
+    // Ignore the state in a notification that arrives before the server's own first vote: the receiver thread may still
+    // log the state from before the election.
     const isLate = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
     const isNews = this.#state === undefined || this.#state === "LOOKING";
     return this.#logsState || isLate || !isNews ? [] : [this.#become(myState, record)];
@@ -164,11 +180,12 @@ export class StateInference {
     const isLater = record.ms >= (this.#last?.ms ?? record.ms) + finalizeMs;
     if (electionEpoch > this.#round && isLater) unsaid.push(...this.#decide(record));
     if (this.#isOwn(heard)) {
-      // An identical vote is a resend, because the zxid or an epoch would have changed if the server had found a
-      // leader.
+      // The same vote again is a resend, not a new election: its zxid or an epoch would have changed if the server had
+      // found a leader in between.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
       if (isSame && isLater) this.#wait();
-      // A vote for itself starts an election, unless the server is only following others into a newer one.
+      // A server's vote for itself starts a new election, unless it only raised its electionEpoch to match a vote that
+      // it received.
       const follows = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
       const isFirst = leader === this.#sid && !isSame && !follows;
       if (isFirst && this.#vote && !this.#logsLook)
@@ -182,7 +199,8 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // These votes are needed only if the log does not show when elections begin and end.
+    // Remember the received votes only if the log does not show when elections begin and end, because they are then
+    // needed to infer that.
     if (!this.#logsState || !this.#logsLook) this.#heard.set(heard.from, heard);
     this.#last = record;
     return unsaid;
@@ -206,8 +224,8 @@ export class StateInference {
   /** Checks whether the server's own vote is the first of an election whose start is not logged. */
   #begins({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
-    // A full log may begin in the middle of an election. Lines without timestamps are assumed to be a deliberate
-    // excerpt.
+    // If the log also has other messages and timestamps, it may begin in the middle of an election, so its first vote
+    // is not treated as a start. Votes without timestamps are assumed to be a deliberate excerpt.
     const isCut = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
     return this.#state === undefined ? !isCut && leader === this.#sid : !this.#logsLook && !this.#logsState;
   }

@@ -1,11 +1,11 @@
 /**
- * Separates the streams that may have the next record from those that begin later. Among thousands of rolled logs, only a few
- * overlap in time, so choosing the next record does not have to look at all of them.
+ * Tracks which logs may have the next record in a merge ("active"), and which begin later ("pending"). Among thousands
+ * of rolled logs, only a few overlap in time, so choosing the next record does not have to look at all of them.
  */
 export class StreamQueue<T extends { readonly index: number }> {
   readonly #startMsOf: (stream: T) => number;
   readonly #active: T[] = [];
-  /** Streams that have not been activated yet; the earliest is last once they are sorted. */
+  /** The logs that begin later and are not being merged yet. Once they are sorted, the earliest is last. */
   readonly #pending: T[] = [];
   #isSorted = true;
 
@@ -14,18 +14,18 @@ export class StreamQueue<T extends { readonly index: number }> {
     this.#startMsOf = startMsOf;
   }
 
-  /** The streams that may have the next record, in the order of their indexes. */
+  /** The logs that may have the next record of the merge, in the order of their indexes. */
   get active(): readonly T[] {
     return this.#active;
   }
 
-  /** Adds a stream that stays inactive until its first record is due. */
+  /** Adds a log that stays out of the merge until the time of its first record is reached. */
   enqueue(stream: T): void {
     this.#pending.push(stream);
     this.#isSorted = false;
   }
 
-  /** Activates the earliest pending stream if it begins at `ms` or before. Returns whether it did. */
+  /** Adds the earliest pending log to the merge if it begins at or before `ms`. Returns true if it did. */
   activateNext(ms: number): boolean {
     if (!this.#isSorted) this.#pending.sort((a, b) => this.#startMsOf(b) - this.#startMsOf(a));
     this.#isSorted = true;
@@ -36,12 +36,12 @@ export class StreamQueue<T extends { readonly index: number }> {
     return true;
   }
 
-  /** Activates a stream that is neither active nor pending. */
+  /** Adds a log to the merge immediately. It must not already be active or pending. */
   activate(stream: T): void {
     this.#active.splice(this.#active.findLastIndex(({ index }) => index < stream.index) + 1, 0, stream);
   }
 
-  /** Removes an active stream that has run out of records. */
+  /** Removes a log that has run out of records from the merge. */
   deactivate(stream: T): void {
     this.#active.splice(this.#active.indexOf(stream), 1);
   }

@@ -6,7 +6,8 @@ export interface TimedRecord {
   /** The time in ms since 1970 (UTC), corrected for clock skew. */
   readonly ms: number;
   /**
-   * 0 for the server that owns the sid. Higher numbers identify other logs that claim the same sid at the same time.
+   * 0 if the record comes from the server's real log. If other logs use the same sid at the same time, their records
+   * get 1, 2 and so on.
    */
   readonly claimant: number;
   /** The servers that this record shows to have died. Their logs end or restart at this point. */

@@ -7,8 +7,9 @@ import type { TimedRecord } from "./timed-record.ts";
 export const windowOfAll = 200_000;
 export const windowOfOne = 20_000;
 /**
- * How many records per log are read ahead later on. More would survive the young-generation garbage collections. Half
- * of them are held back as lookahead, because a server's next records show whether it has died.
+ * How many records per log are read ahead once the merge has started. A larger buffer would survive V8's
+ * young-generation garbage collections. Half of them are held back as lookahead, because a server's next records show
+ * whether it has died.
  */
 const laterWindow = 600;
 
@@ -34,7 +35,8 @@ export class Timeline {
   /** How far each server's clock is ahead in ms, by sid. */
   skew: ReadonlyMap<number, number> = new Map();
   /**
-   * The skew to report. For logs without dates, whole days are removed, because a log may just begin after midnight.
+   * The clock differences to report to the user, in ms by sid. For logs without dates, whole days are removed, because
+   * a log may just begin after midnight.
    */
   clocksApart: ReadonlyMap<number, number> = new Map();
 
@@ -77,7 +79,7 @@ export class Timeline {
   /** Yields all records chronologically, in batches. An empty batch signals that the input is idle. */
   async *read(): AsyncGenerator<readonly TimedRecord[]> {
     const isShort = ({ done, held }: Log) => !done && held < this.#window;
-    // Only these logs can hold up the merge or need more records.
+    // The unfinished logs whose read-ahead buffer is not full. Only these can hold up the merge or need more records.
     let short = new Set(this.#logs.filter(isShort));
     let unfinished = this.#logs.filter(({ done }) => !done).length;
     for (;;) {
