@@ -19,7 +19,7 @@ export class Channel {
     this.#random = random;
   }
 
-  /** True if the latency is constant. */
+  /** True if this channel's latency is constant rather than a random value from a range. */
   get isSteady(): boolean {
     const { min, max } = this.#conditions.latency;
     return min === max;

@@ -4,7 +4,7 @@ import type { ChannelConditions } from "./channel.ts";
 /** One end of a link: a server's sid, or the name of a service. */
 type End = number | string;
 
-/** One direction of a link. */
+/** The latency, loss rate and status of the network link from one server to another, in that direction only. */
 interface Link {
   readonly conditions: ChannelConditions;
   /** False if the link is cut or loses every message. */
@@ -12,11 +12,12 @@ interface Link {
 }
 
 /**
- * The per-link network conditions: slow, lossy and cut links. Immutable. It exists only if the scenario names a link.
+ * Looks up which network links between servers are slow, lossy or cut. Immutable. A simulation has one only if its
+ * scenario configures an individual link.
  */
 export class Links {
   readonly #network: Network;
-  /** The links that steps have cut since the last `heal`. */
+  /** The network links that the scenario's `cut` steps have cut since the last `heal` step. */
   readonly #cut: readonly LinkEnds[];
   readonly #known = new Map<End, Map<End, Link>>();
 
@@ -25,18 +26,18 @@ export class Links {
     this.#cut = cut;
   }
 
-  /** Returns the cluster's link conditions, or null if neither its network nor its steps name a link. */
+  /** Creates the per-link network conditions of a scenario. Returns null if the scenario has no slow or cut link. */
   static of({ network, steps }: Cluster): Links | null {
     const isNamed = network.slow || network.cut || steps.some(({ action }) => action.kind === "cut");
     return isNamed ? new Links(network, []) : null;
   }
 
-  /** Returns a copy in which these links are cut too. */
+  /** Returns a copy of these network conditions in which the given links are cut too. */
   cut(links: readonly LinkEnds[]): Links {
     return new Links(this.#network, [...this.#cut, ...links]);
   }
 
-  /** Returns a copy in which the links cut by steps are restored. */
+  /** Returns a copy of these network conditions in which the links cut by the scenario's steps work again. */
   healed(): Links {
     return new Links(this.#network, []);
   }

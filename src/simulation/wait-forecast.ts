@@ -1,8 +1,13 @@
-/** Minimum count in a sample. The rate of a smaller sample depends too much on randomness. */
+/** Minimum number of events to observe before extrapolating their rate. With fewer, the rate is too random. */
 const minSample = 20_000;
-/** A forecast must exceed the limit by this factor, so that a run just below the limit is never refused. */
+/**
+ * A run is refused only if its predicted event count exceeds the limit by this factor, to allow for prediction error.
+ */
 const safetyFactor = 1.05;
-/** A cluster that keeps changing is sampled only after this many quiet periods, and for as many. */
+/**
+ * If a cluster never stops changing, its event rate is measured only after this multiple of the protocol's `quietMs`
+ * has passed, and over a span that is at least as long.
+ */
 const periodsOfUnrest = 50;
 
 interface Sample {
@@ -11,18 +16,23 @@ interface Sample {
 }
 
 /**
- * Predicts whether a count, such as the number of events, will exceed its limit before a `wait` or `for` ends.
- * Nothing disturbs a cluster during a wait, so it soon repeats itself at a steady rate: heartbeats, or elections that fail.
- * The prediction uses only virtual time and counts, so it is the same on every machine.
+ * Predicts whether a count, such as the number of events, will exceed its limit before a long simulated wait ends.
+ * Nothing disturbs a cluster during a wait, so it soon repeats itself at a steady rate: heartbeats, or elections that
+ * fail. The prediction uses only virtual time and counts, so it is the same on every machine.
  */
 export class WaitForecast {
   readonly #endMs: number;
   readonly #quietMs: number;
   readonly #limit: number;
   readonly #warmUpEndMs: number;
-  /** This sample restarts whenever something new happens. */
+  /**
+   * The starting point (time and count) for measuring the event rate. It is reset whenever the cluster's state changes.
+   */
   #sinceNews: Sample | undefined;
-  /** Covers a cluster that never becomes quiet, such as one that keeps losing its leader on a lossy network. */
+  /**
+   * A second starting point (time and count) for measuring the event rate, which is never reset. It is needed for a
+   * cluster that never becomes quiet, such as one that keeps losing its leader on a lossy network.
+   */
   #sinceWarmUp: Sample | undefined;
 
   /** @param quietMs the time without new events after which the protocol only repeats itself */
@@ -53,7 +63,8 @@ export class WaitForecast {
     const spanMs = nowMs - sample.startMs;
     const counted = count - sample.startCount;
     if (spanMs < minSpanMs || counted < minSample) return false;
-    // The sample may end just after a burst. Adding one period gives a rate that is too low rather than too high.
+    // Underestimate the event rate by adding `quietMs` to the measured span, because the span may end just after a
+    // burst.
     const rate = counted / (spanMs + this.#quietMs);
     return count + rate * (this.#endMs - nowMs) > safetyFactor * this.#limit;
   }

@@ -3,11 +3,14 @@ import { findZooKeeperSide } from "../../trace/trackers/network-split.ts";
 import type { Links } from "../links.ts";
 import type { Address } from "./protocol.ts";
 
-/** Tracks which actors are up, paused and mutually reachable. The ZooKeeper service is always up. */
+/**
+ * Tracks which simulated processes (actors) are up, which are paused, and which can reach each other. The simulated
+ * ZooKeeper service, which some protocols use as clients, is always up.
+ */
 export class Presence {
   readonly #up: Set<Address>;
   readonly #paused = new Set<Address>();
-  /** The actors that handle neither messages nor timers, because they are paused or have only just resumed. */
+  /** The processes that handle neither messages nor timers, because they are paused or have only just resumed. */
   readonly #stalled = new Set<Address>();
   /** The groups of the current partition, or null if there is no partition. */
   #groups: readonly ReadonlySet<Address>[] | null = null;
@@ -22,7 +25,9 @@ export class Presence {
     this.#links = links;
   }
 
-  /** A live view of the actors that are up but handle neither messages nor timers. */
+  /**
+   * The processes that are up but handle neither messages nor timers (paused, or just resumed). The set is not a copy.
+   */
   get stalled(): ReadonlySet<Address> {
     return this.#stalled;
   }
@@ -86,14 +91,14 @@ export class Presence {
     this.#links = this.#links?.cut(links) ?? null;
   }
 
-  /** Ends the partition and restores the links that steps have cut. */
+  /** Ends the network partition and restores the links that the scenario's `cut` steps have cut. */
   heal(): void {
     this.#groups = null;
     this.#links = this.#links?.healed() ?? null;
   }
 }
 
-/** Adds the external ZooKeeper service to one group of a partition. */
+/** Returns the groups of a network partition, with the simulated ZooKeeper service added to the largest group. */
 function withService(groups: readonly (readonly number[])[]): ReadonlySet<Address>[] {
   const side = findZooKeeperSide(groups);
   return groups.map((group) => new Set<Address>(group === side ? [...group, "zookeeper"] : group));

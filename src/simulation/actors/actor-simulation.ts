@@ -15,11 +15,16 @@ import { Timers } from "./timers.ts";
 import { type Emit, Reporter } from "./trace-reporter.ts";
 import { Backlog } from "./undelivered-messages.ts";
 
-/** Gives the timers a random sequence that is independent of the network's. */
+/** XORed into the scenario's seed, so that timers get a random sequence that is independent of the network's. */
 const seedOfTimers = 0x7135;
-/** The maximum number of inputs in one simulation. It stops a protocol that never settles. */
+/**
+ * Maximum number of messages, timer expiries and other inputs in one simulation. It stops a protocol that never ends.
+ */
 export const maxInputs = 5_000_000;
-/** Maximum number of trace lines that all `wait` and `for` periods of a run may add, if the caller keeps them in memory. */
+/**
+ * Maximum number of trace lines that may be produced while a scenario lets time pass (its `wait` steps and `for`
+ * durations). The limit applies only if the caller keeps the whole trace in memory.
+ */
 export const maxKeptWaitLines = 500_000;
 
 /**
@@ -46,7 +51,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #catchingUp = new Timeline<number>();
   /** True if the scenario sets conditions for individual links. */
   readonly #hasLinks: boolean;
-  /** Trace lines added during `wait` and `for` periods. */
+  /** Number of trace lines produced so far while the scenario let time pass (`wait` steps and `for` durations). */
   #waitLines = 0;
   #now = 0;
   #lastNews = 0;
@@ -80,7 +85,10 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     }
   }
 
-  /** Performs a step's action, then runs until the cluster settles or the step's time limit is reached. */
+  /**
+   * Runs one scenario step: performs its action, such as a crash, then simulates until nothing new happens or the
+   * step's time limit is reached.
+   */
   run(step: Step, index: number): void {
     const { action, forMs } = step;
     this.#report.step(this.#now, step, index);
@@ -95,11 +103,11 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Performs the action and releases the messages held back by the previous step. A fault is applied before the
-   * release, so that it can drop those messages.
+   * Performs a scenario step's action, and lets the servers send the messages that the previous step told them to hold
+   * back. A fault is applied first, so that it can drop those messages.
    */
   #begin(action: Action): void {
-    // A server sends its held-back messages before it pauses. The replies wait until it resumes.
+    // A server that was holding messages back sends them before it pauses. The replies wait until it resumes.
     if (action.kind === "pause") {
       for (const sid of action.sids) if (this.#presence.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
@@ -167,7 +175,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #start(sid: number, reason: "start" | "restart"): void {
-    // The server still counts as up if it shut itself down or ignored a command to stop.
+    // A server that shut itself down, or ignored a command to stop, is still marked as up. Crash it before the start.
     if (this.#presence.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -178,7 +186,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #wipe(sid: number): void {
-    // The server is still up if it ignored a command to stop.
+    // A server that ignored a command to stop is still up. Crash it before its disk is erased.
     if (this.#presence.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -198,7 +206,10 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     if (from !== "DOWN") this.#report.crash(this.#now, sid, from);
   }
 
-  /** Notifies every connected actor that `gone` has crashed. Paused actors are notified when they resume. */
+  /**
+   * Tells every process connected to the crashed server `gone` that the connection broke. Paused ones are told on
+   * resuming.
+   */
   #disconnect(gone: number): void {
     for (const address of this.#states.keys()) {
       if (!this.#presence.isUp(address) || !this.#presence.reachable(address, gone)) continue;
@@ -228,7 +239,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     return protocol.takesWrites?.(state) ?? protocol.status(state).state === "LEADING";
   }
 
-  /** Delivers the backlog messages that their receivers can now read. */
+  /** Delivers the buffered messages whose receivers were paused or unreachable and can now read them. */
   #release(): void {
     this.#network.redeliver(
       this.#now,
@@ -296,7 +307,11 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     this.#network.send(this.#now, { from, to, message, heartbeat, redundant: effect.redundant === true });
   }
 
-  /** @param place the position within the timer's range, from 0 to 1; random by default */
+  /**
+   * Schedules a process's timer.
+   *
+   * @param place if the delay is a range [min, max]: the position in it, from 0 to 1; random by default
+   */
   #setTimer(address: Address, { name, ms, awaited }: TimerEffect<M, E>, place?: number): void {
     const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((place ?? this.#random()) * (ms[1] - ms[0] + 1));
     this.#timers.set(address, name, this.#now + delay, awaited && this.#now);
@@ -307,9 +322,9 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Advances the clock to `ms` after the beginning of the step with this index.
+   * Simulates until `ms` after `begin`, the virtual time at which scenario step number `index` (0-based) started.
    *
-   * @throws InputError as soon as it is clear that the wait exceeds a limit
+   * @throws InputError as soon as it is clear that the wait would produce too many events or trace lines
    */
   #advance(index: number, begin: number, ms: number): void {
     const until = begin + ms;
@@ -320,7 +335,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const linesBefore = this.#report.lines;
       this.#now = next;
       this.#runDueEvents();
-      // The step's own election is not part of the wait: at 1,001 servers it alone has millions of lines.
+      // Count trace lines against the limit for waiting only after the election that the step caused is over. With
+      // 1,001 servers, that election alone has millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastNews)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);
@@ -334,9 +350,9 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Advances virtual time until nothing new has happened for the protocol's quiet period.
+   * Advances virtual time until nothing new has happened for `protocol.quietMs()` milliseconds.
    *
-   * @param untilRest if true, also stops as soon as the protocol reports that it is at rest
+   * @param untilRest if true, also stops as soon as the protocol reports that its state can no longer change
    */
   #settle(untilRest: boolean): void {
     const quietMs = this.#protocol.quietMs(this.#ensemble);

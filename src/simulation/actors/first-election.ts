@@ -2,8 +2,9 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { Links } from "../links.ts";
 
 /**
- * Returns how many servers are certain to hold a complete election in the first step, all reaching each other. Returns 0 if the
- * step causes no election, or if a time limit or the network may cut it short.
+ * Returns how many servers are certain to take part in a complete election in the scenario's first step. The caller
+ * uses this to refuse an oversized run in advance. Returns 0 if the step causes no election, or if a time limit or a
+ * network fault may end the election early.
  *
  * @param up the servers that are up before the first step
  */

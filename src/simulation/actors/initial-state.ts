@@ -6,7 +6,7 @@ export interface InitialState<S, M, E, O> {
   readonly ensemble: Ensemble<O>;
   readonly states: ReadonlyMap<Address, S>;
   readonly up: readonly number[];
-  /** The timers of the initial leader and its followers. */
+  /** The timers that are already running when the simulation starts: those of the initial leader and its followers. */
   readonly timers: readonly { readonly address: Address; readonly timer: TimerEffect<M, E> }[];
 }
 

@@ -7,7 +7,8 @@
  */
 export function interleave<T>(queues: readonly (readonly T[])[], random: () => number): T[] {
   const count = queues.length;
-  // Entry i is the number of unfinished queues among the (i & -i) queues that end with queue i, counted from 1.
+  // A Fenwick tree that counts the non-empty queues. Entry i (1-based) covers the (i & -i) queues that end with queue
+  // i.
   const unfinished = [0];
   const taken: number[] = [];
   for (let i = 1; i <= count; i++) {

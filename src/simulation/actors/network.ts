@@ -11,13 +11,22 @@ export interface Envelope<M> {
   readonly from: Address;
   readonly to: Address;
   readonly message: M;
-  /** A heartbeat does not keep a step running, and is dropped if its receiver is unreachable. */
+  /**
+   * True if the message is a heartbeat. The simulation does not wait for it, and drops it if the receiver is
+   * unreachable.
+   */
   readonly heartbeat: boolean;
-  /** A redundant message does not keep a step running, but it is traced, and buffered for an unreachable receiver. */
+  /**
+   * True if the message is known to change nothing, so the simulation does not wait for it. Unlike a heartbeat, it
+   * appears in the trace and is buffered if the receiver is unreachable.
+   */
   readonly redundant: boolean;
 }
 
-/** Checks whether a message can change anything, so that the step must wait for its delivery. */
+/**
+ * Checks whether the simulation must deliver a message before the scenario step can end, because it may change
+ * something.
+ */
 export function isAwaited({ heartbeat, redundant }: Pick<Envelope<unknown>, "heartbeat" | "redundant">): boolean {
   return !heartbeat && !redundant;
 }
@@ -30,7 +39,7 @@ export class Network<M> {
   readonly #random: () => number;
   readonly #channels: Channels<Address>;
   readonly #inFlight = new Timeline<Envelope<M>>();
-  /** The number of messages in flight that the step must wait for. */
+  /** Number of messages in flight that must be delivered before the current scenario step can end. */
   #awaited = 0;
 
   /** @param links per-link conditions, or null if all links are the same */
@@ -40,7 +49,7 @@ export class Network<M> {
     this.#channels = new Channels(conditions, this.#random, conditionsOf);
   }
 
-  /** True if only heartbeats and redundant messages are in flight. */
+  /** True if no message in flight can change anything: all are heartbeats or are marked as redundant. */
   get idle(): boolean {
     return this.#awaited === 0;
   }
@@ -85,10 +94,10 @@ export class Network<M> {
   }
 }
 
-/** Up to this many envelopes, a linear search for each connection's batch is faster than building maps. */
+/** Up to this many messages, grouping them by connection is faster with a linear search than with maps. */
 const fewEnvelopes = 32;
 
-/** Groups envelopes by connection, in the order of each connection's first envelope. */
+/** Groups messages by sender and receiver. The groups are in the order of their first messages. */
 function batchesOf<M>(envelopes: readonly Envelope<M>[]): Envelope<M>[][] {
   const batches: Envelope<M>[][] = [];
   const byEnds = envelopes.length > fewEnvelopes ? new Map<Address, Map<Address, Envelope<M>[]>>() : null;

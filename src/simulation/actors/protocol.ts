@@ -20,9 +20,14 @@ export interface UntimedEvent {
 /** The states used in traces for every protocol. For example, a candidate is LOOKING and a master is LEADING. */
 export type ActorState = "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING" | "DOWN";
 
-/** An input to an actor's step function. */
+/**
+ * Something that a simulated process reacts to, such as a message or an expired timer. It is passed to `Protocol.step`.
+ */
 export type Input<M> =
-  /** Sent before the first step if the scenario has an initial leader. The actor takes on its established role. */
+  /**
+   * The input that a process gets before the simulation starts, if the scenario names an initial leader. The process
+   * becomes leader or follower without an election.
+   */
   | { readonly kind: "initial-leader"; readonly leader: number; readonly up: readonly number[] }
   /** The process starts with the data on its disk. */
   | { readonly kind: "start"; readonly reason: "start" | "restart" }
@@ -30,18 +35,24 @@ export type Input<M> =
   | { readonly kind: "timer"; readonly name: string }
   /** The connection to a server broke because it crashed. Not sent for a pause or a partition. */
   | { readonly kind: "disconnected"; readonly from: number }
-  /** Clients request `count` writes. If `reach` is set, only those servers receive them before the next step. */
+  /**
+   * Clients request `count` writes. If `reach` is set, the leader replicates them only to those servers until the next
+   * scenario step.
+   */
   | { readonly kind: "write"; readonly count: number; readonly reach?: readonly number[] }
   /** A protocol-specific command from a scenario step. It is sent to every running actor. */
   | { readonly kind: "command"; readonly name: string; readonly argument: unknown }
-  /** A new step has begun, so the actor sends the messages that `reach` held back. */
+  /** A new scenario step has begun. A leader that replicated writes to only some servers now sends them to the rest. */
   | { readonly kind: "release" };
 
-/** An action that an actor asks the simulation to perform. */
+/**
+ * An action that a simulated process asks the simulation to perform: send a message, set a timer, or add a trace event.
+ */
 export type Effect<M, E> =
   /**
    * Sends a message. A `heartbeat` is neither counted nor traced, and is dropped if the receiver is unreachable. A
-   * `redundant` message is counted and traced but changes nothing. Neither keeps a step running.
+   * `redundant` message is counted and traced but changes nothing. A scenario step may end while either kind is in
+   * flight.
    */
   | {
       readonly kind: "send";
@@ -51,8 +62,9 @@ export type Effect<M, E> =
       readonly redundant?: true;
     }
   /**
-   * Sets a named timer, replacing any running timer of that name. For a range, the delay is chosen at random. An
-   * `awaited` timer may cause something new, so the step waits for it if it was set before the quiet period ended.
+   * Sets a named timer, replacing any running timer of that name. If `ms` is a range, the delay is chosen at random.
+   * `awaited` marks a timer whose expiry may change something: the scenario step does not end before it fires, provided
+   * that it was set within `quietMs` of the last change.
    */
   | {
       readonly kind: "timer";
@@ -60,7 +72,8 @@ export type Effect<M, E> =
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
       /**
-       * For initial timers: those with the same value share one random draw, and so the same position in their ranges.
+       * A group name for timers that are already running when the simulation starts. Timers in one group share a random
+       * number, so their delays lie at the same relative position in their [min, max] ranges.
        */
       readonly together?: string;
     }
@@ -100,7 +113,9 @@ export interface ClusterView<S> {
   readonly reachable: (a: Address, b: Address) => boolean;
 }
 
-/** The outcome of a run. Any extra fields are copied into the trace's result line. */
+/**
+ * The outcome of a simulation: who leads and who could lead. Any extra fields are copied into the trace's result line.
+ */
 export interface Outcome {
   /** The leader that has the support of a quorum, or null. */
   readonly leader: number | null;
@@ -119,7 +134,9 @@ export interface Outcome {
  */
 export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   readonly name: string;
-  /** Returns the state of every actor before it first starts. The service, if there is one, comes last. */
+  /**
+   * Returns the state of every process before it first starts. The simulated ZooKeeper service, if used, comes last.
+   */
   begin(ensemble: Ensemble<O>): ReadonlyMap<Address, S>;
   step(state: S, input: Input<M>): Step<S, M, E>;
   /** Returns a server's state after a crash, which keeps only the data on disk. */
@@ -133,14 +150,15 @@ export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   /** Returns how long the cluster must be quiet, in ms, before it is certain that nothing more will happen. */
   quietMs(ensemble: Ensemble<O>): number;
   /**
-   * Returns a lower bound on the inputs of an election among this many servers that reach each other and have just started, or
-   * just seen their leader crash. A run is refused in advance if the bound exceeds the limit, so it must never be too high.
+   * Returns a lower bound on the number of inputs (messages and timer expiries) in one election among `servers`
+   * servers. Assume that all reach each other and have just started or seen their leader crash. A run is refused in
+   * advance if the bound exceeds the simulation's limit, so it must never be too high.
    */
   minElectionInputs?(servers: number): number;
   outcome(view: ClusterView<S>, ensemble: Ensemble<O>): Outcome;
   /**
-   * Checks whether the cluster will stay as it is until the next step, given that no awaited message is in flight.
-   * Returning false, the default, is always safe: the simulation then waits for `quietMs`.
+   * Checks whether the cluster will stay as it is until the next scenario step. It is called only when no message in
+   * flight can change anything. Returning false, the default, is always safe: the simulation then waits for `quietMs`.
    *
    * @param latencyMs the maximum message delay; no messages are lost
    */

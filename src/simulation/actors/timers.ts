@@ -4,7 +4,9 @@ interface Timer {
   readonly address: Address;
   readonly name: string;
   readonly due: number;
-  /** The time at which the timer was set, if the step must wait for it. */
+  /**
+   * The virtual time at which the timer was set. Undefined if the scenario step may end without waiting for the timer.
+   */
   readonly awaitedSince: number | undefined;
   /** A sequence number. Timers that are due at the same time fire in the order they were set. */
   readonly place: number;
@@ -66,7 +68,7 @@ export class Timers {
     this.#next = null;
   }
 
-  /** Returns the due time of the next timer, ignoring stalled actors, or Infinity if there is none. */
+  /** Returns the due time of the next timer, or Infinity if there is none. Timers of paused processes are ignored. */
   next(): number {
     if (this.#next !== null) return this.#next;
     let next = Number.POSITIVE_INFINITY;
@@ -75,7 +77,10 @@ export class Timers {
     return next;
   }
 
-  /** Checks whether an actor that is not stalled has an awaited timer that was set before `time`. */
+  /**
+   * Checks whether the scenario step must still wait for a timer: one that is marked `awaited`, was set before `time`,
+   * and belongs to a process that is not paused.
+   */
   awaited(time: number): boolean {
     for (const { address, awaitedSince } of this.#timers) {
       if (awaitedSince !== undefined && awaitedSince < time && !this.#isStalled(address)) return true;

@@ -13,7 +13,7 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
   readonly #emitsMessages: boolean;
   #messages = 0;
   #lines = 0;
-  /** The last message and its content. A broadcast sends one message to many servers, and converts it only once. */
+  /** Caches the last message sent and its JSON content, so that a broadcast to many servers is converted only once. */
   #last: { readonly message: M; readonly said: Pick<MessageEvent, "content"> } | undefined;
 
   constructor(emit: Emit | undefined, tellsMessages: boolean) {
@@ -42,7 +42,7 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
   /** Emits a protocol-specific event. */
   event(t: number, event: E): void {
     this.#lines++;
-    // An object spread after other fields is many times slower in V8.
+    // Use Object.assign, because an object spread after other fields is many times slower in V8.
     this.#emit?.(Object.assign({ type: event.type, t }, event));
   }
 

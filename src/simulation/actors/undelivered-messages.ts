@@ -4,12 +4,16 @@ import type { Address } from "./protocol.ts";
 /** Buffers messages whose receiver is paused or cannot be reached from the sender. */
 export class Backlog<M> {
   #envelopes: Envelope<M>[] = [];
-  /** The crashed servers that each paused actor has not been notified about yet. */
+  /**
+   * For each paused process, the servers that crashed during the pause. It learns of the broken connections on
+   * resuming.
+   */
   readonly #broken = new Map<Address, number[]>();
 
   /** Buffers a message that cannot be read yet. Heartbeats are dropped. */
   add(envelope: Envelope<M>): void {
-    // A message that arrives late may have an effect, so it is no longer redundant.
+    // Clear the `redundant` flag: a message that would have changed nothing on time may have an effect if it arrives
+    // late.
     if (!envelope.heartbeat) this.#envelopes.push({ ...envelope, redundant: false });
   }
 

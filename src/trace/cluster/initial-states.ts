@@ -16,7 +16,7 @@ export function initialServerStates({ servers, leader, steps }: TraceCluster): M
   );
 }
 
-/** Returns the servers that a `start` step names. */
+/** Returns the sids in the scenario's `start` steps. These servers are down until their step. */
 function startedLater(steps: unknown): Set<number> {
   if (!Array.isArray(steps)) return new Set();
   return new Set(steps.flatMap((step) => (Array.isArray(step?.start) ? step.start : [])));

@@ -1,7 +1,7 @@
 /** Reads the per-link network settings from a trace's header and steps. These values have not been validated. */
 import type { TraceCluster } from "../format/events.ts";
 
-/** One direction of a link. An omitted end matches every server. */
+/** A network link in one direction, from one sid to another. An omitted end matches every server. */
 export interface Link {
   readonly from?: number;
   readonly to?: number;

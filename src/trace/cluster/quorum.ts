@@ -2,15 +2,15 @@ import type { TraceCluster } from "../format/events.ts";
 
 /** How close a set of supporters is to a quorum. */
 export interface Support {
-  /** Whether the numbers count individual votes or the groups of a hierarchical quorum. */
+  /** Whether the quorum is counted in individual votes or, for a hierarchical quorum, in groups of servers. */
   readonly unit: "votes" | "groups";
-  /** `have` is the current support, `need` is the quorum size, and `of` is the total. */
+  /** The number of votes (or groups) in favour. `need` is the number required for a quorum, and `of` is the total. */
   readonly have: number;
   readonly need: number;
   readonly of: number;
   /**
-   * Set if the voters were inferred from logs without a configuration. `members`: there may be more voters. `weights`:
-   * their groups and weights are unknown.
+   * Set if the quorum size is a guess, because the voters were inferred from logs without a configuration. "members":
+   * there may be more voters. "weights": their groups and weights are unknown.
    */
   readonly guessed?: "members" | "weights";
 }
@@ -18,13 +18,16 @@ export interface Support {
 /** The support within one group of a hierarchical quorum. */
 export interface GroupSupport {
   readonly group: number;
-  /** `have` is the supporters' weight, `need` is the weight required, and `of` is the group's total weight. */
+  /**
+   * The total weight of the group's servers that vote in favour. `need` is the weight required, and `of` the group's
+   * total.
+   */
   readonly have: number;
   readonly need: number;
   readonly of: number;
 }
 
-/** The voters of an ensemble without groups, and what was guessed about them. */
+/** The voting servers of an ensemble with a simple majority quorum, and whether that list was guessed from logs. */
 interface SingleVotes {
   readonly voters: readonly number[];
   readonly guessed: Support["guessed"];
@@ -52,7 +55,7 @@ export function isQuorum({ have, need }: Support): boolean {
   return have >= need;
 }
 
-/** Counts the support of these servers in the cluster. Non-voters are ignored. */
+/** Counts how many votes `supporters` have in the cluster, and how many a quorum needs. Non-voters are ignored. */
 export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): Support {
   const supporting = new Set(supporters);
   const known = singleVotes.get(cluster);
@@ -70,7 +73,10 @@ export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): 
   return { unit: "groups", have, need: majorityOf(groups.length), of: groups.length };
 }
 
-/** Returns the support in each group with nonzero weight, in group order. Undefined if the cluster has no groups. */
+/**
+ * For a hierarchical quorum, returns the weight that `supporters` have in each group, in group order. Groups of weight
+ * 0 are left out. Returns undefined if the cluster has no groups.
+ */
 export function groupSupportOf(cluster: TraceCluster, supporters: Iterable<number>): GroupSupport[] | undefined {
   const voters = cluster.servers.filter((server) => server.role === "participant");
   if (voters.every((voter) => voter.group === undefined)) return undefined;

@@ -45,7 +45,7 @@ export type StateReason =
   | "start"
   | "restart"
   | "crash"
-  /** The connection to the leader broke. */
+  /** The server's connection to its leader broke. */
   | "leader-lost"
   /** The server received nothing from its leader for syncLimit ticks. */
   | "leader-silent"
@@ -72,7 +72,10 @@ export type StateReason =
   | "reconfigured"
   /** Logs only: the process logged its exit. */
   | "exited"
-  /** Logs only: the state at the start of the server's log, or one inferred from its notifications if it has no log. */
+  /**
+   * Logs only: no state change was logged. This is the state that the server had when its log starts or, if it has no
+   * log, the state that other servers saw in its notifications.
+   */
   | "heard";
 
 /** A configured server in a trace's header. */
@@ -116,7 +119,7 @@ export interface Header {
   readonly type: "trace";
   readonly version: 1;
   readonly source: "simulation" | "log";
-  /** The protocol's name. Protocols other than `zookeeper` have their own event types. */
+  /** The name of the traced protocol, such as "zookeeper" or "raft". Each protocol has its own event types. */
   readonly protocol: string;
   readonly cluster: TraceCluster;
   /**
@@ -154,9 +157,12 @@ export interface StateEvent extends OfServer {
   readonly from: ServerState;
   readonly to: ServerState;
   readonly reason: StateReason;
-  /** The reason as written in the log. */
+  /** The reason for the state change, as written in the server's log. */
   readonly detail?: string;
-  /** The last zxid on disk, if the server crashed during synchronization or refused to start because of it. */
+  /**
+   * The server's last zxid on disk. Set if the server crashed during synchronization, or refused to start because this
+   * zxid is newer than its currentEpoch.
+   */
   readonly zxid?: bigint;
 }
 
@@ -183,16 +189,19 @@ export interface SendEvent extends OfServer {
 export interface ReceiveEvent extends OfServer {
   readonly type: "receive";
   readonly from: number;
-  /** The notification's electionEpoch. `round`, `vote` and `state` also describe the notification. */
+  /** The electionEpoch in the received notification. `round`, `vote` and `state` also describe the notification. */
   readonly electionEpoch: number;
   readonly round: number;
   readonly vote: Vote;
   readonly state: PeerState;
   readonly outcome: "adopted" | "kept" | "ignored" | "replied" | "joined";
   readonly by: Reason;
-  /** If `by` is "electionEpoch": the rule that decided between the sender's vote and the receiver's initial vote. */
+  /**
+   * Set if the notification came from a newer election (`by` is "electionEpoch"), which makes the receiver vote afresh:
+   * the rule that decided between the sender's vote and the receiver's initial vote.
+   */
   readonly rule?: Rule;
-  /** Set if the receiver is a second process whose log claims the same sid at the same time. */
+  /** Set if two processes logged the same sid at the same time, and the second of them received this notification. */
   readonly claimed?: true;
 }
 
@@ -200,9 +209,9 @@ export interface TallyEvent extends OfServer {
   readonly type: "tally";
   readonly electionEpoch: number;
   readonly vote: Vote;
-  /** The sorted sids of the servers whose last vote equals this one. */
+  /** The sorted sids of the servers whose last vote equals the vote being counted. */
   readonly supporters: readonly number[];
-  /** True if the supporters form a quorum. */
+  /** True if the servers that support the vote form a quorum. */
   readonly quorum: boolean;
 }
 
@@ -220,7 +229,10 @@ export interface DecideEvent extends OfServer {
   readonly via: "quorum" | "joined";
   readonly vote: Vote;
   readonly round: number;
-  /** The servers whose votes had been counted at the decision. Others may have voted for the same leader later. */
+  /**
+   * The servers whose votes the deciding server had counted when it chose the leader. More may have voted the same way
+   * later.
+   */
   readonly supporters: readonly number[];
 }
 
@@ -254,15 +266,15 @@ export interface PhaseEvent extends OfServer {
     readonly leader: number;
     /** The leader's epoch. Absent if it is not established yet, or the log does not show it. */
     readonly epoch?: number;
-    /** The server's last zxid at this point, if known. */
+    /** The server's last zxid when it enters this Zab phase, if known. */
     readonly zxid?: bigint;
     /** For a learner in `synchronization`: how the leader brings it up to date. */
     readonly mode?: "DIFF" | "TRUNC" | "SNAP";
-    /** Why the leader chose that mode. */
+    /** Why the leader chose this synchronization mode (DIFF, TRUNC or SNAP) for the learner. */
     readonly why?: SyncReason;
     /** The learner's last zxid before synchronizing. `zxid` is its last zxid afterwards. */
     readonly from?: bigint;
-    /** The transactions that the learner drops, in order. `received` lists those that it gets. */
+    /** The zxid ranges of the transactions that the learner drops while synchronizing with the leader, in order. */
     readonly discarded?: readonly ZxidRange[];
     /**
      * Transactions that a TRUNC removes from the log but that stay in the data tree, because the reloaded snapshot
@@ -280,7 +292,10 @@ export interface EpochEvent extends OfServer {
   readonly file: "acceptedEpoch" | "currentEpoch";
   readonly epoch: number;
   readonly was: number;
-  /** Leader only: the acceptedEpoch of itself and each connected server. The new epoch is the highest plus one. */
+  /**
+   * Set when a leader chooses a new epoch: the acceptedEpoch of the leader and of each server connected to it. The new
+   * epoch is the highest of them plus one.
+   */
   readonly heard?: readonly { readonly sid: number; readonly epoch: number }[];
 }
 
@@ -288,7 +303,7 @@ export interface EpochEvent extends OfServer {
 export interface RefuseEvent extends OfServer {
   readonly type: "refuse";
   readonly from: number;
-  /** The follower's currentEpoch. `zxid` is the follower's last zxid. */
+  /** The currentEpoch of the follower that the leader rejected. `zxid` is that follower's last zxid. */
   readonly currentEpoch: number;
   readonly zxid: bigint;
 }
@@ -299,7 +314,9 @@ export interface ProposeEvent extends OfServer {
   readonly count: number;
   /** The zxid of the last proposed transaction. */
   readonly zxid: bigint;
-  /** The only followers that receive the proposals before the next step, if the scenario restricts them. */
+  /**
+   * If the scenario's `write` step restricts delivery: the only followers that get the proposals before the next step.
+   */
   readonly reach?: readonly number[];
 }
 
@@ -325,16 +342,18 @@ export interface CommitEvent extends OfServer {
 export interface SettledEvent extends At {
   readonly type: "settled";
   readonly leader: number | null;
-  /** Set if the step never settles: the same events repeat with this period, in ms. */
+  /**
+   * Set if the scenario step would never end, because the same events keep repeating: the length of one cycle, in ms.
+   */
   readonly repeats?: number;
 }
 
 /** Logs only: a reconfiguration changes the membership without an election. */
 export interface MembersEvent extends At {
   readonly type: "members";
-  /** The sorted sids of the voters from now on. */
+  /** The sorted sids of the voting servers after the reconfiguration. */
   readonly voters: readonly number[];
-  /** The sorted sids of the observers from now on, if there are any. */
+  /** The sorted sids of the observers after the reconfiguration, if there are any. */
   readonly observers?: readonly number[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * The trace types for protocols other than ZooKeeper's. They share its envelope (header, `t`, `sid`, `step`, `settled`
- * and a final result) and a few common event types. Each protocol adds its own events.
+ * The trace types for protocols other than ZooKeeper's. Their traces have the same header, the same `step` and
+ * `settled` events and a final result. Each protocol adds its own event types.
  */
 import type { Header, ServerState, SettledEvent, StepEvent } from "./events.ts";
 
@@ -14,13 +14,16 @@ export interface RoleEvent {
   readonly sid: number;
   readonly from: ServerState;
   readonly to: ServerState;
-  /** start, restart, crash, or a protocol-specific reason. */
+  /** Why the server changed its role: "start", "restart", "crash", or a protocol-specific reason. */
   readonly reason: string;
-  /** The number of the leadership, if the protocol has one, such as Raft's term or the controller epoch. */
+  /**
+   * The number that identifies a leader's period in power, if the protocol has one: Raft's term or Kafka's controller
+   * epoch.
+   */
   readonly term?: number;
 }
 
-/** A message is sent. */
+/** The trace event for one message sent from one server to another. */
 export interface MessageEvent {
   readonly type: "message";
   readonly t: number;
@@ -86,8 +89,8 @@ export function isResult(line: AnyLine): line is AnyResult {
 /** A complete trace in memory. */
 export interface ProtocolTrace<E extends OwnEvent = OwnEvent> {
   readonly header: Header;
-  /** The event with index n is on line n + 2. */
+  /** The trace's events in order. The event at index n is on line n + 2 of the file, after the header. */
   readonly events: readonly ProtocolEvent<E>[];
-  /** Undefined if the trace is truncated. */
+  /** The trace's final `result` line. Undefined if the trace is truncated. */
   readonly result: ProtocolResult | undefined;
 }

@@ -1,4 +1,4 @@
-/** A non-negative integer. This file has the field schemas that the trace lines of all protocols share. */
+/** The schema for a non-negative integer. */
 import * as v from "valibot";
 
 export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));

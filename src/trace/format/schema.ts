@@ -5,7 +5,7 @@
 import * as v from "valibot";
 import { logOnlyFields, nonNegativeInteger, notMember, serverState, sid, time, zxid } from "./schema-fields.ts";
 
-/** The schema for one type of line: a loose object with a literal `type`. */
+/** The valibot schema for one type of trace line: an object that has a literal `type` and allows unknown fields. */
 export type LineSchema = v.GenericSchema & { readonly entries: { readonly type: { readonly literal: string } } };
 
 const header = v.looseObject({

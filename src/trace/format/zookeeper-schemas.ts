@@ -236,7 +236,7 @@ const result = v.looseObject({
   ),
 });
 
-/** ZooKeeper's own line types. Its `state` and `result` lines have more fields than those of other protocols. */
+/** The schemas of ZooKeeper's trace lines. Its `state` and `result` lines have more fields than other protocols' do. */
 export const zookeeperSchemas: readonly LineSchema[] = [
   ...[state, voteEvent, send, receive, tally, timeout, decide, phase],
   ...[epochEvent, refuse, propose, loggedEvent, commit, members, result],

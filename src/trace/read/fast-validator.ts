@@ -19,7 +19,8 @@ const deferToValibot: FastValidator = () => undefined;
 export function createFastValidator(schema: LineSchema): FastValidator {
   const json = toJsonSchema(schema, {
     target: "draft-2020-12",
-    // Any other transformation throws, because JSON Schema cannot express it.
+    // Mark zxid fields with a custom format. Any other valibot transformation throws, because JSON Schema cannot
+    // express it.
     overrideAction: ({ valibotAction, jsonSchema }) =>
       valibotAction === zxidTransform ? { ...jsonSchema, format: "zxid" } : undefined,
   });
@@ -57,7 +58,7 @@ function checkOf(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // Checks modify objects and arrays, so a second check must not see a value that the first has changed.
+  // Validators modify objects and arrays in place, so two of them cannot be tried on one value. Use valibot instead.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(checkOf);
   return (value) => {

@@ -2,10 +2,10 @@ import { initialServerStates } from "../cluster/initial-states.ts";
 import type { ServerState } from "../format/events.ts";
 import { type AnyLine, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
 
-/** A position at which lines about a server are missing. */
+/** A position in a trace at which some events of one server have been removed. */
 interface ServerGap {
   readonly sid: number;
-  /** The `place` of the first line after the gap. */
+  /** The line number of the first trace line after the missing events. */
   readonly place: number;
 }
 
@@ -26,17 +26,20 @@ export class GapFinder {
   #states = new Map<number, ServerState>();
   readonly #voteless = new Set<number>();
   #votes = false;
-  /** True for a simulation. A trace from logs is never complete, and its gaps are reported elsewhere. */
+  /**
+   * True if the trace comes from a simulation. Only then are missing lines reported: a trace from logs is never
+   * complete.
+   */
   #isSimulation = false;
   #received = 0;
   #first: Gap | undefined;
 
-  /** The first gap, or undefined if none was found. Valid after all lines have been added. */
+  /** The first place where trace lines are missing, or undefined if there is none. Read it after adding all lines. */
   get first(): Gap | undefined {
     return this.#first;
   }
 
-  /** @param place the line number to report */
+  /** Checks the next trace line for signs that earlier lines are missing. `place` is its line number. */
   add(line: AnyLine, place: number): void {
     if (isHeader(line)) {
       this.#states = initialServerStates(line.cluster);
@@ -48,7 +51,8 @@ export class GapFinder {
     } else if (isResult(line)) {
       for (const { sid, state } of line.servers) this.#expect(sid, this.#mayBe(sid, state), place);
       const count = "notifications" in line ? Number(line.notifications) : 0;
-      // If there are no `receive` events at all, they were omitted on purpose.
+      // Report missing `receive` events only if the trace has some. If it has none at all, they were omitted on
+      // purpose.
       if (this.#isSimulation && this.#received > 0 && this.#received < count)
         this.#first ??= { votes: this.#received, of: count };
     } else if (line.type === "receive") {
@@ -74,7 +78,7 @@ export class GapFinder {
   }
 }
 
-/** Passes the lines through, and calls `found` at the end if any are missing. */
+/** Yields the batches of trace lines unchanged. At the end, calls `found` if lines have been removed from the trace. */
 export async function* watchForGaps<Line extends { readonly line: AnyLine; readonly place: number }>(
   batches: AsyncIterable<readonly Line[]>,
   found: (gap: Gap) => void,

@@ -22,7 +22,10 @@ const fastValidationThreshold = 5000;
 /** A trace line and its position in the input. */
 export interface NumberedTraceLine<Line extends AnyLine = TraceLine> {
   readonly line: Line;
-  /** The 1-based line on which the value begins. If several share a line, it counts upwards to keep them in order. */
+  /**
+   * The 1-based input line on which this trace line's JSON begins. If several JSON values share an input line, each
+   * gets the next higher number, so the numbers always increase.
+   */
   readonly place: number;
 }
 
@@ -97,7 +100,7 @@ class LineReader {
     this.#parser = new LineParser(lineSchemas(own));
   }
 
-  /** Switches to the fast validators, because many more lines are expected. */
+  /** Switches to faster line validators, which take a few ms to build. Call it once the trace turns out to be long. */
   async enableFastValidation(): Promise<void> {
     await this.#parser.enableFastValidation();
   }
@@ -129,14 +132,15 @@ class LineReader {
   }
 
   /**
-   * Checks whether a fragment could be the end of a truncated trace. It cannot be the header, or text after the result.
+   * Checks whether a piece of JSON could be the cut-off last line of a truncated trace. That excludes the header, and
+   * text after the result line.
    */
   #endsBy({ text, open }: JsonFragment): boolean {
     return open && this.#previous !== undefined && (this.#previous !== "result" || text === "");
   }
 }
 
-/** Matches the start of a header, even a truncated one. */
+/** Matches the start of a trace's header line, even a truncated one. */
 const headerStart = /^\s*\{.*"type"\s*:\s*"trace"/s;
 
 const header = '{"type":"trace","version":1,…}';
@@ -145,7 +149,7 @@ function notATrace(line: number): TraceError {
   return new TraceError(line, "", ["notTrace", header]);
 }
 
-/** Builds the error for input that starts with an event, another JSON document or anything else but a header. */
+/** Builds the error for input that should be a trace but does not start with a trace header. */
 function withoutHeader({ text, line }: JsonFragment): TraceError {
   try {
     const { t, type } = JSON.parse(text) as { readonly t?: unknown; readonly type?: unknown };
@@ -169,7 +173,7 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
     if (begin.trim() === "") continue;
     const isObject = /^\s*\{/.test(begin);
     if (!/^\s*[{[]/.test(begin) && begin.length < marginLength) continue;
-    // Wait for the whole first line, which shows how the rest is laid out.
+    // Wait for the whole first line. It shows whether the input has one JSON object per line or is pretty-printed.
     if (isObject && !begin.trimStart().includes("\n") && begin.length < longLine) continue;
     splitter = splitterOf(stripByteOrderMark(begin));
     yield* splitter.take(stripByteOrderMark(begin));
@@ -182,9 +186,9 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
   if (splitter) yield* splitter.end();
 }
 
-/** If the input starts with other text, the trace must begin within this many UTF-16 units. */
+/** If a pasted trace is preceded by other text, it must begin within this many UTF-16 units of the input's start. */
 const marginLength = 4096;
-/** The maximum length of first line to wait for, in UTF-16 units. */
+/** At most this many UTF-16 units of a trace's first line are buffered before the input's layout is decided. */
 const longLine = 1 << 16;
 
 function stripByteOrderMark(begin: string): string {
@@ -198,7 +202,7 @@ function splitterOf(begin: string): Splitter {
 }
 
 function plainSplitterOf(begin: string): Splitter {
-  // Reject other input at once, because it may be endless or have no line breaks.
+  // Reject input that does not start like JSON at once, because it may be endless or have no line breaks.
   if (!/^\s*[{[]/.test(begin)) throw notATrace(1);
   if (begin.trimStart().startsWith("[")) return arraySplitter();
   return isWhole(begin.trimStart().split("\n", 1)[0] ?? "") ? new LineSplitter() : objectSplitter();

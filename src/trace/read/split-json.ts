@@ -4,7 +4,7 @@ import { extractJsonLines, stripPasteArtifacts } from "../../text/pasted-text.ts
 export interface JsonFragment {
   readonly text: string;
   readonly line: number;
-  /** True if the input ends with this value before any terminator, so it may be truncated. */
+  /** True if the input ends inside this JSON value, or without a line break after it, so the value may be truncated. */
   readonly open: boolean;
 }
 
@@ -15,7 +15,9 @@ export interface Splitter {
   end(): Iterable<JsonFragment[]>;
 }
 
-/** The maximum number of fragments per batch, because one chunk may hold a whole trace. */
+/**
+ * Maximum number of JSON values yielded in one batch. It is needed because one chunk of input may hold a whole trace.
+ */
 const maxPieces = 1000;
 
 /** Splits NDJSON into its non-empty lines. */

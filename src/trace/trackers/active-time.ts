@@ -2,19 +2,19 @@ import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent } from "../format/protocol-events.ts";
 
 /**
- * Measures the elapsed time of a trace, excluding the quiet period at the end of each step.
+ * Measures the "active time" of a trace: the elapsed time without the idle period at the end of each scenario step.
  *
- * Between a step's last event and `settled`, the simulation only confirms that nothing more happens, and that takes a
- * different time in each protocol. The time of a `wait` step does count.
+ * Between a step's last event and its `settled` event, the simulation only confirms that nothing more happens, and that
+ * takes a different time in each protocol. The time of a `wait` step does count.
  */
 export class ActiveTimeClock {
   #now = 0;
-  /** The trace time up to which the clock has counted. */
+  /** The trace timestamp, in ms, up to which elapsed time has been processed. */
   #counted = 0;
-  /** The time at which the current step's `wait` ends. */
+  /** The trace timestamp at which the current scenario step's `wait` ends. Idle time before it counts as elapsed. */
   #waitUntil = 0;
 
-  /** The active time so far, in ms. */
+  /** The elapsed time so far in ms, without the idle period at the end of each scenario step. */
   get now(): number {
     return this.#now;
   }
@@ -22,7 +22,7 @@ export class ActiveTimeClock {
   /**
    * Advances the clock to an event. No time passes for simultaneous or out-of-order events.
    *
-   * @returns the active time in ms since the previous event
+   * @returns the ms since the previous event, without any idle period at the end of a scenario step
    */
   add(event: AnyEvent): number {
     const { t, type } = event;

@@ -66,7 +66,7 @@ export class LeadershipTracker {
   }
 }
 
-/** Returns the sids in a field of a step's action, or an empty list if the value is not a list. */
+/** Returns the sids in a scenario step's field, such as `[3, 5]` in `{ pause: [3, 5] }`. Empty if it is not a list. */
 export function parseSidList(value: unknown): readonly number[] {
   return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
 }

@@ -13,7 +13,7 @@ export class NetworkSplit {
   readonly #cluster: TraceCluster;
   readonly #groups: readonly (readonly number[])[] | undefined;
   readonly #cut: readonly Link[];
-  /** Caches the results of `sideOf`, so that servers on the same sides share one list. */
+  /** Caches the results of `sideOf`, so that servers in the same groups of a network partition share one array. */
   readonly #sides = new Map<string, readonly number[]>();
 
   private constructor(cluster: TraceCluster, groups: readonly (readonly number[])[] | undefined, cut: readonly Link[]) {
@@ -26,7 +26,7 @@ export class NetworkSplit {
     return new NetworkSplit(cluster, undefined, initiallyCutLinks(cluster));
   }
 
-  /** Returns the network after a step, or this same object if the step does not affect it. */
+  /** Returns the network's connectivity after a scenario step, or this same object if the step does not affect it. */
   after({ partition, heal, cut }: StepAction): NetworkSplit {
     if (heal) return NetworkSplit.atFirst(this.#cluster);
     if (Array.isArray(partition)) return new NetworkSplit(this.#cluster, partition.map(parseSidList), this.#cut);
@@ -39,7 +39,10 @@ export class NetworkSplit {
     return this.#groups === undefined && this.#cut.length === 0;
   }
 
-  /** Returns the sorted servers that share a side with `sid`, including itself. Undefined if there is no partition. */
+  /**
+   * Returns the sorted servers on the same side of the network partition as `sid`, including itself. Undefined if there
+   * is no partition.
+   */
   sideOf(sid: number): readonly number[] | undefined {
     const groups = this.#groups;
     if (!groups) return undefined;

@@ -16,35 +16,44 @@ import { ActiveTimeClock } from "./active-time.ts";
 import { Reachability } from "./reachability.ts";
 
 /**
- * A period in which no write could be committed, from a failure until a leader serves again. Durations are in ms and
- * exclude the quiet end of each step. The phases are consecutive, and add up to `ms`, or to `revival.ms` if that is
- * set.
+ * A period in which no write could be committed, from a failure until a leader serves clients again. Durations are in
+ * ms and exclude the idle time at the end of each scenario step. The fields `noticedMs` to `servingMs` are consecutive
+ * phases. They add up to `ms`, or to `revival.ms` if that is set.
  */
 export interface Outage {
-  /** The leader that serves after the outage. */
+  /** The leader that serves clients after the outage. */
   readonly leader: number;
-  /** The trace time at which that leader was elected. Undefined if it was already the leader. */
+  /**
+   * The trace timestamp at which the leader that ends the outage was elected. Undefined if it was already the leader.
+   */
   readonly decided: number | undefined;
-  /** The start and end of the outage, in trace time. */
+  /** The trace timestamp at which the outage began, in ms. */
   readonly began: number;
   readonly ended: number;
   readonly ms: number;
-  /** The 1-based step that ended an outage which would otherwise have continued. Null if it ended by itself. */
+  /**
+   * The 1-based number of the scenario step, such as a restart, that ended the outage. Null if the cluster recovered by
+   * itself.
+   */
   readonly endedBy: number | null;
   /**
-   * The action of step `endedBy`, and the time from that step to the end of the outage. The scenario does not say how
-   * long the step took to arrive. Absent if a `wait` step specifies that time.
+   * Set if a scenario step, such as a restart, ended the outage: its action, and the time from it to the end of the
+   * outage. The outage's full length is then unknown, because the scenario does not say when the step happened. Absent
+   * if a `wait` step does specify that.
    */
   readonly revival?: Revival;
-  /** The time until the first server started an election. */
+  /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
   readonly noticedMs: number;
-  /** Why that server started the election. */
+  /** Why the first server to notice the outage started an election. */
   readonly reason: StateEvent["reason"] | undefined;
-  /** The time until enough servers for a quorum were running and could reach each other. */
+  /** How long the outage was prolonged, in ms, because too few servers for a quorum were running and connected. */
   readonly tooFewMs: number;
-  /** The time lost on leaders that were elected but never served. */
+  /** How long the outage was prolonged, in ms, by leaders that were elected but never served clients. */
   readonly vainMs: number;
-  /** The times until the new leader had a quorum of votes, then until it decided, and then until it served. */
+  /**
+   * How long the new leader needed to collect a quorum of votes, in ms. `waitMs` is the time from then until it
+   * decided, and `servingMs` the time from its decision until it served clients.
+   */
   readonly votesMs: number;
   readonly waitMs: number;
   readonly servingMs: number;
@@ -57,10 +66,10 @@ export interface Revival {
 
 /** A server's progress in its latest election, in active time (see `ActiveTimeClock`). */
 interface Candidacy {
-  /** When its vote reached a quorum. */
+  /** The time at which the server's vote reached a quorum, on the `ActiveTimeClock`. */
   readonly quorum?: number;
   readonly decided?: number;
-  /** The time of the decision, in trace time. */
+  /** The trace timestamp at which the server decided that it is the leader. */
   readonly decidedAt?: number;
 }
 
@@ -75,25 +84,25 @@ export class OutageTracker {
   readonly #following = new Map<number, number>();
   readonly #serving = new Set<number>();
   readonly #candidacies = new Map<number, Candidacy>();
-  /** The leader and election that each server chose during the outage, by sid. */
+  /** The leader that each server elected during the outage, by sid, as the string "leader electionEpoch". */
   readonly #choices = new Map<number, string>();
   readonly #failed = new Set<string>();
-  /** The time at which each elected leader failed. */
+  /** The times at which a leader that was elected during the current outage failed before serving clients. */
   #failures: number[] = [];
   #noticed: { readonly at: number; readonly reason: StateEvent["reason"] } | undefined;
   #enoughAt: number | undefined;
   #isEnough = true;
   readonly #outages: Outage[] = [];
   #served: number | undefined;
-  /** The start of the current outage, in active time (`at`) and in trace time (`t`). */
+  /** When the current outage began: `at` is the time on the `ActiveTimeClock`, and `t` is the trace timestamp. */
   #lost: { readonly at: number; readonly t: number } | undefined;
   /** The time of the current events. All events with the same time are evaluated together. */
   #t = Number.NEGATIVE_INFINITY;
-  /** The current step, with its 1-based number and its start time. */
+  /** The current scenario step, with its 1-based number and its start time. */
   #step: { readonly number: number; readonly action: StepAction; readonly at: number } | undefined;
-  /** True if the previous step settled during the outage. */
+  /** True if the outage was still going on when the previous scenario step ended, so only a later step can end it. */
   #isStuck = false;
-  /** True if there was a `wait` step during the outage. */
+  /** True if the scenario had a `wait` step during the current outage, which makes the outage's length known. */
   #isTimed = false;
   #changed = true;
   #reachChanged = false;
@@ -130,7 +139,8 @@ export class OutageTracker {
   }
 
   add(event: TraceEvent): void {
-    // Resent votes do not affect an outage, and some callers omit them, so they must not advance the clock.
+    // Skip message and timeout events. They do not affect an outage, and some callers omit them, so they must not
+    // advance the clock.
     const { type } = event;
     if (type === "send" || type === "receive" || type === "timeout") return;
     const { t } = event;
@@ -181,14 +191,15 @@ export class OutageTracker {
     this.#following.delete(sid);
     this.#serving.delete(sid);
     this.#candidacies.delete(sid);
-    // If the trace is an excerpt of longer logs, its initial leader may never have served.
+    // A leader that never got a quorum did not serve clients, even if it is the initial leader of a log excerpt.
     if (reason === "quorum-never" && sid === this.#served) this.#served = undefined;
     const { now } = this.#clock;
     if (to === "LOOKING") this.#noticed ??= { at: now, reason };
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    // An elected server may wait for followers long after the first of them has given up.
+    // Record one failure per elected leader, but also record the leader's own timeout: it may wait for followers long
+    // after the first of them has given up.
     if (this.#failed.has(choice) && reason !== "quorum-never") return;
     this.#failed.add(choice);
     this.#failures.push(now);
@@ -214,7 +225,7 @@ export class OutageTracker {
     this.#serving.add(sid);
   }
 
-  /** Updates the service state after all events with the same time have been added. */
+  /** Works out whether a leader is serving clients, and starts or ends an outage. Runs once per trace timestamp. */
   #review(): void {
     const { now } = this.#clock;
     if (this.#changed || this.#reachChanged) {
@@ -256,7 +267,7 @@ export class OutageTracker {
     ];
     const step = this.#isStuck ? this.#step : undefined;
     const revived = this.#isTimed ? undefined : step;
-    // Each phase begins where the previous one ends. A phase that did not occur has length 0.
+    // Turn these times into the lengths of the outage's consecutive phases. A phase that did not occur has length 0.
     let { at } = revived ?? lost;
     const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = moments.map((moment = at) => {
       const begun = at;

@@ -27,7 +27,7 @@ export class Reachability {
     this.#silent.add(sid);
   }
 
-  /** Checks whether a server is up and neither paused nor silent. */
+  /** Checks whether a server is up, is not paused, and has not been marked as unreachable with `silence`. */
   runs(sid: number): boolean {
     return this.#up.has(sid) && !this.#paused.has(sid) && !this.#silent.has(sid);
   }

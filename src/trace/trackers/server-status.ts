@@ -19,15 +19,20 @@ export interface ServerStatus {
   readonly presence: Presence;
   /** The state in the server's last `state` event. A paused server keeps the state that it had. */
   readonly state: ServerState;
-  /** The protocol's reason for that state. Absent for the initial state. */
+  /** Why the server entered its current state, from its last `state` event. Absent for the initial state. */
   readonly reason?: string;
   /** The server's current term or controller epoch, if its `state` events have one. */
   readonly term?: number;
-  /** The sorted servers on its side of a partition, including itself. Absent if there is no partition. */
+  /**
+   * The sorted sids on this server's side of a network partition, including its own. Absent if there is no partition.
+   */
   readonly reaches?: readonly number[];
-  /** True if the servers that it can reach are too few for a quorum, even if all of them are up. */
+  /** True if this server can reach too few servers for a quorum, even if all of those are up. */
   readonly isCutOff: boolean;
-  /** Logs only: the server keeps its state, but the others receive nothing from it. It is frozen or cut off. */
+  /**
+   * Logs only: true if the server has not changed state, but other servers receive nothing from it, as if it were
+   * frozen or cut off.
+   */
   readonly isUnheard?: true;
 }
 
@@ -48,7 +53,8 @@ export function trackServerStatuses(
   const silences = findSilentServers(header, events, states, end);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
-      // A log excerpt may begin when there is already a new leader and the old one has not noticed.
+      // Mark a replaced leader as silent: a log excerpt may begin when there is a new leader and the old one has not
+      // noticed.
       const isOld = header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
       const presence = state === "DOWN" ? "off" : "up";
       return [sid, { presence, state, ...reachAtFirst(sid), ...(isOld && { isUnheard: true }) }];
@@ -87,7 +93,10 @@ export function trackServerStatuses(
   return timeline;
 }
 
-/** Returns the initial states from the header. A server that starts later is DOWN, even if the header has no steps. */
+/**
+ * Returns each server's state at the start of a trace. It is taken from the header, except that a server whose first
+ * state change is from DOWN starts as DOWN.
+ */
 function findInitialStates(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
   const states = initialServerStates(cluster);
   const told = new Set<number>();
@@ -119,13 +128,16 @@ function presenceAfter({ presence }: ServerStatus, to: ServerState, reason: stri
   return presence === "paused" ? "paused" : "up";
 }
 
-/** Returns a function that computes a server's `reaches` and `isCutOff` fields. */
+/**
+ * Returns a function that tells which servers share a server's side of the network partition, and whether it can reach
+ * too few for a quorum.
+ */
 function reachIn(
   split: NetworkSplit,
   cluster: TraceCluster,
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {
   if (split.isWhole) return () => ({ isCutOff: false });
-  // Servers on the same sides share one list, so cache the result by list.
+  // Cache whether each list of reachable servers is too small for a quorum. Servers on one side share the same array.
   const known = new Map<readonly number[], boolean>();
   return (sid) => {
     const [reaches, reached] = [split.sideOf(sid), split.reachedBy(sid)];

@@ -5,26 +5,32 @@ import { isQuorum, supportOf } from "../cluster/quorum.ts";
 import type { DecideEvent, Header, PhaseEvent, ServerState, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 
-/** A period in which a server is silent. It lasts until the server's next state change. */
+/**
+ * A period in real logs during which other servers receive nothing from a server. It lasts until its next state change.
+ */
 export interface Silence {
   readonly sid: number;
-  /** `unheard`: the server was frozen or cut off, and continued later. `gone`: its next known state is a crash. */
+  /**
+   * Why the server was silent. "unheard": it was frozen or cut off, and continued later. "gone": its next known state
+   * is a crash.
+   */
   readonly kind: "unheard" | "gone";
 }
 
 /**
- * A healthy server notices a lost leader or quorum within this time, and before a new leader is elected, because
- * connections break at once.
+ * A healthy server notices within this many ms that it has lost its leader or its quorum, because connections break at
+ * once. A server that takes longer is treated as frozen or cut off.
  */
 const noticedMs = 1000;
 
 /**
- * Infers from logs which servers were paused or cut off. A silent leader keeps leading after losing its quorum, and a
- * silent follower keeps following a former leader. Simulations have steps for this, so their result is empty.
+ * Infers from real logs which servers were frozen or cut off: a leader that keeps leading after losing its quorum, or a
+ * follower that keeps following a former leader. Returns an empty map for a simulation, whose scenario states such
+ * faults.
  *
  * @param states each server's state before the first event, by sid
  * @param end the end time of the trace, in ms
- * @returns the silences, keyed by the index of the event at which they begin
+ * @returns the silent servers, keyed by the index of the event at which their silence begins
  */
 export function findSilentServers(
   { source, cluster }: Header,
@@ -73,10 +79,10 @@ class Sides {
   #cluster: TraceCluster;
   readonly #states: Map<number, ServerState>;
   readonly #leaders = new Map<number, number>();
-  /** The leaders that have had a quorum, and those that a follower has left. */
+  /** The current leaders that have had a quorum of followers at some point. */
   readonly #followed = new Set<number>();
   readonly #deserted = new Set<number>();
-  /** Servers that were seen to be elected, and have not come to serve since. */
+  /** The leaders that were elected in this trace and have not started serving clients yet. */
   readonly #starting = new Set<number>();
   /** The followers that have not noticed that their leader stopped leading. */
   readonly #behind = new Set<number>();
@@ -101,7 +107,10 @@ class Sides {
     return true;
   }
 
-  /** Returns the servers that are still with a leader that has stepped down or lost its quorum. */
+  /**
+   * Returns the servers that have not noticed a failure: the followers of a leader that has stepped down, and a leader
+   * that has lost its quorum together with its remaining followers.
+   */
   left(): number[] {
     const deserted = [...this.#followed].flatMap((leader) => {
       const side = this.#sideOf(leader);
@@ -135,7 +144,7 @@ class Sides {
     this.#deserted.delete(sid);
     if (reason === "elected") this.#starting.add(sid);
     else this.#starting.delete(sid);
-    // After a reconfiguration, the others follow the new leader without a `decide` event.
+    // After a reconfiguration, all servers follow the new leader without a `decide` event.
     if (reason === "reconfigured") for (const other of this.#leaders.keys()) this.#leaders.set(other, sid);
   }
 

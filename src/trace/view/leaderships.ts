@@ -4,11 +4,11 @@ import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { LeadershipTracker } from "../trackers/leadership-tracker.ts";
 import type { Occurrence } from "./event-position.ts";
 
-/** A period between two events. */
+/** A period of a trace, given by the events that begin and end it. */
 export interface Span {
-  /** Undefined if the period began before the first event. */
+  /** The trace event that began the period. Undefined if the period began before the first event. */
   readonly began: Occurrence | undefined;
-  /** Undefined if the period lasts until the end of the trace. */
+  /** The trace event that ended the period. Undefined if the period lasts until the end of the trace. */
   readonly ended: Occurrence | undefined;
 }
 
@@ -18,18 +18,18 @@ export interface Span {
  */
 export interface Leadership extends Span {
   readonly sid: number;
-  /** The Raft term or controller epoch, if the `state` events have one. */
+  /** The leader's Raft term or Kafka controller epoch. Undefined if the protocol's `state` events have none. */
   readonly term: number | undefined;
 }
 
 /** A period of at least 1 ms in which the same two or more servers lead at once. */
 export interface Overlap extends Span {
-  /** The overlapping leaderships, oldest first. */
+  /** For each of the servers that lead at the same time, its period as leader, oldest first. */
   readonly leaderships: readonly Leadership[];
 }
 
 export interface Leaderships {
-  /** All leaderships, in the order they began. */
+  /** Every period in which a server was leader, in the order they began. */
   readonly all: readonly Leadership[];
   readonly overlaps: readonly Overlap[];
   /** The periods of at least 1 ms without a leader, after there has been a leader or a running server. */
@@ -37,7 +37,7 @@ export interface Leaderships {
 }
 
 /**
- * Finds the leaderships, overlaps and vacancies in a trace.
+ * Finds in a trace the periods in which each server led, in which several led at once, and in which none did.
  *
  * @param initial the leaders before the first event
  * @param occurrence returns the event at an index, with its position
@@ -61,7 +61,7 @@ export function findLeaderships(
     all.push(leadership);
     return leadership;
   };
-  /** Ends the current period, and records it if it was an overlap or a vacancy. */
+  /** Ends the period since the last change of leaders, and records it if it had several leaders or none. */
   const close = (ended: Occurrence | undefined) => {
     if (ended && ended.event.t === (began?.event.t ?? 0)) return;
     if (now.length > 1) overlaps.push({ leaderships: now, began, ended });
@@ -91,5 +91,5 @@ export function findLeaderships(
   return { all, overlaps, vacancies };
 }
 
-/** A span whose end can still be set. */
+/** A period (`Span`) whose `ended` field is writable, so that it can be filled in when the period ends. */
 type Open<T extends Span> = Omit<T, "ended"> & { ended: Occurrence | undefined };

@@ -3,15 +3,15 @@ import { sidsOf } from "../cluster/sids.ts";
 import type { AnyEvent, AnyResult } from "../format/protocol-events.ts";
 import { TraceView } from "./trace-view.ts";
 
-/** Two views of a trace that isolate one step. */
+/** A trace cut off at the start and at the end of one scenario step. Comparing the two shows what the step caused. */
 export interface Excerpt<E extends AnyEvent = AnyEvent> {
-  /** The trace up to the end of the step. */
+  /** The trace from its beginning to the end of the chosen scenario step. */
   readonly view: TraceView<E>;
-  /** The trace up to the start of the step. Anything already true here was not caused by the step. */
+  /** The trace up to the start of the chosen scenario step. Anything already true here was not caused by that step. */
   readonly before: TraceView<E>;
 }
 
-/** @param number the 1-based number of a step in the trace */
+/** Returns the trace up to the start, and up to the end, of the scenario step with this 1-based number. */
 export function excerptStep<E extends AnyEvent>(view: TraceView<E>, number: number): Excerpt<E> {
   const step = view.steps[number - 1];
   if (!step) throw new RangeError(`no step ${number} of ${view.steps.length}`);

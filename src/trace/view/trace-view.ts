@@ -18,7 +18,7 @@ import { findLeaderships, type Leadership, type Leaderships, type Overlap, type 
 export interface WholeTrace<E extends AnyEvent = AnyEvent> {
   readonly header: Header;
   readonly events: readonly E[];
-  /** Undefined if the trace is truncated. */
+  /** The trace's final `result` line. Undefined if the trace is truncated. */
   readonly result: AnyResult | undefined;
 }
 
@@ -28,23 +28,29 @@ export interface Range {
   readonly to: number;
 }
 
-/** The events from one step up to the next, or those before the first step. */
+/** The trace events of one scenario step, or the events before the first step. */
 export interface Segment<E extends AnyEvent = AnyEvent> extends Range {
-  /** Undefined for the events before the first step, and in a trace from logs, which has no steps. */
+  /** The `step` event that begins this range of events. Undefined before the first step, and in a trace from logs. */
   readonly step: StepEvent | undefined;
-  /** The 1-based step number, or 0 if there is no step. */
+  /** The 1-based number of the scenario step that these events belong to, or 0 if they belong to none. */
   readonly number: number;
   readonly events: readonly E[];
-  /** Returns the line number of the event at this index in `events`. */
+  /** Returns the line number in the trace file of `events[at]`. */
   readonly lineOf: (at: number) => number;
-  /** The start time in ms. `end` is the start of the next segment, or the end of the trace. */
+  /**
+   * The time of the first event in this range, in ms. `end` is the start of the next scenario step, or the end of the
+   * trace.
+   */
   readonly start: number;
   readonly end: number;
-  /** The `settled` event. Undefined if the step ran for a fixed time or the trace is truncated. */
+  /**
+   * The event that reports that the cluster became stable after the scenario step. Undefined if the step ran for a
+   * fixed time or the trace is truncated.
+   */
   readonly settled: Occurrence<SettledEvent> | undefined;
 }
 
-/** A segment that begins with a step. */
+/** The trace events of one scenario step, starting with its `step` event. */
 export interface Step<E extends AnyEvent = AnyEvent> extends Segment<E> {
   readonly step: StepEvent;
 }
@@ -81,7 +87,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return this.#lines?.[index] ?? lineOf(index);
   }
 
-  /** Returns the last line number before the event at `index`. The header is line 1. */
+  /** Returns the line number of the trace line that precedes the event at `index`. The header is line 1. */
   lineBefore(index: number): number {
     return index === 0 ? 1 : this.lineOf(index - 1);
   }
@@ -93,13 +99,13 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return { event, index, line: this.lineOf(index) };
   }
 
-  /** All events, split at each step. */
+  /** All events of the trace, split into one range per scenario step, plus one for any events before the first step. */
   get segments(): readonly Segment<E>[] {
     this.#segments ??= this.#cut();
     return this.#segments;
   }
 
-  /** The segments that begin with a step. */
+  /** The trace's events, grouped by scenario step. Events before the first step are left out. */
   get steps(): readonly Step<E>[] {
     return this.segments.filter((segment): segment is Step<E> => segment.step !== undefined);
   }
@@ -115,7 +121,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return (first === 0 && end === all.length ? all : all.slice(first, end)) as readonly Occurrence<EventOf<E, T>>[];
   }
 
-  /** Every leadership, in the order they began. */
+  /** Every period in which a server was leader, in the order they began. */
   get leaderships(): readonly Leadership[] {
     return this.#leaderships.all;
   }
@@ -130,7 +136,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return this.#leaderships.vacancies;
   }
 
-  /** Returns the leaderships just before the event at `index`, oldest first. */
+  /** Returns the servers that lead just before the event at `index`, each with its period as leader, oldest first. */
   leadersAt(index: number): Leadership[] {
     return this.leaderships.filter(
       ({ began, ended }) => (began?.index ?? -1) < index && (ended?.index ?? Number.POSITIVE_INFINITY) >= index,
@@ -243,7 +249,7 @@ function indexesByType(events: readonly AnyEvent[]): Map<string, number[]> {
   return indexes;
 }
 
-/** Returns the position of the first occurrence whose event index is at least `index`. */
+/** Binary search: returns the position in `all` of the first event whose index in the trace is at least `index`. */
 function firstAt(all: readonly Occurrence[], index: number): number {
   let low = 0;
   let high = all.length;
