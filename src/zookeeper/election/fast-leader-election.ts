@@ -22,7 +22,8 @@ type Result = StepResult<ServerState>;
 const rules: readonly Rule[] = ["peerEpoch", "zxid", "sid", "weight", "equal"];
 const broadcast: ElectionEffect = Object.freeze({ kind: "broadcast" });
 const poll: ElectionEffect = Object.freeze({ kind: "poll" });
-// Nearly every notification has one of these effect lists, so they are allocated once and shared.
+// Effects for the two common cases: the server keeps its vote, or adopts the sender's. They are built once and shared,
+// to avoid an allocation per notification.
 const kept = effectsByRule((by) => [handled("kept", by), poll]);
 const adopted = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
 
@@ -203,7 +204,7 @@ function countVote(
   const finalizing =
     proposed !== undefined && self.verifier.isQuorum(recvset.supportOfProposal(proposed, proposal, logicalClock));
   if (recvset === server.recvset && proposal === server.proposal && !finalizing) return { state: server, effects };
-  // This runs for nearly every notification, and listing the fields is faster than an object spread.
+  // List the fields instead of using an object spread: it is faster, and this runs for nearly every notification.
   const state: ServerState = {
     self,
     peerState: server.peerState,

@@ -7,7 +7,7 @@ export type ElectionInput =
   /** The server has started or lost its leader. It begins an election with its last zxid and currentEpoch. */
   | { readonly kind: "look"; readonly zxid: bigint; readonly currentEpoch: number }
   | { readonly kind: "receive"; readonly notification: Notification }
-  /** No notification arrived before the `poll` timeout. `delivered` is true if any send queue is empty. */
+  /** No notification arrived in time. `delivered` is true if the send queue to at least one other voter is empty. */
   | { readonly kind: "timeout"; readonly delivered: boolean }
   /** The leader's new epoch is established and becomes the vote's peerEpoch (QuorumPeer.updateElectionVote). */
   | { readonly kind: "established"; readonly epoch: number };
@@ -53,14 +53,20 @@ export type ElectionEffect =
       readonly kind: "handled";
       readonly outcome: NotificationOutcome;
       readonly by: OutcomeReason;
-      /** For a newer election: the rule that decided between the sender's vote and the receiver's initial vote. */
+      /**
+       * Set if the notification is from a newer election, which makes the receiver vote afresh: the rule that decided
+       * between the sender's vote and the receiver's initial vote.
+       */
       readonly rule?: Rule;
     }
   /** The server cast a new vote, which is now its proposal. */
   | { readonly kind: "vote"; readonly by: Rule | "initial" | "electionEpoch" }
   /** The server timed out after `waited` ms. Its next timeout is twice as long, up to the maximum. */
   | { readonly kind: "backoff"; readonly waited: number }
-  /** The server chose a leader. `votes` is the set that had the quorum, and `equality` is how votes were matched. */
+  /**
+   * The server chose a leader. `votes` holds the votes that formed the quorum. `equality` says which fields had to
+   * match for them to count together.
+   */
   | {
       readonly kind: "decided";
       readonly via: "quorum" | "joined";

@@ -11,6 +11,9 @@ export interface Notification {
   /** The election that the vote belongs to. ZooKeeper's logs print it as n.round. */
   readonly electionEpoch: number;
   readonly state: PeerState;
-  /** The exchange round: 1 for an initial vote, n + 1 if caused by a vote of round n. ZooKeeper does not send it. */
+  /**
+   * How many vote exchanges led to this vote: 1 for an initial vote, n + 1 if it was caused by a vote of round n. It is
+   * used only for display; ZooKeeper does not send it.
+   */
   readonly round: number;
 }

@@ -1,4 +1,4 @@
-/** The total weight of a vote's supporters, or one total per group if there are several groups. Immutable. */
+/** The total weight of the servers that support a vote. For a hierarchical quorum, it is one total per server group. */
 export type Support = number | readonly number[];
 
 /** A voting member of the ensemble. Observers never count towards a quorum. */
@@ -16,11 +16,11 @@ export interface Voter {
  * Support is stored as a running sum, so the cost of a tally does not depend on the number of votes.
  */
 export class QuorumVerifier {
-  /** The participants, in sid order. */
+  /** The servers that can vote (ZooKeeper's "participants"), in sid order. */
   readonly voters: readonly Voter[];
   readonly none: Support;
   readonly #indexBySid: ReadonlyMap<number, number>;
-  /** The group of each voter, by the voter's index. */
+  /** For each voter, by its index in `voters`: the index of its group in a hierarchical quorum. */
   readonly #groups: readonly number[];
   readonly #groupWeights: readonly number[];
   readonly #countedGroups: number;
@@ -49,7 +49,7 @@ export class QuorumVerifier {
     return this.voters[index]?.weight ?? 0;
   }
 
-  /** Returns `support` with one voter's weight added (sign 1) or subtracted (sign -1). */
+  /** Returns a vote's total supporting weight after adding (sign 1) or subtracting (sign -1) the voter at `index`. */
   add(support: Support, index: number, sign: 1 | -1 = 1): Support {
     const weight = sign * this.weightOf(index);
     if (typeof support === "number") return support + weight;
@@ -79,7 +79,7 @@ export class QuorumVerifier {
   }
 }
 
-/** Adds the support of two disjoint sets of voters. */
+/** Adds up the voting weights of two disjoint sets of voters, group by group for a hierarchical quorum. */
 export function sumSupport(a: Support, b: Support): Support {
   if (typeof a === "number" || typeof b === "number") return Number(a) + Number(b);
   return a.map((weight, group) => weight + (b[group] ?? 0));

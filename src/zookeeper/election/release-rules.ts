@@ -2,15 +2,21 @@ import type { VoteEquality } from "./vote-set.ts";
 
 /** How a LOOKING server counts notifications from FOLLOWING and LEADING servers (lookForLeader). */
 export interface ReportRules {
-  /** Which fields must match for notifications of the current election to count together. */
+  /** Which fields of two votes must match for them to count together in recvset, the votes of the current election. */
   readonly recvset: VoteEquality;
-  /** Which fields must match for notifications of any election to count together. */
+  /**
+   * Which fields of two votes must match for them to count together in outofelection, the votes that FOLLOWING and
+   * LEADING servers report from any election.
+   */
   readonly outofelection: VoteEquality;
-  /** The vote set that must contain the leader's own notification when the quorum is in recvset (checkLeader). */
+  /**
+   * Before joining a leader that has a quorum in recvset, a server checks that the leader itself reported LEADING
+   * (checkLeader). This names the set of votes in which it looks for that report.
+   */
   readonly leaderIn: "recvset" | "outofelection";
 }
 
-/** The ZooKeeper releases that introduced each set of {@link ReportRules}. */
+/** The ZooKeeper releases that changed how a LOOKING server counts the votes of servers that already have a leader. */
 export type ReportRelease = "3.4.0" | "3.4.6" | "3.6.0";
 
 /**

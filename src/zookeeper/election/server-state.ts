@@ -8,9 +8,12 @@ import { VoteSet } from "./vote-set.ts";
 export interface ServerConfig {
   readonly sid: number;
   readonly verifier: QuorumVerifier;
-  /** False for an observer, which cannot vote. */
+  /** True if the server can vote, and false if it is an observer. */
   readonly votes: boolean;
-  /** Timeouts in ms (zookeeper.fastleader.minNotificationInterval, maxNotificationInterval, and finalizeWait). */
+  /**
+   * The first timeout, in ms, after which a LOOKING server resends its vote
+   * (zookeeper.fastleader.minNotificationInterval). `maxNotificationInterval` and `finalizeWait` are also in ms.
+   */
   readonly minNotificationInterval: number;
   readonly maxNotificationInterval: number;
   readonly finalizeWait: number;
@@ -33,9 +36,14 @@ export interface ServerState {
   /** The server's vote for itself in this election (getInitId, getInitLastLoggedZxid, getPeerEpoch). */
   readonly initial: Vote;
   readonly proposal: Vote;
-  /** The exchange round in which the proposal was cast. */
+  /**
+   * How many vote exchanges led to the server's current vote: 1 for its initial vote, n + 1 if caused by a vote of
+   * round n.
+   */
   readonly round: number;
-  /** The server's last decision, or its vote for itself if it has not decided yet. */
+  /**
+   * The vote that the server last decided on, or its vote for itself if it has never decided (QuorumPeer.currentVote).
+   */
   readonly current: CurrentVote;
   /** The votes received in this election, by voter. */
   readonly recvset: VoteSet;
@@ -99,8 +107,8 @@ export function decisionNotification(server: ServerState): Notification {
 }
 
 /**
- * Builds the reply to a non-voting server. It has the current logical clock but the last decided vote, even while the
- * sender is LOOKING (WorkerReceiver, the branch for non-voting servers).
+ * Builds a server's reply to an observer's notification. It has the current logical clock but the last decided vote,
+ * even while the replying server is LOOKING (WorkerReceiver, the branch for non-voting servers).
  */
 export function observerReply(server: ServerState): Notification {
   return { ...decisionNotification(server), electionEpoch: server.logicalClock };

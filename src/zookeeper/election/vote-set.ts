@@ -9,17 +9,26 @@ import { sameVote, type Vote } from "./vote.ts";
  */
 export type VoteEquality = "all" | "peerEpoch" | "leader";
 
-/** The support for one vote in one election. Decided supporters are summed separately, as they match more loosely. */
+/**
+ * The total weight of the voters that cast one vote in one election. Voters that are still LOOKING and voters that have
+ * decided are summed separately, because ZooKeeper compares fewer fields of a decided vote.
+ */
 interface Count {
   readonly vote: Vote;
   readonly electionEpoch: number;
   readonly looking: Support;
   readonly decided: Support;
-  /** The next count for the same leader, with a different zxid, peerEpoch or electionEpoch. */
+  /**
+   * The next node of a linked list: the tally of a vote for the same leader with another zxid, peerEpoch or
+   * electionEpoch.
+   */
   readonly next: Count | undefined;
 }
 
-/** A block of voters with two cells per voter: its last notification, and the counts of the votes for it. */
+/**
+ * The data of up to 32 voters, with two array slots each: the voter's last notification, and the tallies of the votes
+ * that propose it as leader.
+ */
 type Chunk = readonly (Notification | Count | undefined)[];
 
 const chunkBits = 5;
@@ -85,7 +94,10 @@ export class VoteSet {
     return next;
   }
 
-  /** Returns the chunk with the voter's cells, copying it first if `chunks` still shares it with this set. */
+  /**
+   * Copy-on-write: returns the block of `chunks` that holds the voter's data, copying it first if this set also uses
+   * it.
+   */
   #writableChunk(chunks: Chunk[], voter: number): (Notification | Count | undefined)[] {
     const at = voter >> chunkBits;
     const chunk = chunks[at] ?? [];
@@ -95,7 +107,9 @@ export class VoteSet {
     return copy;
   }
 
-  /** Returns one leader's counts with this ballot added (sign 1) or removed (sign -1). */
+  /**
+   * Returns the list of tallies for one proposed leader, with this voter's vote added (sign 1) or removed (sign -1).
+   */
   #updateCount(count: Count | undefined, voter: number, ballot: Notification, sign: 1 | -1): Count {
     const { vote, electionEpoch, state } = ballot;
     if (count && !isFor(count, vote, electionEpoch)) {
@@ -110,7 +124,10 @@ export class VoteSet {
       : { vote, electionEpoch, looking, decided: this.#verifier.add(decided, voter, sign), next };
   }
 
-  /** Returns the support for a LOOKING server's vote. All four fields must match (Vote.equals). */
+  /**
+   * Returns the total weight of the voters that cast exactly this vote: the same leader, zxid, peerEpoch and
+   * electionEpoch (Vote.equals).
+   */
   supportOfProposal(leader: number, vote: Vote, electionEpoch: number): Support {
     for (let count = this.#countsOf(leader); count; count = count.next) {
       if (isFor(count, vote, electionEpoch)) return sumSupport(count.looking, count.decided);
@@ -118,7 +135,10 @@ export class VoteSet {
     return this.#verifier.none;
   }
 
-  /** Returns the support for a vote reported by a FOLLOWING or LEADING server. */
+  /**
+   * Returns the total weight of the voters that agree with a vote reported by a FOLLOWING or LEADING server. `equality`
+   * says which fields must match for voters that have decided.
+   */
   supportOfReport(leader: number, vote: Vote, electionEpoch: number, equality: VoteEquality): Support {
     let support = this.#verifier.none;
     for (let count = this.#countsOf(leader); count; count = count.next) {
@@ -142,7 +162,7 @@ export class VoteSet {
   }
 }
 
-/** Cache of empty sets. They are immutable, so all servers of an ensemble can share one. */
+/** One cached empty vote set per ensemble. Vote sets are immutable, so all servers can share it. */
 const empties = new WeakMap<QuorumVerifier, VoteSet>();
 
 function cell(voter: number): number {

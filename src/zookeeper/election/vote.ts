@@ -4,7 +4,10 @@
  */
 export interface Vote {
   readonly leader: number | null;
-  /** 64 bits, unsigned: epoch in the upper 32, counter in the lower. */
+  /**
+   * The proposed leader's last logged zxid. It has 64 bits, unsigned: the epoch in the upper 32, a counter in the
+   * lower.
+   */
   readonly zxid: bigint;
   readonly peerEpoch: number;
 }
@@ -16,7 +19,7 @@ export interface Vote {
 export type Rule = "peerEpoch" | "zxid" | "sid" | "weight" | "equal";
 
 export interface Comparison {
-  /** Whether the first vote beats the second. */
+  /** True if the first of the two compared votes beats the second. */
   readonly wins: boolean;
   readonly by: Rule;
 }
@@ -27,7 +30,7 @@ export const noVote: Vote = { leader: null, zxid: 0n, peerEpoch: 0 };
 /** A last logged zxid of -1 in Java. It means that the server has no usable history, so its votes are ignored. */
 export const unknownZxid = 0xffff_ffff_ffff_ffffn;
 
-// Every notification causes a comparison, so each outcome is allocated once and shared.
+// Creates a vote comparison's result. Every notification causes a comparison, so each result is built once and shared.
 const outcome = (wins: boolean, by: Rule): Comparison => Object.freeze({ wins, by });
 const byEpoch = [outcome(false, "peerEpoch"), outcome(true, "peerEpoch")] as const;
 const byZxid = [outcome(false, "zxid"), outcome(true, "zxid")] as const;

@@ -5,19 +5,25 @@ import { ElectionTracker } from "../timeline/election-tracker.ts";
 import { buildAnswer } from "./why-leader-won.ts";
 import { explainLosses } from "./why-others-lost.ts";
 
-/** How an election ended, without the facts of each round. Both explanations start from it. */
+/**
+ * How an election ended: who won, why each other server lost, and what the trace does not show. Both the short and the
+ * full explanation use it.
+ */
 export type Conclusion = Pick<Explanation, "answer" | "others" | "unknown" | "expect">;
 
-/** Reads a trace event by event. Its memory grows with the number of servers, not with the length of the trace. */
+/**
+ * Works out who won an election and why, reading the trace event by event. Its memory grows with the number of servers,
+ * not with the length of the trace.
+ */
 export class ConclusionTracker {
   readonly elections: ElectionTracker;
-  /** Servers that have an event of their own. */
+  /** The sids of the servers that have at least one event of their own in the trace. */
   readonly seen = new Set<number>();
   readonly #header: Header;
   readonly #heardFrom = new Set<number>();
   #hasSends = false;
   #hasReceives = false;
-  /** The server of the last event. A large election has millions of events, mostly in runs from one server. */
+  /** The sid of the previous event. It saves a set lookup for most events, which come in long runs from one server. */
   #lastSid = -1;
 
   constructor(header: Header) {
@@ -25,12 +31,12 @@ export class ConclusionTracker {
     this.elections = new ElectionTracker(header);
   }
 
-  /** @param line the event's line in the trace; the header is line 1 */
+  /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
   add(event: TraceEvent, line: number): void {
     if (event.type === "receive") {
-      // A claimed notification was received by another process with the same sid.
+      // Skip a notification marked `claimed`: it was received by a different process that logged the same sid.
       if (event.claimed) return;
-      // A server receives its own vote without sending it.
+      // A server's vote to itself has no `send` event, so only votes from other servers show that sends are missing.
       if (event.from !== event.sid) this.#hasReceives = true;
       if (this.seen.size < this.#header.cluster.servers.length) this.#heardFrom.add(event.from);
     } else if (event.type === "send") {
@@ -44,8 +50,10 @@ export class ConclusionTracker {
   }
 
   /**
-   * @param result undefined if the trace is truncated
-   * @param line the line of the result, or the last line that could be read
+   * Returns who won the election and why, after the last event has been added.
+   *
+   * @param result the trace's result line; undefined if the trace is truncated
+   * @param line the line number of the result, or of the last line that could be read
    */
   finish(result: ResultEvent | undefined, line: number): Conclusion {
     if (result) this.elections.finish(result, line);
@@ -75,7 +83,10 @@ export class ConclusionTracker {
   }
 }
 
-/** The trace shows neither the server's vote nor whether it was down. */
+/**
+ * Replaces the reason why a server lost with "unknown", because the trace shows neither its vote nor whether it was
+ * down.
+ */
 function unseen({ sid, winner }: Loss): Loss {
   return { sid, criterion: "unknown", own: null, winner, comparison: undefined, events: [] };
 }

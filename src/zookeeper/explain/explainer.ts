@@ -34,9 +34,9 @@ export class Explainer {
     this.#notes = new EventIndex(initialServerStates(header.cluster), leader, this.#condenses);
   }
 
-  /** @param line the event's line in the trace; the header is line 1 */
+  /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
   add(event: TraceEvent, line: number): void {
-    // A claimed notification was received by another process with the same sid.
+    // Skip a notification marked `claimed`: it was received by a different process that logged the same sid.
     if (event.type === "receive" && event.claimed) return;
     this.#notes.add(event, line);
     this.#conclusion.add(event, line);
@@ -45,8 +45,10 @@ export class Explainer {
   }
 
   /**
-   * @param result undefined if the trace is truncated
-   * @param line the line of the result, or the last line that could be read
+   * Returns the explanation, after the last event has been added.
+   *
+   * @param result the trace's result line; undefined if the trace is truncated
+   * @param line the line number of the result, or of the last line that could be read
    */
   finish(result: ResultEvent | undefined, line: number): Explanation {
     const { answer, others, unknown, expect } = this.#conclusion.finish(result, line);
@@ -79,7 +81,9 @@ export class Explainer {
   }
 }
 
-/** Builds only the answer of an explanation. It does not store the events, so it can handle a trace of any length. */
+/**
+ * Works out only who leads and why, for `explain --brief`. It stores no events, so it can handle a trace of any length.
+ */
 export class BriefExplainer {
   readonly #ledger: ElectionTracker;
 

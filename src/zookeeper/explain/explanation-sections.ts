@@ -14,18 +14,21 @@ import { countBeforeLine, lastBeforeLine } from "./trackers/search-by-line.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
 import { canWin } from "./why-leader-won.ts";
 
-/** The data about a whole trace that is needed to build each part of its explanation. */
+/** The data about a whole trace that is needed to explain each of its scenario steps and elections. */
 export interface PartContext {
   readonly header: Header;
   readonly notes: EventIndex;
   readonly account: TransactionTracker;
   readonly sections: readonly Section[];
-  /** Servers that have an event of their own. */
+  /** The sids of the servers that have at least one event of their own in the trace. */
   readonly seen: ReadonlySet<number>;
   readonly elections: ElectionTracker;
 }
 
-/** Converts one section of the round log into facts: its cause, its rounds, its decisions and their results. */
+/**
+ * Builds the explanation of one scenario step or election: its cause, its voting rounds, its decisions and their
+ * results.
+ */
 export function buildPart(section: Section, index: number, whole: PartContext): Part {
   const header = { ...whole.header, cluster: section.cluster };
   const context = { ...whole, header };
@@ -60,7 +63,7 @@ export function buildPart(section: Section, index: number, whole: PartContext): 
   };
 }
 
-/** Returns the trace line of a section's first event. */
+/** Returns the trace line on which a scenario step or election begins. */
 function beginOf({ step, looking }: Section, notes: EventIndex): number {
   const first = step ?? looking[0];
   return first ? notes.lineOf(first) : 0;
@@ -71,7 +74,7 @@ function startFacts(section: Section, begins: number, notes: EventIndex): Fact[]
     const { sid, t, from } = event;
     return { kind: "crashed", sid, t, from, events: [notes.lineOf(event)] };
   });
-  // Servers that the step itself stops are no longer LOOKING.
+  // Do not list a server as still LOOKING if the scenario step itself crashes it.
   const gone = new Set(section.crashed.filter(({ t }) => t === section.start).map(({ sid }) => sid));
   const still = section.stillLooking.filter(({ sid }) => !gone.has(sid));
   const stillLooking = still.map(({ sid, electionEpoch, vote }): Fact => {
@@ -119,7 +122,8 @@ function leaderState(event: DecideEvent, section: Section, { notes, seen, electi
   const decides = section.decisions.some(
     (other) => other.sid === leader && other.leader === leader && other.electionEpoch === electionEpoch,
   );
-  // If the trace does not show the leader, nothing contradicts the other servers' decision.
+  // Assume that the chosen leader is LEADING if the trace does not show its state, since nothing contradicts the
+  // decision.
   const isUnknown = !seen.has(leader) || elections.isUnknownAt(leader, notes.lineOf(event));
   return decides || isUnknown ? "LEADING" : notes.leaderStateAt(event);
 }
@@ -139,7 +143,9 @@ function joinedFact(event: DecideEvent, { header, notes }: PartContext): JoinedF
   };
 }
 
-/** Returns the facts about established epochs and committed writes. */
+/**
+ * Lists the epochs that leaders established and the writes that they committed during one scenario step or election.
+ */
 function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
   const begun = section.phases.filter(({ phase }) => phase === "broadcast");
   const established = groupBy(begun, ({ detail }) => `${detail.leader} ${detail.epoch}`).flatMap((phases): Fact[] => {
@@ -147,8 +153,8 @@ function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
     const { leader, epoch } = detail;
     if (epoch === undefined) return [];
     const sids = sidsOf(phases);
-    // If the leader is not among these servers, they only joined an existing epoch, unless the trace has no events of
-    // the leader.
+    // If the leader did not start serving together with these servers, they only joined an existing epoch. The
+    // exception is a leader whose events are missing from the trace.
     if (!sids.includes(leader) && seen.has(leader)) return [];
     return [{ kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => notes.lineOf(phase)) }];
   });
@@ -160,8 +166,8 @@ function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
 }
 
 /**
- * Returns the facts about servers that end a section without a leader: the support for each vote, and whether a quorum
- * was possible.
+ * Explains why servers are still without a leader at the end of a scenario step or election: how much support each vote
+ * has, and whether enough servers are up for a quorum.
  */
 function shortFacts(
   { proposals, end, states }: Section,
@@ -203,7 +209,7 @@ function shortFact(
   ];
 }
 
-/** Returns a `too-few` fact if the running participants cannot form a quorum, however they vote. */
+/** Returns a `too-few` entry for the explanation if the running voters cannot form a quorum, however they vote. */
 function tooFew(states: ReadonlyMap<number, ServerState>, { cluster }: Header): Fact[] {
   const voters = cluster.servers.filter(({ role }) => role === "participant").map(({ sid }) => sid);
   const up = voters.filter((sid) => states.get(sid) !== "DOWN");

@@ -1,16 +1,18 @@
 import type { Explanation, Fact, Part } from "../facts/explanation.ts";
 
-/** Selects facts from an explanation. A field that is not set selects everything. */
+/**
+ * The `--server`, `--round` and `--step` options, which narrow down an explanation. An unset field selects everything.
+ */
 export interface FactFilter {
-  /** Only the facts about these servers. */
+  /** Limits the explanation to what concerns these servers. */
   readonly server?: readonly number[] | undefined;
-  /** Only the rounds in this inclusive range. */
+  /** Limits the explanation to the election rounds in this inclusive range. */
   readonly round?: { readonly from: number; readonly to: number } | undefined;
-  /** Only this step, with the elections before the next step. The first step is 1. */
+  /** Limits the explanation to this scenario step (1-based), including any elections before the next step. */
   readonly step?: number | undefined;
 }
 
-/** Returns the number of the step that each part belongs to, or 0 for a part before the first step. */
+/** Returns, for each section of an explanation, the 1-based number of its scenario step, or 0 before the first step. */
 export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
   let number = 0;
   return parts.map(({ step }) => {
@@ -20,8 +22,8 @@ export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
 }
 
 /**
- * Returns an explanation with only the selected facts. A server or round filter also drops facts that have no server or
- * round.
+ * Returns an explanation reduced to the selected servers, rounds or scenario step. A server or round filter also drops
+ * the entries that belong to no server or round.
  */
 export function filterExplanation(whole: Explanation, choice: FactFilter): Explanation {
   const { server, round, step } = choice;
@@ -47,7 +49,7 @@ export function isInRounds(round: number | undefined, { round: asked }: FactFilt
   return asked === undefined || (round !== undefined && round >= asked.from && round <= asked.to);
 }
 
-/** Checks whether a fact is about a server that the filter selects. */
+/** Checks whether an entry of an explanation is about a server that the user selected with `--server`. */
 export function isAboutSelectedServer(fact: Fact, { server }: FactFilter): boolean {
   return server === undefined || server.some((sid) => isOf(fact, sid));
 }
@@ -61,7 +63,8 @@ function isOf(fact: Fact, server: number): boolean {
 }
 
 /**
- * Returns the round that a fact belongs to. A decision belongs to no round: its `round` field is the round of its vote.
+ * Returns the election round that an entry of an explanation belongs to. A decision belongs to none, although it has a
+ * `round` field for the round of its vote.
  */
 export function roundOf(fact: Fact): number | undefined {
   return "round" in fact && fact.kind !== "decided" ? fact.round : undefined;

@@ -9,7 +9,7 @@ import type {
   VoteChangedFact,
 } from "../facts/explanation.ts";
 
-/** A fact in which a server casts a vote. */
+/** An entry of an explanation in which a server casts a vote: its first vote, or a changed one. */
 export type CastFact = InitialVoteFact | VoteChangedFact | ElectionJoinedFact;
 
 /** What one server did at the point where two runs first differ. */
@@ -18,16 +18,19 @@ export type ServerAction =
   | { readonly kind: "voted"; readonly fact: CastFact }
   /** The server chose a leader. */
   | { readonly kind: "settled"; readonly fact: DecidedFact | JoinedFact }
-  /** The server took no further action. `vote` is the server that it had voted for, or null if it had not voted. */
+  /** The server neither voted nor decided at that point. `vote` is the server that it had voted for before, or null. */
   | { readonly kind: "nothing"; readonly vote: number | null; readonly down: boolean };
 
 /** The first point at which two runs differ. */
 export type FirstDivergence =
   | {
       readonly kind: "server";
-      /** The number of the part in each run; null if that run has no such part. */
+      /**
+       * For each of the two runs, the number of the explanation section (`parts[].number`) in which they first differ;
+       * null if that run has no such section.
+       */
       readonly parts: readonly [number | null, number | null];
-      /** The round of the differing vote; null if the votes are the same but the decisions differ. */
+      /** The election round of the first vote that differs between the two runs; null if only the decisions differ. */
       readonly round: number | null;
       readonly sid: number;
       readonly deeds: readonly [ServerAction, ServerAction];
@@ -69,11 +72,14 @@ function observersOf({ servers }: Explanation): ReadonlySet<number> {
 
 interface Pair {
   readonly parts: readonly [Part | undefined, Part | undefined];
-  /** For each run, the servers that are down when its part ends. */
+  /** For each of the two runs, the servers that are down at the end of this scenario step or election. */
   readonly down: readonly [readonly number[], readonly number[]];
 }
 
-/** Pairs the parts of two runs that describe the same step. A part without a counterpart is paired with undefined. */
+/**
+ * Pairs up the sections of two runs' explanations that describe the same scenario step. A section that only one run has
+ * is paired with undefined.
+ */
 function pairParts(ones: readonly Part[], others: readonly Part[]): Pair[] {
   const pairs: Pair[] = [];
   let [a, b] = [0, 0];
@@ -92,7 +98,10 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
   return (part ?? before)?.down ?? [];
 }
 
-/** Given two parts that do not match, returns which run has the extra part. It looks one part ahead in each run. */
+/**
+ * Given the remaining sections of two runs' explanations, whose first sections do not match, returns which run has an
+ * extra section. It looks one section ahead in each run.
+ */
 function findExtraPart(
   [one, nextOne]: readonly Part[],
   [other, nextOther]: readonly Part[],
@@ -103,7 +112,10 @@ function findExtraPart(
   return isOne ? "one" : "other";
 }
 
-/** Checks whether two parts start with the same kind of step. Steps that list servers must also share a server. */
+/**
+ * Checks whether two sections of explanations describe the same kind of scenario step, such as a crash. If the steps
+ * list servers, they must also have a server in common.
+ */
 function isSameStep(one: Part, other: Part): boolean {
   if (!one.step || !other.step) return one.step === other.step;
   const [kind = "", value] = Object.entries(one.step.action)[0] ?? [];
@@ -121,7 +133,7 @@ interface Act {
   readonly deed: ServerAction;
 }
 
-/** Extracts the value by which two actions are compared. */
+/** Extracts the value by which a server's votes or decisions in two runs are compared, such as the chosen leader. */
 type Aspect = (act: Act) => string | number | null;
 
 const chosenLeader: Aspect = ({ leader }) => leader;
@@ -139,7 +151,10 @@ const numbersOf: Aspect = ({ deed }) => {
 type Acts = ReadonlyMap<number, readonly Act[]>;
 type ActsOf = (part: Part) => Acts;
 
-/** Returns a function that lists each server's votes in a part. It keeps only the last vote of each round. */
+/**
+ * Returns a function that lists each server's votes in one section of an explanation, keeping the last vote of each
+ * round.
+ */
 function castsOf(observers: ReadonlySet<number>): ActsOf {
   return ({ facts }) => {
     const acts = new Map<number, Act[]>();
@@ -156,7 +171,7 @@ function castsOf(observers: ReadonlySet<number>): ActsOf {
   };
 }
 
-/** Lists each server's decisions in a part. */
+/** Lists each server's decisions on a leader in one section of an explanation. */
 function decisionsOf({ facts }: Part): Acts {
   const acts = new Map<number, Act[]>();
   for (const fact of facts) {
@@ -168,9 +183,9 @@ function decisionsOf({ facts }: Part): Acts {
 }
 
 /**
- * Finds the earliest action in a pair of parts that is different or missing in the other run.
+ * Compares one scenario step in two runs, and finds the earliest vote or decision that is different or missing in one.
  *
- * @param actsOf lists the actions to compare, for each run
+ * @param actsOf lists the votes or decisions to compare, for each run
  * @param votes lists each run's votes, used to describe a server that took no action
  * @param aspect extracts the value to compare
  */
@@ -190,7 +205,8 @@ function divergenceIn(
   }
   if (!first) return undefined;
   const { sid, act, acts } = first;
-  // An action from a later round had not happened yet at this point.
+  // Returns what the server did in one run at the first difference. If its next action is in a later round, it did
+  // nothing yet.
   const deed = (side: 0 | 1): ServerAction => {
     const own = acts[side];
     return own && own.round === act.round ? own.deed : describeInaction(sid, act.t, pair, side, votes[side]);

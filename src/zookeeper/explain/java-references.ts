@@ -2,7 +2,10 @@ import type { Support } from "../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { Fact } from "../facts/explanation.ts";
 
-/** A placeholder that is replaced by the quorum check of the ensemble's own verifier class. */
+/**
+ * A placeholder in the lists of Java methods. It is replaced by QuorumMaj.containsQuorum or
+ * QuorumHierarchical.containsQuorum, depending on the ensemble.
+ */
 const verifier = "QuorumVerifier.containsQuorum";
 const verifiers = { votes: "QuorumMaj.containsQuorum", groups: "QuorumHierarchical.containsQuorum" };
 
@@ -18,7 +21,7 @@ const methodsBeforeLooking: Partial<Record<StateReason, readonly string[]>> = {
 };
 
 /**
- * Returns the ZooKeeper 3.8 methods that carry out a fact, in execution order.
+ * Returns the ZooKeeper 3.8 Java methods that perform what an entry of an explanation describes, in execution order.
  *
  * @param unit whether this ensemble counts quorums in votes or in groups
  */
@@ -39,7 +42,7 @@ function precedingMethods(fact: Fact): readonly string[] {
 }
 
 const methodsOf: Record<Fact["kind"], readonly string[]> = {
-  // The other servers first notice a crash here, when their election connection closes.
+  // The Java method in which other servers first notice a crash, because their election connection closes.
   crashed: ["QuorumCnxManager.RecvWorker.run"],
   looking: ["QuorumPeer.run", "FastLeaderElection.lookForLeader"],
   "still-looking": ["FastLeaderElection.lookForLeader"],

@@ -7,8 +7,8 @@ import { rangeOf } from "../rounds/zxid-set.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
 
 /**
- * Builds a section's discovery and synchronization facts: the new epoch, how each learner is synchronized, and the
- * acknowledgements.
+ * Explains Zab's discovery and synchronization in one scenario step or election: the new epoch, how each learner is
+ * synchronized, and which servers acknowledged.
  */
 export function buildPhaseFacts(
   section: Section,
@@ -52,7 +52,8 @@ function buildSynchronizedFact(event: PhaseEvent, { epochs, phases }: Section, n
   const wrote = epochs.find(
     (other) => isCurrentEpochOf(other, leader) && other.sid === sid && notes.lineOf(other) > line,
   );
-  // Logs show only later, at the start of broadcast, which truncated writes the reloaded snapshot still contains.
+  // Find the learner's later `broadcast` event. In traces from logs, only that event lists the truncated writes that
+  // remain in the data tree.
   const serves = phases.find(
     (other) => other.sid === sid && other.phase === "broadcast" && notes.lineOf(other) > line && other.detail.inTree,
   );
@@ -100,7 +101,7 @@ function isCurrentEpochOf({ leader, file }: EpochEvent, of: number): boolean {
   return leader === of && file === "currentEpoch";
 }
 
-/** Builds the facts about writes that were proposed in a section and are still uncommitted at its end. */
+/** Lists the writes that were proposed during a scenario step and are still uncommitted at its end. */
 export function buildLoggedFacts({ batches, written }: Section, header: Header, notes: EventIndex): LoggedFact[] {
   return batches.flatMap(({ range, proposed, servers, committed }): LoggedFact[] => {
     if (!proposed || committed || !written.includes(proposed)) return [];

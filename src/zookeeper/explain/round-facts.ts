@@ -5,7 +5,7 @@ import type { ReceivedVote, Row } from "../rounds/round-log-types.ts";
 import type { EventIndex } from "./trackers/event-index.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 
-/** Builds the facts about what one server did in one round, in the order of the events. */
+/** Builds the explanation entries for what one server did in one election round, in the order of the events. */
 export function buildRoundFacts(row: Row, round: number, cluster: TraceCluster, notes: EventIndex): Fact[] {
   const told = new Set<VoteEvent>();
   const facts: Fact[] = [];
@@ -29,7 +29,7 @@ export function buildRoundFacts(row: Row, round: number, cluster: TraceCluster, 
   return facts.sort((a, b) => (a.events.at(-1) ?? 0) - (b.events.at(-1) ?? 0));
 }
 
-/** Builds the fact for an initial vote, or for a vote change whose cause is not in the trace. */
+/** Builds the explanation entry for an initial vote, or for a vote change whose cause is not in the trace. */
 function castFact(cast: VoteEvent, round: number, notes: EventIndex): Fact {
   const { sid, t, vote, was, electionEpoch, by } = cast;
   const here = { sid, t, round, events: [notes.lineOf(cast)] };
@@ -78,7 +78,7 @@ function heardFact(
     };
   }
   if (by === "equal") return { kind: "agreed", ...here, vote, events };
-  // The other reasons apply only to servers that have decided, whose notifications are not part of any round.
+  // Here `by` is always a vote comparison rule. Its other values apply only to servers that have already decided.
   const rule = by === "peerEpoch" || by === "zxid" || by === "sid" || by === "weight" ? by : undefined;
   const comparison = comparisonOf(vote, against, rule);
   if (outcome === "adopted") return { kind: "vote-changed", ...here, vote, was: against, comparison, events: both };

@@ -19,13 +19,14 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     const ofLog = header.source === "log" && { ofLog: true };
     if (ledFromTheStart(leader, ledger)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
     const last = ledger.standings.get(leader)?.changed;
-    // After a gap in a log, a change of leader looks like a reconfiguration, although the members are the same.
+    // Report a takeover by reconfiguration only if the members really changed. After a gap in a log, any change of
+    // leader looks like one.
     return last?.event.reason === "reconfigured" && ledger.hasChangedMembers
       ? { kind: "unseen", leader, tookOver: true, events: [last.line, ...resultLines] }
       : { kind: "unseen", leader, events: resultLines };
   }
   const { event, line } = won.decide;
-  // The logs contain the decision, but no votes.
+  // If the logs contain the decision but no votes, they cannot show why this leader won.
   if (event.supporters.length === 0) return { kind: "unseen", leader, events: [line, ...resultLines] };
   const events = [line, ...resultLines];
   const returned = won.returned ?? (event.via === "joined" ? won.decide : undefined);
@@ -47,7 +48,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     by: findDecidingField(
       field,
       event.supporters.filter((sid) => {
-        // Skip a supporter that was counted but has since changed its vote: it is in the trace, but not in the field.
+        // Skip a supporter whose vote was counted for the winner but has changed since.
         const movedOn = !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
         return !movedOn && servers.some((server) => server.sid === sid && canWin(server));
       }),
@@ -79,7 +80,8 @@ function compareInitialVotes({ decide, standings }: WonElection, servers: readon
     if (sid === leader) return vote;
     if (sameVote(holds?.event.vote ?? null, vote)) return own;
     if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
-    // The server may already have stopped waiting for that leader and started a new election.
+    // The server may have given up on this leader and started a new election, so also check its previous election's
+    // vote.
     const held = before?.vote?.event;
     return held && sameVote(held.vote, vote) && held.electionEpoch === electionEpoch ? ownVote(before.initial) : null;
   };
@@ -122,7 +124,7 @@ function buildNoLeaderAnswer(ledger: ElectionTracker): Answer {
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
   const best = findBestSupportedVote(ledger);
   const groups = groupSupportOf(header.cluster, up);
-  // If logs contain no election, they may not show which leader the servers follow.
+  // Check whether any server follows a leader: logs without an election may show followers but not name their leader.
   const follows = [...standings.values()].some(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
   const all = [...standings.values()];
   const votes = all.flatMap(({ vote }) => vote?.event.t ?? []);

@@ -7,7 +7,7 @@ import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 import { findBestSupportedVote } from "./why-leader-won.ts";
 
-/** Returns, for each configured server except the leader, the first criterion on which it lost. */
+/** Returns, for each configured server except the leader, the first reason why it did not win the election. */
 export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
   const leader = answer.kind === "none" ? undefined : answer.leader;
   const won = leader === undefined ? undefined : ledger.electionOf(leader);
@@ -34,12 +34,12 @@ function isBack({ sid }: TraceServer, { header, standings }: ElectionTracker): b
   return header.source === "log" && standings.get(sid)?.state === "LOOKING";
 }
 
-/** A loss without its criterion: only the two votes that are compared. */
+/** The explanation of why a server lost, before the reason is filled in: the server's vote and the winning vote. */
 type Against = Omit<Loss, "criterion">;
 
 /**
- * Returns the loss of a server that could not win with any vote: a non-member, an observer, or a server that is down or
- * has weight 0.
+ * Explains why a server could not have won with any vote: it is not a member, is down, is an observer, or has weight 0.
+ * Returns undefined if none of these applies.
  */
 function findDisqualification(
   { role, weight, member }: TraceServer,
@@ -65,9 +65,11 @@ function lossTo(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // A server that had crashed counts as down, even if it votes later. One that first starts afterwards counts as late.
+  // A server that crashed before the election lost because it was down, even if it votes later. One that first starts
+  // after the election lost because it was late.
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isBack && later.has(sid));
-  // A vote from a different election was never compared with the winner's vote.
+  // Use the server's vote only if it belongs to the winner's election. Other votes were never compared with the
+  // winner's.
   const { electionEpoch } = decide.event;
   const last = (decision ?? standing?.vote)?.event;
   const isOfIt = decision?.event.leader === leader || last?.electionEpoch === electionEpoch;
@@ -113,8 +115,8 @@ interface Cut {
 }
 
 /**
- * Checks whether a cut-off server's vote was still compared with others: it was cast before the cut, or it reached a
- * server that can reach the leader.
+ * Checks whether the vote of a server that was cut off from the leader was still compared with other votes: it was cast
+ * before the connection failed, or it reached a server that can reach the leader.
  */
 function wasHeard(
   sid: number,
@@ -123,7 +125,8 @@ function wasHeard(
   { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
 ): boolean {
   if (how === "loss" || cast < line) return true;
-  // A server that was following or leading at the time has voted only since then.
+  // A server that was paused, or not LOOKING, during the election cast this vote only afterwards, so nobody compared
+  // it.
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
     const isUp = other.state !== "DOWN" && !reach.paused.has(other.sid);
@@ -172,8 +175,7 @@ function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer:
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const against = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const isLed = ledger.header.source === "log" && answer.kind !== "none";
-  // The selected part of the logs may continue after the last decision. A server that stops then was not down for the
-  // election.
+  // Do not say that a server lost because it was down if the logs show it stopping only after the last decision.
   const hasGone = isLed && (standing?.changed?.line ?? 0) > ledger.lastDecision && ledger.lastDecision > 0;
   const unable = findDisqualification(server, standing, standing?.state === "DOWN" && !hasGone, against);
   if (unable) return unable;
@@ -184,7 +186,8 @@ function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer:
   if (answer.kind !== "none") return { ...against, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...against, criterion: "short" };
   const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], ledger.reach);
-  // Votes were never compared across a partition or a cut link.
+  // Say that the server's vote was worse only if it could be compared, which is impossible across a partition or cut
+  // link.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...against, criterion: lostBy(own, winner) };
   if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };
@@ -192,8 +195,8 @@ function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer:
 }
 
 /**
- * Explains the loss of a server that joined a leader whose election is not in the logs. Its vote is compared with the
- * vote that the other servers reported.
+ * Explains why a server is not the leader if it joined a leader whose election is not in the logs. Its initial vote is
+ * compared with the leader's vote as other servers reported it.
  */
 function explainLateJoin(standing: VoteTracker | undefined, leader: number): Loss | undefined {
   const { sid, own, initial, decision } = standing ?? {};

@@ -14,7 +14,7 @@ export interface Comparison {
   readonly rule: Rule;
   readonly peerEpoch: readonly [number, number];
   readonly zxid: readonly [bigint, bigint];
-  /** The sids that the votes propose. */
+  /** The sids of the leaders that the two compared votes propose. */
   readonly sid: readonly [number, number];
 }
 
@@ -27,11 +27,11 @@ export interface LookingFact extends OfServer {
   /** The leader that the server lost; null if it had none, or if the trace does not show which. */
   readonly lost: number | null;
   readonly electionEpoch: number;
-  /** The reason as written in the log, if the trace format has no name for it. */
+  /** Why the server became LOOKING, as written in its log. Present only if `reason` has no specific value for it. */
   readonly detail?: string;
 }
 
-/** The server was already LOOKING when this part began. */
+/** The server was already LOOKING when this scenario step or election began. */
 export interface StillLookingFact extends OfServer {
   readonly kind: "still-looking";
   readonly electionEpoch: number;
@@ -48,7 +48,7 @@ export interface CrashedFact extends OfServer {
 
 interface InRound extends OfServer {
   readonly t: number;
-  /** The round in which the `--messages` tables show this fact. */
+  /** The election round in which this happened, as numbered in the `--messages` tables. */
   readonly round: number;
 }
 
@@ -61,7 +61,7 @@ export interface InitialVoteFact extends InRound {
 /** A notification made the server change its vote. */
 export interface VoteChangedFact extends InRound {
   readonly kind: "vote-changed";
-  /** The sender of the notification; null if the trace does not show it. */
+  /** The server whose notification caused the vote change; null if the trace does not show it. */
   readonly from: number | null;
   /** The server's new vote. `was` is its previous vote. */
   readonly vote: Vote;
@@ -77,11 +77,11 @@ export interface VoteChangedFact extends InRound {
 export interface ElectionJoinedFact extends InRound {
   readonly kind: "election-joined";
   readonly from: number;
-  /** The election epoch that the server joined. */
+  /** The electionEpoch of the newer election that the server joined. */
   readonly electionEpoch: number;
-  /** The received vote. */
+  /** The vote that the server received from the newer election. */
   readonly received: Vote;
-  /** The vote that the server cast; null if the trace does not show it. */
+  /** The vote that the server cast after joining the newer election; null if the trace does not show it. */
   readonly vote: Vote | null;
   /**
    * The comparison of the received vote with the server's initial vote; absent if the trace does not show the initial
@@ -99,14 +99,14 @@ export interface VoteLostFact extends InRound {
   readonly comparison: Comparison | undefined;
 }
 
-/** A received vote was equal to the receiver's own vote, and was counted. */
+/** A server received a vote equal to its own, and counted it towards a quorum. */
 export interface AgreedFact extends InRound {
   readonly kind: "agreed";
   readonly from: number;
   readonly vote: Vote;
 }
 
-/** A vote from an older election was received and not counted. */
+/** A server received a vote from an older election (a lower electionEpoch), and ignored it. */
 export interface OlderElectionFact extends InRound {
   readonly kind: "older-election";
   readonly from: number;
@@ -118,29 +118,32 @@ export interface OlderElectionFact extends InRound {
 }
 
 /**
- * A notification was not counted, because it came from an observer, involved a non-voting server, or had an unknown
- * zxid.
+ * A server received a notification and did not count it as a vote, because it came from an observer, involved a
+ * non-voting server, or had an unknown zxid.
  */
 export interface NotCountedFact extends InRound {
   readonly kind: "not-counted";
   readonly from: number;
   readonly reason: "observer" | "member" | "zxid-unknown";
-  /** Whether the receiver replied. It does so for an observer. */
+  /** Whether the receiver replied to the notification that it ignored. It does reply to an observer. */
   readonly answered: boolean;
 }
 
-/** A server that has decided reported which leader it follows, or that it is the leader. */
+/**
+ * A LOOKING server received a notification from a server that has decided, which names the leader it follows or says it
+ * leads.
+ */
 export interface ReportedFact extends InRound {
   readonly kind: "reported";
   readonly from: number;
   readonly state: PeerState;
   readonly leader: number | null;
   readonly peerEpoch: number;
-  /** Whether this report completed the quorum that the receiver needed to join the leader. */
+  /** Whether this notification made the receiver join the reported leader, by completing a quorum for it. */
   readonly joined: boolean;
   /**
-   * Why the receiver has not joined yet. `quorum`: too few servers report this leader. `leader`: the leader itself has
-   * not reported. Other values are copied from the trace.
+   * Why the receiver has not joined the reported leader yet. `quorum`: too few servers report this leader. `leader`:
+   * the leader itself has not confirmed that it leads. Other values are copied from the trace.
    */
   readonly reason: Reason;
 }
@@ -161,7 +164,7 @@ export interface WaitBrokenFact extends InRound {
   /** The vote that had a quorum. `better` is the vote that replaced it. */
   readonly vote: Vote;
   readonly better: Vote;
-  /** How long the server had waited, in ms. */
+  /** How long the server had waited with a quorum before the better vote arrived, in ms. */
   readonly waited: number;
 }
 
@@ -170,19 +173,24 @@ export interface DecidedFact extends OfServer {
   readonly kind: "decided";
   readonly t: number;
   readonly electionEpoch: number;
-  /** The round in which the server cast the deciding vote. */
+  /** The election round in which the server cast the vote that it decided on. */
   readonly round: number;
   readonly leader: number;
   readonly vote: Vote;
-  /** The servers whose votes it had counted. Other servers may have cast the same vote. */
+  /**
+   * The servers whose votes the deciding server had counted for the leader. More servers may have cast the same vote.
+   */
   readonly supporters: readonly number[];
   readonly support: Support;
   /**
-   * The time from the quorum, or from the last vote received after it, to the decision, in ms. Absent if the trace does
-   * not show it.
+   * How long the server waited before it decided, in ms, counted from reaching a quorum or from the last vote received
+   * after that. Absent if the trace does not show it.
    */
   readonly waited: number | undefined;
-  /** The state of the chosen leader. It is LEADING unless that server was unable to lead by then. */
+  /**
+   * The state of the server that was chosen as leader. It is LEADING unless that server could no longer lead, for
+   * example after a crash.
+   */
   readonly leaderState: ServerState;
 }
 
@@ -192,9 +200,12 @@ export interface JoinedFact extends OfServer {
   readonly t: number;
   readonly electionEpoch: number;
   readonly leader: number;
-  /** The servers that reported the leader. */
+  /** The servers that told the joining server who the leader is. */
   readonly told: readonly number[];
-  /** The server's initial vote, which had no effect. It is null for an observer, or if the trace does not show it. */
+  /**
+   * The joining server's initial vote for itself, which had no effect. Null for an observer, or if the trace does not
+   * show it.
+   */
   readonly own: Vote | null;
   /** The vote with which the leader was elected; null if the trace does not show it. */
   readonly elected: Vote | null;
@@ -205,7 +216,7 @@ export interface JoinedFact extends OfServer {
 /** The server's wait for a notification timed out, so it resent its vote and doubled the wait. */
 export interface WaitedFact extends OfServer {
   readonly kind: "waited";
-  /** The length of each wait, in ms. */
+  /** The length of each timeout that expired while the server waited for notifications, in ms. */
   readonly waits: readonly number[];
 }
 
@@ -226,27 +237,30 @@ export interface CommittedFact extends OfServer {
   readonly sids: readonly number[];
 }
 
-/** Servers are still without a leader at the end of a part. This fact gives the support for their vote. */
+/**
+ * Servers that hold the same vote are still without a leader at the end of a scenario step or election. Shows how far
+ * their vote is from a quorum.
+ */
 export interface ShortFact extends Proven {
   readonly kind: "short";
   /** The LOOKING servers that hold this vote. */
   readonly sids: readonly number[];
   readonly vote: Vote;
-  /** The supporters in the largest tally among these servers. */
+  /** The servers that support the vote, according to the LOOKING server that has counted the most supporters. */
   readonly supporters: readonly number[];
   readonly support: Support;
   /** For hierarchical quorums: the weight that supports the vote in each group, and the weight that the group needs. */
   readonly groups?: readonly GroupSupport[];
-  /** True if the supporters are a quorum, but finalizeWait had not ended when the part ended. */
+  /** True if the vote has a quorum, but finalizeWait had not yet ended at the end of the scenario step or election. */
   readonly pending: boolean;
-  /** How long the earliest of these servers has been LOOKING, in ms. */
+  /** The longest time that any of the servers holding this vote has been LOOKING, in ms. */
   readonly ms: number;
 }
 
-/** Too few participants are up to form a quorum. */
+/** Too few voting servers are running to form a quorum. */
 export interface TooFewFact extends Proven {
   readonly kind: "too-few";
-  /** The participants that are up. */
+  /** The voting servers that are running. */
   readonly up: readonly number[];
   readonly support: Support;
   readonly groups?: readonly GroupSupport[];

@@ -1,6 +1,7 @@
 /**
- * The explanation of a trace as typed facts, each with the events that prove it. `zookeeper/locales/en/explain-full.ts`
- * turns them into sentences, and `--json` prints them unchanged.
+ * The explanation of a trace as data. It consists of "facts": typed records of what happened, such as a vote change,
+ * each with the trace lines that prove it. `zookeeper/locales/en/explain-full.ts` turns them into sentences, and
+ * `--json` prints them unchanged.
  */
 
 import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
@@ -13,41 +14,50 @@ export type * from "./election-facts.ts";
 export type * from "./evidence.ts";
 export type * from "./zab-facts.ts";
 
-/** A section of the trace that is explained as a unit: a step, and the election that it causes, if any. */
+/**
+ * One section of an explanation: a scenario step and the election that it causes, if any, or an election without a
+ * step.
+ */
 export interface Part {
-  /** The number of the part, starting at 1. */
+  /** The position of this section in the explanation, starting at 1. */
   readonly number: number;
-  /** The step that starts the part; null if servers became LOOKING without a step. */
+  /** The scenario step that this section explains; null if servers became LOOKING without a step, as in real logs. */
   readonly step: { readonly index: number; readonly action: StepAction; readonly events: readonly number[] } | null;
-  /** The start time, in ms since the first event. */
+  /** The start time of this section of the explanation, in ms since the trace's first event. */
   readonly start: number;
   readonly end: number;
-  /** The timestamp of the part's first line. Present only in a trace from logs. */
+  /** The timestamp of the first log line that this section explains. Present only in a trace from logs. */
   readonly at?: string;
-  /** Present if the part never ends: the interval at which the same events repeat, in ms. */
+  /** Present if the scenario step never ends because the same events keep repeating: the length of one cycle, in ms. */
   readonly repeats?: number;
-  /** The servers that are DOWN at the end of the part, in sid order. */
+  /** The servers that are DOWN at the end of this scenario step or election, in sid order. */
   readonly down: readonly number[];
-  /** The facts in narrative order: the cause, the rounds, the decisions, and their results. */
+  /**
+   * What happened in this scenario step or election, in narrative order: the cause, the voting rounds, the decisions,
+   * and their results.
+   */
   readonly facts: readonly Fact[];
 }
 
 /** The servers that elected the winner, and how their initial votes compare. */
 export interface Field {
-  /** The servers that ended with the winner's vote, in sid order. Their initial votes are the ones compared. */
+  /**
+   * The servers that ended up voting for the winner, in sid order. Their initial votes are compared to explain why it
+   * won.
+   */
   readonly sids: readonly number[];
   /**
    * The servers whose initial votes had the highest peerEpoch. `highestZxid` lists those of them with the highest zxid.
    */
   readonly highestEpoch: readonly number[];
   readonly highestZxid: readonly number[];
-  /** Whether `sids` includes every running server that could have won. */
+  /** Whether every running server that could have won ended up voting for the winner, and so is in `sids`. */
   readonly everybody: boolean;
   /** The running servers that cannot be elected: observers, and servers with weight 0. */
   readonly unable: readonly number[];
 }
 
-/** The leader at the end of the trace, or the fact that there is none. */
+/** The main result of an explanation: which server leads at the end of the trace and why, or that none does. */
 export type Answer =
   | (Proven & {
       readonly kind: "elected";
@@ -60,11 +70,11 @@ export type Answer =
        * it.
        */
       readonly supporters: readonly number[];
-      /** How the supporters compare with the quorum. */
+      /** How many votes the leader had when it decided, and how many a quorum needs. */
       readonly support: Support;
       /**
-       * The vote field that decided. `only` means that there was no other candidate, and null that votes are missing
-       * from the trace.
+       * The vote field that made the leader win. `only`: there was no other candidate. Null: votes are missing from the
+       * trace.
        */
       readonly by: "peerEpoch" | "zxid" | "sid" | "only" | null;
       readonly field: Field;
@@ -72,7 +82,7 @@ export type Answer =
       readonly inOffice: boolean;
     })
   | (Proven & {
-      /** The leader came back and learned from its followers that it still leads. */
+      /** The leader stopped leading, came back, and learned from its followers that it is still their leader. */
       readonly kind: "reported";
       readonly leader: number;
       readonly told: readonly number[];
@@ -81,7 +91,10 @@ export type Answer =
       /** The server was the leader before the trace began, and there has been no election since. */
       readonly kind: "in-office";
       readonly leader: number;
-      /** True for logs, which do not show how the server was elected or whether a quorum follows it. */
+      /**
+       * True if the trace comes from real logs, which do not show how the leader was elected or whether a quorum
+       * follows it.
+       */
       readonly ofLog?: boolean;
     })
   | (Proven & {
@@ -93,13 +106,16 @@ export type Answer =
     })
   | (Proven & {
       readonly kind: "none";
-      /** The logs do not show whether there is a leader, or which server it is. */
+      /** True if the logs do not show whether there is a leader, or which server it is. */
       readonly unseen?: boolean;
       /** True if the logs end in the middle of the election. */
       readonly open?: true;
       /** The servers that are LOOKING at the end. */
       readonly looking: readonly number[];
-      /** The participants that are up at the end. `support` compares them with the quorum. */
+      /**
+       * The voting servers that are running at the end of the trace. `support` compares their number with the quorum
+       * size.
+       */
       readonly up: readonly number[];
       readonly support: Support;
       readonly groups?: readonly GroupSupport[];
@@ -107,11 +123,11 @@ export type Answer =
       readonly best: { readonly vote: Vote; readonly supporters: readonly number[]; readonly support: Support } | null;
     });
 
-/** The first reason, in this order, that kept a server from winning. */
+/** Why a server did not win the election. If several reasons apply, it is the first in this list. */
 export type Criterion =
   | "down"
   | "observer"
-  /** In logs: the server was not on any member list. */
+  /** The server could not win because it was not on any member list. Occurs only in real logs. */
   | "member"
   | "weight"
   | "peerEpoch"
@@ -119,7 +135,7 @@ export type Criterion =
   | "sid"
   /** The server's vote was better, but it arrived after the decision, or the server started after it. */
   | "late"
-  /** The server's vote did not reach the others, because of a partition, a pause or lost messages. */
+  /** The server's vote did not reach the other servers, because of a partition, a pause or lost messages. */
   | "cut-off"
   /** No server won. This server had the best vote, or there was no vote to compare with, but it lacked a quorum. */
   | "short"
@@ -133,21 +149,33 @@ export interface Loss extends OfServer {
   readonly criterion: Criterion;
   /** The server's initial vote; null if it did not vote, or if the trace does not show the vote. */
   readonly own: Vote | null;
-  /** The vote that it is compared with: the winner's or, if no server won, the vote with the most support. */
+  /**
+   * The vote that the losing server's vote is compared with: the winner's or, if no server won, the one with most
+   * support.
+   */
   readonly winner: Vote | null;
-  /** The comparison of `own` with `winner`; absent if either is unknown. */
+  /**
+   * The field-by-field comparison of the losing server's initial vote with the winning vote; absent if either is
+   * unknown.
+   */
   readonly comparison: Comparison | undefined;
-  /** With `late`: when the server became LOOKING, in ms. `decided` is when the leader decided. */
+  /**
+   * If the server lost because its vote came too late: when it became LOOKING, in ms. `decided` is when the leader
+   * decided.
+   */
   readonly began?: number;
   readonly decided?: number;
   /**
-   * With `late`, if the server became LOOKING before the winner: when the winner did, in ms. Until then, the server's
-   * vote went to servers that still had a leader and ignored it. The server resends its vote only after a timeout.
+   * If the server's vote came too late although it became LOOKING before the winner: when the winner became LOOKING, in
+   * ms. Until then, the vote went to servers that still had a leader and ignored it. A server resends its vote only
+   * after a timeout.
    */
   readonly leaderBegan?: number;
-  /** With `late`, if the link to the leader has its own latency: how long the vote took to arrive, in ms. */
+  /** If the server's vote came too late and its link to the leader has its own latency: that latency's range, in ms. */
   readonly latency?: readonly [min: number, max: number];
-  /** With `cut-off`: how the server was cut off. */
+  /**
+   * If the server lost because it was cut off (`criterion` is "cut-off"): what kept its vote from the other servers.
+   */
   readonly how?: "partition" | "link" | "pause" | "loss" | "away";
 }
 
@@ -168,7 +196,7 @@ export interface Explanation {
   readonly source: "simulation" | "log";
   /** The configured servers, in sid order. */
   readonly servers: readonly TraceServer[];
-  /** The size of a quorum in this ensemble; `have` is always 0. */
+  /** The size of a quorum in this ensemble, in `need`, out of `of`. Here `have` is always 0. */
   readonly quorum: Support;
   /** The leader at the start of the trace; null if there was none. */
   readonly leader: number | null;
@@ -176,7 +204,7 @@ export interface Explanation {
   readonly parts: readonly Part[];
   /** Why each configured server except the leader did not win, in sid order. */
   readonly others: readonly Loss[];
-  /** The outcome of transactions that were not simply committed. */
+  /** What became of transactions that a change of leader affected, or that are still uncommitted at the end. */
   readonly transactions: readonly Fate[];
   readonly unknown: readonly Unknown[];
   /**

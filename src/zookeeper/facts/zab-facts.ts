@@ -15,11 +15,14 @@ export interface DiscoveredFact extends OfServer {
   readonly epoch: number;
   /** The acceptedEpoch of each server that the leader heard from until it had a quorum, including its own. */
   readonly heard: readonly { readonly sid: number; readonly epoch: number }[];
-  /** The servers in `heard` that had accepted the highest epoch. */
+  /** The servers whose acceptedEpoch was the highest among those that the leader heard from. */
   readonly highest: readonly number[];
-  /** The other servers that have accepted the new epoch by the end of this part, in sid order. */
+  /**
+   * The followers and observers that accepted the leader's new epoch by the end of this scenario step or election, in
+   * sid order.
+   */
   readonly accepted: readonly number[];
-  /** Whether the leader has received a quorum of replies by the end of this part. */
+  /** Whether a quorum has acknowledged the leader's new epoch by the end of this scenario step or election. */
   readonly answered: boolean;
 }
 
@@ -28,7 +31,7 @@ export interface RefusedFact extends OfServer {
   readonly kind: "refused";
   readonly t: number;
   readonly from: number;
-  /** The follower's currentEpoch. `zxid` is the follower's last zxid. */
+  /** The currentEpoch of the follower that the leader rejected. `zxid` is that follower's last zxid. */
   readonly currentEpoch: number;
   readonly zxid: bigint;
   /** The leader's epoch and zxid when it was elected; absent if the trace does not show them. */
@@ -51,8 +54,8 @@ export interface SynchronizedFact extends OfServer {
   readonly inTree?: readonly ZxidRange[];
   readonly received: readonly ZxidRange[];
   /**
-   * Whether the learner has written the data and its currentEpoch, and so acknowledged NEWLEADER, by the end of this
-   * part.
+   * Whether the learner has written the leader's data and its own currentEpoch, and so acknowledged NEWLEADER, by the
+   * end of this scenario step or election.
    */
   readonly written: boolean;
 }
@@ -65,8 +68,8 @@ export interface AcknowledgedFact extends OfServer {
   readonly kind: "acknowledged";
   readonly epoch: number;
   /**
-   * The servers that acknowledged before the leader started serving, or else by the end of this part. In sid order,
-   * including the leader.
+   * The servers that acknowledged NEWLEADER before the leader started serving, or so far if it has not started. In sid
+   * order, including the leader.
    */
   readonly sids: readonly number[];
   readonly support: Support;
@@ -74,22 +77,22 @@ export interface AcknowledgedFact extends OfServer {
   readonly established: boolean;
 }
 
-/** Broadcast: transactions that were proposed in this part, and are still uncommitted at its end. */
+/** Broadcast: transactions that were proposed during a scenario step, and are still uncommitted at its end. */
 export interface LoggedFact extends OfServer {
   readonly kind: "logged";
   readonly t: number;
   readonly range: ZxidRange;
-  /** The servers that have logged the transactions by the end of the part, in sid order. */
+  /** The servers that have logged the uncommitted transactions by the end of the scenario step, in sid order. */
   readonly sids: readonly number[];
   readonly support: Support;
 }
 
 /**
- * The fields shared by facts about an election's effect on transactions: which servers had them, and which elected the
- * leader.
+ * The fields that describe why transactions survived a change of leader or not: which servers had them, and which
+ * servers elected the new leader.
  */
 interface Settled extends OfServer {
-  /** When the leader started serving, in ms. */
+  /** When the new leader started serving clients, in ms since the trace's first event. */
   readonly t: number;
   /** The servers that had the transactions, in sid order. */
   readonly sids: readonly number[];
@@ -108,7 +111,7 @@ export interface SurvivedFact extends Settled {
 export interface LostFact extends Settled {
   readonly kind: "lost";
   readonly range: ZxidRange;
-  /** Why clients may have been told that these writes succeeded; absent if no client was. */
+  /** Why clients may have been told that these lost writes succeeded; absent if no client can have been told so. */
   readonly mayBeConfirmed?: PossibleConfirmation;
 }
 
@@ -122,12 +125,12 @@ export interface UndoneFact extends Settled {
 }
 
 /**
- * The committed transactions are kept: a quorum (`sids`) has logged them, and some of its servers elected the new
- * leader.
+ * Committed transactions survive a change of leader, because a quorum (`sids`) had logged them and some of those
+ * servers voted for the new leader.
  */
 export interface KeptFact extends Settled {
   readonly kind: "kept";
-  /** All transactions up to this zxid are kept. */
+  /** All committed transactions up to this zxid survive the change of leader. */
   readonly zxid: bigint;
 }
 
@@ -163,28 +166,41 @@ export type ZabFact =
   | CommittedLostFact
   | SnapshotVoteFact;
 
-/** The final outcome of a range of transactions that were not simply committed. */
+/** What finally became of a range of transactions that a change of leader affected, or that is still uncommitted. */
 export type Fate = Readonly<{
   /**
-   * `kept`: committed, and still present after a change of leader. `undone`: committed, but lost. `committed-lost`:
-   * committed, but lost because disks were replaced by empty ones.
+   * What became of the transactions. `survived`: uncommitted, until a new leader committed them. `lost`: not known to
+   * be committed, and lost. `open`: still uncommitted. `kept`: committed, and still present after a change of leader.
+   * `undone`: committed, but lost. `committed-lost`: committed, but lost because disks were replaced by empty ones.
    */
   kind: "survived" | "lost" | "undone" | "open" | "kept" | "committed-lost";
-  /** The first and last zxid. For `kept`, it covers all transactions up to the last zxid. */
+  /**
+   * The first and last zxid of the transactions. If `kind` is "kept", the range starts at 0 and covers all up to the
+   * last.
+   */
   range: ZxidRange;
-  /** The leader that started serving with or without the transactions. For `open`, the leader that proposed them. */
+  /**
+   * The new leader that started serving with or without the transactions. If they are still uncommitted, the leader
+   * that proposed them.
+   */
   leader: number;
   /**
-   * The servers that had the transactions when the leader was elected. For `open`, the servers that have them now. For
-   * `committed-lost`, the servers whose disks were wiped.
+   * The servers that had the transactions when the new leader was elected. If `kind` is "open", the servers that have
+   * them now. If it is "committed-lost", the servers whose disks were wiped.
    */
   sids: readonly number[];
   /** For lost transactions: the servers that have discarded them. `left` lists the servers that still have them. */
   dropped: readonly number[];
   left: readonly number[];
-  /** For `lost`: every server that ever had the transactions, in sid order. */
+  /**
+   * If the transactions were lost before being committed (`kind` is "lost"): every server that ever had them, in sid
+   * order.
+   */
   had?: readonly number[];
-  /** For `lost`: why clients may have been told that the writes succeeded; absent if no client was. */
+  /**
+   * If `kind` is "lost": why clients may have been told that the writes succeeded; absent if no client can have been
+   * told so.
+   */
   mayBeConfirmed?: PossibleConfirmation;
   /** The servers that keep the transactions in their data tree, although not in their log; absent if there are none. */
   inTree?: readonly number[];

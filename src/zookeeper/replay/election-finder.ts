@@ -12,16 +12,25 @@ import type { Divergence } from "./server/divergence.ts";
 import type { ElectionTimeouts } from "./server/replay-context.ts";
 import { ElectionSummarizer } from "./summary.ts";
 
-/** Receives the events replayed from logs, one segment at a time. A segment contains at most one election. */
+/**
+ * Receives the events replayed from real logs. The logs are split into consecutive segments of at most one election
+ * each.
+ */
 export interface ElectionListener {
-  /** Called at the start of a segment, with the state of every server. */
+  /** Called at the start of a log segment (a stretch with at most one election), with the state of every server. */
   begin(before: Snapshot): void;
   /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
   event(event: TraceEvent, record: LogRecord): void;
-  /** Called at the end of a segment. `summary` is undefined if the segment had no election. */
+  /**
+   * Called at the end of a log segment (a stretch with at most one election). `summary` is undefined if it had no
+   * election.
+   */
   end(summary: ElectionSummary | undefined, after: Snapshot): void;
   divergence(divergence: Divergence): void;
-  /** Called when live logs go idle outside an election, with the segment's summary so far. More events may follow. */
+  /**
+   * Called when logs that are being followed have no new lines and no election is in progress. `summary` describes the
+   * latest election so far. More events may follow.
+   */
   pause?(summary: ElectionSummary | undefined): void;
 }
 
@@ -44,7 +53,7 @@ export class ElectionFinder implements SegmentSink {
     });
   }
 
-  /** @param records in chronological order */
+  /** Processes the next log records, which must be in chronological order. */
   add(records: readonly TimedRecord[]): void {
     for (const timed of records) this.#segmenter.add(timed);
   }

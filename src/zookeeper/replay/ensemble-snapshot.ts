@@ -16,16 +16,16 @@ export interface Snapshot {
   readonly members: readonly Member[];
 }
 
-/** The snapshot before any log record has been read. */
+/** The ensemble's state before any log record has been read: no servers and no members. */
 export const emptySnapshot: Snapshot = { servers: [], members: [] };
 
 /** Background information about the ensemble and its logs, for the trace header. */
 export interface EnsembleInfo extends Ensemble {
   /** Checks whether the logs contain any information about this server's state. */
   readonly isKnown: (sid: number) => boolean;
-  /** Whether a connection to that server was ever refused, which shows that it was not running then. */
+  /** Checks whether the logs show a refused connection to server `sid`, which means that it was not running then. */
   readonly wasRefused: (sid: number) => boolean;
-  /** The files that were read, as the user named them. `skew` is how far each clock was ahead in ms, by sid. */
+  /** The log files that were read, as the user named them. */
   readonly files: readonly string[];
   readonly skew: ReadonlyMap<number, number>;
   readonly timing: Readonly<Record<string, number>>;
@@ -76,12 +76,14 @@ function server(
   const own = events.filter(
     (event) => ("sid" in event && event.sid === member.sid) || (event.type === "receive" && event.from === member.sid),
   );
-  // Its log may begin after these events. Then only a refused connection suggests that it was not running.
+  // A server without events may have been running before its log begins. Treat it as DOWN only if a connection to it
+  // was refused.
   const isUnseen = unknown && (was?.state ?? "DOWN") === "DOWN" && !own.some(({ type }) => type === "state");
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (own.length > 0 || !wasRefused(member.sid)));
   const missing = [
     ...(inferred ? ["role"] : []),
-    // Weights require groups, and only a configuration file lists the groups.
+    // Mark the weight as guessed if the group is unknown: weights apply within groups, which only a configuration file
+    // lists.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isStateKnown ? [] : ["state"]),
@@ -97,7 +99,7 @@ function server(
     ...(member.group !== undefined && { group: member.group }),
     ...(member.member === false && { member: false as const }),
     state: was?.state ?? "DOWN",
-    // Always present, even if empty, because other programs read it.
+    // The list of guessed fields is written even if it is empty, because other programs read it.
     inferred: missing,
   };
 }
@@ -127,7 +129,7 @@ export function buildLogTraceResult(known: EnsembleInfo, after: Snapshot, events
 /** The totals that go into a trace's result line. */
 export interface EventCounts {
   notifications: number;
-  /** The highest round of each election, by electionEpoch. */
+  /** The number of vote exchange rounds in each election, by electionEpoch. */
   readonly rounds: Map<number, number>;
 }
 

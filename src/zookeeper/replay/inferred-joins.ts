@@ -4,19 +4,21 @@ import type { Ballot, ReplayContext } from "./server/replay-context.ts";
 /** A server that finds an existing leader stops sending its vote within this time, in ms. */
 const joinsWithinMs = 1000;
 
-/** The observed attempts of a server without a log to find an existing leader. */
+/** What other servers' logs show about a server whose own log is missing, while it looks for the existing leader. */
 interface JoinAttempt {
   readonly ballot: Ballot;
-  /** The vote that the established servers reply with. */
+  /** The vote that the servers which already have a leader send in reply to the LOOKING server. */
   readonly told: Ballot;
   readonly firstMs: number;
   readonly lastMs: number;
-  /** The time between the last two notifications from this server. */
+  /** The ms between the last two notifications received from the LOOKING server. */
   readonly gapMs: number;
   readonly record: LogRecord;
 }
 
-/** Infers that a server without a log has joined the leader when its LOOKING notifications stop. */
+/**
+ * Infers that a server whose log is missing has joined the leader, once other servers stop receiving its LOOKING votes.
+ */
 export class InferredJoins {
   readonly #context: ReplayContext;
   readonly #attempts = new Map<number, JoinAttempt>();
@@ -35,14 +37,14 @@ export class InferredJoins {
     this.#attempts.set(sid, { ballot, told, firstMs, lastMs: t, gapMs: t - lastMs, record });
   }
 
-  /** Discards the attempts of a server that has died or moved to another election. */
+  /** Forgets that a server was looking for the leader, because it has died or moved to another election. */
   forget(sid: number): void {
     this.#attempts.delete(sid);
   }
 
   /**
-   * Marks servers as joined if they have stopped sending. One that is still LOOKING resends its vote after at most
-   * twice the previous interval.
+   * Assumes that the servers which have stopped sending LOOKING votes by `now` have joined the leader. A server that is
+   * still LOOKING resends its vote after at most twice the previous interval.
    */
   settle(now: number): void {
     for (const [sid, look] of this.#attempts) {
@@ -52,7 +54,10 @@ export class InferredJoins {
     }
   }
 
-  /** If the server was looking for a leader, emits the inferred events for joining the leader it was sent. */
+  /**
+   * Emits inferred events that say the server joined the leader which other servers reported to it. Does nothing unless
+   * it was seen LOOKING.
+   */
   found(sid: number): void {
     const look = this.#attempts.get(sid);
     if (!look) return;

@@ -6,7 +6,7 @@ import { InferredJoins } from "./inferred-joins.ts";
 import type { InferredLooking } from "./segments/inferred-looking.ts";
 import type { Ballot, ReplayContext } from "./server/replay-context.ts";
 
-/** Infers the state of servers without a log from the notifications that other servers received from them. */
+/** Infers the state of servers whose logs are missing, from the notifications that other servers received from them. */
 export class InferredServers {
   readonly #context: ReplayContext;
   readonly #last = new Map<number, Ballot>();
@@ -28,7 +28,10 @@ export class InferredServers {
     return this.#last.get(sid);
   }
 
-  /** Handles a notification from a server without a log, and emits events if its state or vote has changed. */
+  /**
+   * Handles a notification from a server whose own log is missing. Emits inferred events if its state or vote has
+   * changed.
+   */
   hear(sid: number, ballot: Ballot, state: PeerState, t: number, record: LogRecord): void {
     const last = this.#last.get(sid);
     if (last && last.electionEpoch > ballot.electionEpoch && state === "LOOKING") return;
@@ -36,7 +39,7 @@ export class InferredServers {
     const { electionEpoch, vote } = ballot;
     const from = this.#context.states.get(sid) ?? "DOWN";
     const again = state === "LOOKING" && last !== undefined && electionEpoch > last.electionEpoch;
-    // A vote sent before the server decided may arrive after other servers have learned of the decision.
+    // Ignore a late LOOKING vote: it was sent before the server decided, but arrived after the decision was known.
     if (state === "LOOKING" && from !== "LOOKING" && from !== "DOWN" && !again) return;
     this.#last.set(sid, ballot);
     this.#joins.forget(sid);
@@ -63,12 +66,15 @@ export class InferredServers {
     if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
   }
 
-  /** Emits the joins that can be inferred from the records up to `now`. */
+  /** Emits inferred events for servers whose logs are missing and that must have joined the leader by `now`. */
   settle(now: number): void {
     this.#joins.settle(now);
   }
 
-  /** When a server decides, infers that the leader and the servers that voted for it have decided too. */
+  /**
+   * Called when a logged server decides. Among servers whose logs are missing, infers that the chosen leader is now
+   * LEADING and those that voted for it are FOLLOWING.
+   */
   follow({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
     if (leader === null) return;
     for (const { sid } of this.#members) {

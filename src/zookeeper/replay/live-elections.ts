@@ -24,7 +24,7 @@ export class LiveElections implements ElectionListener {
     this.#last = new SelectedElections(null, diverged);
   }
 
-  /** The number of elections found. */
+  /** The number of elections found in the logs so far. */
   get elections(): number {
     return this.#last.elections + (this.#all?.elections ?? 0);
   }

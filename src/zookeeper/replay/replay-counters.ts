@@ -3,23 +3,32 @@ import type { TraceEvent } from "../../trace/format/events.ts";
 import type { ElectionListener } from "./election-finder.ts";
 import type { Divergence } from "./server/divergence.ts";
 
-/** Counts the replayed events of the selected elections, and collects the points where logs and algorithm disagree. */
+/**
+ * Counts the notifications, votes and decisions in the elections that the user selected from real logs. Also collects
+ * the points where the logs disagree with the election algorithm.
+ */
 export class ReplayTally implements ElectionListener {
-  /** The selected elections. `all` is the total number of elections found. */
+  /** The elections in the logs that the user selected. `all` is the total number of elections found. */
   readonly elections: ElectionSummary[] = [];
   all = 0;
   notifications = 0;
   votes = 0;
   decisions = 0;
   readonly divergences: Divergence[] = [];
-  /** The number of actions that cannot be checked, because the logs do not show what the server knew. */
+  /**
+   * The number of logged votes and decisions that cannot be checked, because the logs do not show what the server knew.
+   */
   unknown = 0;
   readonly #wanted: (election: ElectionSummary) => boolean;
   readonly #onElection: (election: ElectionSummary) => void;
-  /** `#isLive` is true once the logs have gone idle. `#last` is the number of the last election reported. */
+  /**
+   * True once the logs being followed have run out of new lines. From then on, each election is reported as it ends.
+   */
   #isLive = false;
   #last = 0;
-  /** The servers whose latest decision cannot be checked, and so is not counted. */
+  /**
+   * The servers whose latest logged decision cannot be checked against the algorithm. It is left out of `decisions`.
+   */
   readonly #uncheckable = new Set<number>();
   #now = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
 

@@ -15,16 +15,24 @@ import { ballotOf, Lookahead } from "./server/log-record-cursor.ts";
 import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/replay-context.ts";
 import { Replica } from "./server/replayed-server.ts";
 
-/** The maximum time in ms by which a received vote is delayed to place it after the sender's own record of it. */
+/**
+ * Servers' clocks differ, so a vote may be logged as received before it is logged as sent. The replay delays the
+ * receipt by at most this many ms to restore the order.
+ */
 const maxReorderMs = 1000;
 
-/** Raises a negative electionEpoch to 0, except in notifications. A server's own actions are always in an election. */
+/**
+ * Replaces a negative electionEpoch in an event with 0. `send` and `receive` events keep it, because a real
+ * notification can carry -1.
+ */
 function clampElectionEpoch(event: TraceEvent): TraceEvent {
   if (!("electionEpoch" in event) || event.electionEpoch >= 0) return event;
   return event.type === "receive" || event.type === "send" ? event : { ...event, electionEpoch: 0 };
 }
 
-/** Receives the results of a replay. */
+/**
+ * Receives the events reconstructed from real logs, and the points where the logs disagree with the election algorithm.
+ */
 export interface ReplayListener {
   /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
   readonly event: (event: TraceEvent, record: LogRecord) => void;
@@ -43,7 +51,10 @@ export class Replay {
   readonly #departures: ReadonlyMap<LogRecord, number>;
   readonly #context: ReplayContext;
   readonly #inferred: InferredServers;
-  /** Keyed by sid. A second process that claims the same sid is keyed by the sid and its claimant number. */
+  /**
+   * The replayed election state of each server, by sid. If several processes log the same sid, the later ones have the
+   * key "sid n".
+   */
   readonly #replicas = new Map<number | string, Replica>();
   readonly #logged: ReadonlySet<number>;
   readonly #listener: ReplayListener;
@@ -147,7 +158,8 @@ export class Replay {
   }
 
   /**
-   * Handles a leader change without an election: the old leader has left the ensemble, and the rest follow `leader`.
+   * Handles a change of leader by reconfiguration, without an election: the old leader has left the ensemble, and all
+   * other servers follow `leader`.
    */
   #handOver(leader: number, t: number, record: LogRecord): void {
     for (const [sid, state] of this.states) {
@@ -156,7 +168,10 @@ export class Replay {
     for (const replica of this.#replicas.values()) if (replica.sid !== leader) replica.follow(leader);
   }
 
-  /** Returns the last server other than `sid` to log LEADING by shortly after `ms`, or else an existing leader. */
+  /**
+   * Returns a leader other than `sid`: the last server that logged LEADING up to one second after `ms`, or else one
+   * that is already leading.
+   */
   #leaderBesides(sid: number, ms: number): number | undefined {
     const said = this.#leads.findLast(({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs);
     const others = this.#members.filter((other) => other.sid !== sid && this.states.get(other.sid) === "LEADING");
@@ -222,7 +237,10 @@ export class Replay {
     return replica;
   }
 
-  /** Picks the queue with the earliest record whose cause has been replayed. If all are blocked, picks the earliest. */
+  /**
+   * Picks the server whose log record is replayed next: the earliest record that does not depend on one still to be
+   * replayed. If all depend on one, picks the earliest.
+   */
   #next<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
     if (!first || this.#isReady(first.ahead.head as TimedRecord, all)) return first;
@@ -241,11 +259,11 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
-      // A non-voter receives the last decided vote as its reply (FastLeaderElection.WorkerReceiver.run).
+      // An observer can also receive a vote that the sender decided on earlier (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }
-    // The sender may have started a new election since.
+    // A decided vote can be replayed once its sender has decided, even if the sender has started a new election since.
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 
@@ -261,7 +279,7 @@ export class Replay {
   }
 }
 
-/** Returns the queue whose next record is earliest. On a tie, the first queue wins. */
+/** Returns the server whose next log record has the earliest time. On a tie, the first in the list wins. */
 function earliest<T extends { ahead: Lookahead }>(all: readonly T[]): T | undefined {
   let first: T | undefined;
   let firstMs = Number.POSITIVE_INFINITY;

@@ -14,10 +14,13 @@ import {
 } from "./ensemble-snapshot.ts";
 import type { Divergence } from "./server/divergence.ts";
 
-/** Selects the elections to show. Null selects the latest elections. */
+/** Decides which of the elections in the logs are shown. Null means the latest elections. */
 export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
 
-/** The maximum number of segments kept: the last election, and the later ones in which servers joined its leader. */
+/**
+ * Maximum number of elections kept for the default output: the last that chose a leader, and the later ones in which
+ * servers joined that leader.
+ */
 const maxSegments = 50;
 
 /** An event and the log record that it comes from. */
@@ -37,12 +40,12 @@ interface Segment {
  * leader, the later ones in which servers joined that leader, and any unfinished election.
  */
 export class SelectedElections implements ElectionListener {
-  /** The number of elections found. */
+  /** The number of elections found in the logs so far. */
   elections = 0;
   readonly #wanted: ElectionFilter;
   readonly #diverged: (divergence: Divergence) => void;
   #kept: Segment[] = [];
-  /** The last segment, which is shown if no election is selected. */
+  /** The events of the last stretch of the logs. They are shown if no election is selected. */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;
   #events: SourcedEvent[] = [];
@@ -71,7 +74,7 @@ export class SelectedElections implements ElectionListener {
     this.#events = [];
     this.#last = stretch;
     if (!summary) {
-      // The leader may go down after the last election, and no log may show another one.
+      // These events contain no election, but may show the leader going down. Append them to the last election shown.
       const last = this.#wanted ? undefined : this.#kept.pop();
       if (last) this.#kept.push({ before: last.before, events: [...last.events, ...stretch.events], after });
       return;
@@ -91,9 +94,9 @@ export class SelectedElections implements ElectionListener {
   }
 
   /**
-   * Returns the events selected so far, including those of the unfinished segment.
+   * Returns the events of the elections selected so far, including those of the latest one, which has not ended yet.
    *
-   * @param summary the summary of the unfinished segment
+   * @param summary the summary of that unfinished election
    */
   soFar(summary: ElectionSummary | undefined): { readonly before: Snapshot; readonly events: readonly SourcedEvent[] } {
     const kept = summary?.outcome.kind === "elected" ? [] : this.#kept;
@@ -129,7 +132,7 @@ export class SelectedElections implements ElectionListener {
 
 /** Streams the events of all elections as one trace. */
 export class AllElections implements ElectionListener {
-  /** The number of elections found. */
+  /** The number of elections found in the logs so far. */
   elections = 0;
   readonly #ensemble: EnsembleInfo;
   readonly #write: (line: TraceLine) => void;

@@ -27,7 +27,7 @@ export class ElectionSummarizer {
     this.#before = before;
   }
 
-  /** @param event with its `t` in ms since 1970 */
+  /** Adds a trace event, whose `t` is in ms since 1970, and the log record it comes from to the election's summary. */
   add(event: TraceEvent, { at, file, line }: LogRecord): void {
     const { type } = event;
     if (type === "vote") this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
@@ -82,7 +82,7 @@ export class ElectionSummarizer {
     };
   }
 
-  /** Records a decision. The leader's own decision takes precedence over those of other servers. */
+  /** Records that a server chose a leader. The leader's own decision takes precedence over those of other servers. */
   #decide(event: DecideEvent, point: LogPoint): void {
     this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
     if (event.via === "joined") this.#joined.push(event);
@@ -95,7 +95,8 @@ export class ElectionSummarizer {
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
     if (elected && elected.sid !== elected.leader && elected.leader === this.#before) {
-      // A late server reached a quorum with the votes left over from the existing leader's election.
+      // Report this as joining, not as a new election: a late server reached a quorum with votes left over from the
+      // existing leader's election.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }

@@ -30,14 +30,15 @@ export interface LogPosition {
 }
 
 /**
- * Committed transactions that a new leader lacks when it begins to serve. Either disks were wiped, or the transactions
- * predate the trace and the leader won through a higher epoch.
+ * Committed transactions that are lost because a new leader lacks them when it begins to serve. Either disks were
+ * wiped, or the transactions predate the trace and the leader won through a higher epoch.
  */
 export interface CommittedLoss {
   readonly event: PhaseEvent;
   readonly range: ZxidRange;
   /**
-   * The sids of the servers that had the transactions before their disk was wiped. Empty if the epoch was the cause.
+   * The sids of the servers that had the lost transactions until their disks were wiped. Empty if the transactions were
+   * lost because a server without them won through a higher epoch.
    */
   readonly wiped: readonly number[];
 }
@@ -115,7 +116,7 @@ export class HistoryTracker {
     return this.#losses;
   }
 
-  /** Returns the current state of all batches, in zxid order. */
+  /** Returns every batch of transactions (a zxid range proposed together) with its current outcome, in zxid order. */
   batches(): Batch[] {
     return this.#batches.all(
       (range) => holders(this.#disks, range),
@@ -123,7 +124,9 @@ export class HistoryTracker {
     );
   }
 
-  /** Returns the batches that were proposed, logged, committed, discarded or lost since the last call. */
+  /**
+   * Returns the batches of transactions that were proposed, logged, committed, discarded or lost since the last call.
+   */
   takeChanged(): Batch[] {
     return this.#batches.takeChanged(
       (range) => holders(this.#disks, range),
@@ -155,7 +158,8 @@ export class HistoryTracker {
   /** Cancels a server's pending synchronization when it crashes or starts a new election. */
   #cancelSync({ sid, to, zxid }: StateEvent): void {
     if (to !== "LOOKING" && to !== "DOWN") return;
-    // The server stopped during synchronization, so its disk has the received data only up to this zxid.
+    // A state event has a zxid if the server stopped during synchronization. Its disk has the leader's data only up to
+    // there.
     if (zxid !== undefined) {
       this.#completeSync(sid);
       this.#disks.set(sid, this.#disk(sid).upTo(zxid));
@@ -181,7 +185,7 @@ export class HistoryTracker {
     const { sid, phase, detail } = event;
     if (phase === "synchronization" && detail.leader !== sid) {
       this.#pending.set(sid, event);
-      // TRUNC takes effect immediately.
+      // A TRUNC cuts the learner's log at once, while DIFF and SNAP reach its disk only when synchronization completes.
       if (detail.mode === "TRUNC") this.#truncate(event, event.detail.zxid);
     } else if (phase === "broadcast") {
       const pendingSync = this.#pending.get(sid);
@@ -265,7 +269,8 @@ export class HistoryTracker {
   }
 
   /**
-   * Moves the commit point to the new leader's last zxid, and records any committed transactions that the leader lacks.
+   * Records that a new leader has committed everything in its log, and notes any previously committed transactions it
+   * lacks.
    */
   #moveCommitPoint(event: PhaseEvent, disk: ZxidSet): void {
     const last = this.#committedUpTo;
@@ -274,7 +279,8 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // Batches already track the loss of transactions that were committed during the trace.
+      // Without a wiped disk, record the loss only for transactions that predate the trace. `Batches` tracks later
+      // ones.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;
@@ -287,7 +293,7 @@ export class HistoryTracker {
     this.#disk(event.sid).add(range);
     this.#note(event.sid, { lastZxid: event.zxid });
     const epoch = epochOf(event.zxid);
-    // A deposed leader may still propose before it notices. Those proposals are lost from the start.
+    // A replaced leader may keep proposing until it notices. Mark proposals from such an old epoch as lost at once.
     const lost = epoch < (this.#latest?.detail.epoch ?? 0) ? this.#latest : undefined;
     this.#batches.propose(range, event, lost);
   }
@@ -306,7 +312,8 @@ export class HistoryTracker {
     if (range[0] > range[1]) return;
     const shown = this.#batches.commit(range, event);
     if (shown) return;
-    // The trace has no proposal for this commit, so create the batch and add it to the servers that the event names.
+    // The trace does not show these transactions being proposed. Record them now, for the servers that the commit event
+    // lists.
     this.#batches.propose(range, undefined, undefined);
     this.#batches.commit(range, event);
     for (const sid of event.servers) {

@@ -38,13 +38,16 @@ export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap
   return parts.filter((part) => part[1] > known && findServersWithRange(disks, part).length > 0);
 }
 
-/** Splits all transactions into ranges, so that each server has either all or none of a range. */
+/**
+ * Splits the transactions on all servers' disks into zxid ranges, so that each server has either all or none of a
+ * range.
+ */
 function partsOf(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
   const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
   const ends = [...new Set(ranges.flatMap(([first, last]) => [first - 1n, last]))].sort(compareZxids);
   return ends.slice(1).flatMap((last, at): ZxidRange[] => {
-    // Start no earlier than counter 1 of this epoch: counter 0 is not a transaction, and the previous epoch's length is
-    // unknown.
+    // Start the range no earlier than counter 1 of its epoch: counter 0 is not a transaction, and the previous epoch's
+    // length is unknown.
     const least = firstOfEpoch(last);
     const before = (ends[at] ?? 0n) + 1n;
     return before > last || least > last ? [] : [[before < least ? least : before, last]];
@@ -79,7 +82,8 @@ export function findInitialCommitPoint(
 export type PossibleConfirmation = "quorum" | "observer" | "members";
 
 /**
- * Returns why a write on the servers `had` may have been confirmed to a client, or undefined if it cannot have been.
+ * For a write that only the servers in `had` have at the start of the trace, returns why a client may have been told
+ * that it succeeded. Returns undefined if that is impossible.
  */
 export function findPossibleConfirmation(
   cluster: TraceCluster,

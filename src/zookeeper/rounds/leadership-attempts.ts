@@ -15,16 +15,19 @@ export interface AttemptMember {
 }
 
 /**
- * A leader's attempt to establish its epoch with its followers. If the leader is already serving, only the joining
- * followers are members.
+ * One attempt of an elected leader to synchronize followers and start serving (Zab discovery and synchronization). If
+ * the leader is already serving, `members` has only the followers that join it.
  */
 export interface LeaderAttempt {
   readonly leader: number;
-  /** The servers that took part, sorted by sid. */
+  /** The servers that took part in the leader's attempt to establish its epoch, sorted by sid. */
   readonly members: AttemptMember[];
 }
 
-/** Groups a section's discovery, synchronization and broadcast events into leader attempts, in order of their start. */
+/**
+ * Groups the Zab events of one scenario step or election (a `Section`) by each leader's attempt to establish its epoch,
+ * in the order the attempts started.
+ */
 export function findLeaderAttempts({ phases, epochs, refusals }: Section): LeaderAttempt[] {
   const attempts: LeaderAttempt[] = [];
   for (const event of phases) {
@@ -43,7 +46,7 @@ export function findLeaderAttempts({ phases, epochs, refusals }: Section): Leade
 }
 
 /**
- * Finds or creates the server's entry in the latest attempt of this leader.
+ * Finds or creates the record of a server's Zab progress in the leader's latest attempt to establish its epoch.
  *
  * @param begins true if the server is entering discovery; doing so twice under one leader starts a new attempt
  */
@@ -55,7 +58,7 @@ function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins
   return addMember(latest && !member ? latest : addAttempt(attempts, leader), sid);
 }
 
-/** Returns the server's entry in the attempt of this leader that was current at time `t`. */
+/** Returns the record of a server's Zab progress under this leader that was current at time `t`. */
 function memberAt(attempts: LeaderAttempt[], leader: number, sid: number, t: number): AttemptMember {
   const members = attempts
     .filter((attempt) => attempt.leader === leader)

@@ -17,15 +17,18 @@ import { groupIntoRounds } from "./rounds.ts";
 import { type OnDiscard, ServerProgress } from "./server-progress.ts";
 import type { Batch } from "./transaction-batch.ts";
 
-/** The section to which a server's Zab events belong, and that section's sequence number. */
+/**
+ * The section of the output (one scenario step or election) that shows a server's Zab events, and its sequence number.
+ */
 interface Home {
   readonly section: Section;
   readonly number: number;
 }
 
 /**
- * Groups the events of a trace into sections and rounds, one event at a time. For a large ensemble it keeps only what
- * the tables show, so memory grows with the number of servers and not with the length of the trace.
+ * Groups the events of a trace into sections (one per scenario step or election) and rounds of votes, one event at a
+ * time. For a large ensemble it keeps only what the tables show, so memory grows with the number of servers and not
+ * with the length of the trace.
  */
 export class RoundLogBuilder {
   readonly #header: Header;
@@ -37,8 +40,9 @@ export class RoundLogBuilder {
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
   /**
-   * The section that receives each server's Zab events. Normally it is the one in which the server entered discovery,
-   * even if a new election has begun since. If its leader entered discovery in another section, it is that one.
+   * For each server, the section of the output (one scenario step or election) that shows its Zab events. Normally it
+   * is the one in which the server entered discovery, even if a new election has begun since. If the server's leader
+   * entered discovery in another section, the leader's section is used.
    */
   readonly #homes = new Map<number, Home>();
   /** The sids of the leaders that are serving. */
@@ -113,17 +117,22 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
-    // This must come after any section change, so that the event's effects belong to the section that contains it.
+    // Update the transaction history last, so that an event which opens a new output section is counted in that
+    // section.
     this.#history.add(line);
   }
 
-  /** Closes the last section and returns the complete round log. */
+  /**
+   * Finishes reading the trace, and returns all of its events grouped by scenario step or election, and by round of
+   * votes.
+   */
   finish(result: ResultEvent): RoundLog {
     return { header: this.#header, sections: this.close(result.t), batches: this.batches, result };
   }
 
   /**
-   * Closes the last section and returns all sections. Also works for a trace that has no result event.
+   * Finishes reading and returns the trace's sections, one per scenario step or election. Also works for a trace that
+   * has no result event.
    *
    * @param end the end time in ms, if it is later than the last event
    */
@@ -151,15 +160,18 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Assigns a server that enters discovery to its leader's section, or to the current one if the leader is already
-   * serving.
+   * Chooses the output section (one scenario step or election) for the Zab events of a server that enters discovery:
+   * the section of its leader's events, or the current one if the leader is already serving.
    */
   #begin(sid: number, leader: number): void {
     const there = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
     this.#homes.set(sid, there ?? { section: this.#section, number: this.#opened });
   }
 
-  /** Moves a server to its leader's section if the leader entered discovery in a later one. */
+  /**
+   * If a server's leader entered discovery in a later output section than the server did, shows the server's further
+   * Zab events in that later section.
+   */
   #follow(sid: number, leader: number): void {
     const [own, there] = [this.#homes.get(sid), this.#homes.get(leader)];
     if (there && own && there.number > own.number) this.#homes.set(sid, there);
@@ -199,21 +211,23 @@ export class RoundLogBuilder {
     };
   }
 
-  /** Returns true if the current section has a decision and no server is still LOOKING. */
+  /** Returns true if the current election is over: a server has decided, and no server is still LOOKING. */
   #isOver(): boolean {
     return this.#section.decisions.length > 0 && this.#looking().length === 0;
   }
 
   /**
-   * Returns true if a server that decided in this section is LOOKING again. In real logs, elections can overlap like
-   * this.
+   * Returns true if a server that already decided in the current election is LOOKING again. This is checked only for
+   * real logs, where elections can overlap.
    */
   #looksAgain({ sid }: StateEvent): boolean {
     if (this.#header.source !== "log") return false;
     return this.#section.decisions.some((decision) => decision.sid === sid);
   }
 
-  /** Opens a section for a leader's crash. Servers that went down just before it are treated as crashing with it. */
+  /**
+   * Starts a new output section at a leader's crash. Servers that went down just before are shown as crashing with it.
+   */
   #openCrash(event: StateEvent): void {
     const { crashed, decisions } = this.#section;
     const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));
@@ -238,7 +252,7 @@ export class RoundLogBuilder {
     section.proposals = this.#looking().map((server) => server.proposal);
     section.standings = this.#history.standings;
     if (!section.step && section.looking.length === 0) {
-      // Drop a section that has neither a step nor an election.
+      // Leave a stretch of the trace out of the output if it has neither a scenario step nor an election.
       for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
       return;
     }
@@ -249,12 +263,12 @@ export class RoundLogBuilder {
   #addState(event: StateEvent): void {
     const server = this.#server(event.sid);
     if (event.to === "LOOKING") {
-      // An election that starts after the previous one has ended gets its own section.
+      // If the previous election has ended, this server starts a new one, which gets its own section in the output.
       if (this.#isOver() || this.#looksAgain(event)) this.#open(event);
       this.#section.looking.push(event);
     }
     if (event.to === "DOWN") {
-      // Logs have no step events, so a leader's crash opens the new section.
+      // Logs have no scenario steps to divide the output into sections, so a leader's crash starts a new section.
       if (this.#header.source === "log" && event.from === "LEADING" && this.#isOver()) this.#openCrash(event);
       this.#section.crashed.push(event);
     }

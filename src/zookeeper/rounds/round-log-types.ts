@@ -24,15 +24,15 @@ import type { Batch } from "./transaction-batch.ts";
 export interface ReceivedVote {
   readonly event: ReceiveEvent;
   /**
-   * The receiver's vote at that moment. If the notification had a newer electionEpoch, this is the receiver's initial
-   * vote.
+   * The receiver's vote that the notification was compared with: its current vote or, if the notification had a newer
+   * electionEpoch, its initial vote.
    */
   readonly against: Vote | null;
 }
 
 /**
- * What one server did in one round. A server's rows are in time order, so a delayed notification from an earlier round
- * appears in the round that the receiver has reached.
+ * What one server did in one round of an election: one row of a vote table. A server's rows are in time order, so a
+ * delayed notification from an earlier round appears in the round that the receiver has reached.
  */
 export interface Row {
   readonly sid: number;
@@ -46,22 +46,22 @@ export interface Row {
   /** The server's earlier votes in this round, in order. Empty for a large ensemble. */
   readonly castBefore: VoteEvent[];
   /**
-   * The notifications in the order in which the server handled them. For a large ensemble, only the last one that it
-   * adopted or joined.
+   * The notifications that the server received in this round, in the order it handled them. For a large ensemble, only
+   * the last one that made it change its vote or join a leader.
    */
   readonly heard: ReceivedVote[];
   /** The number of notifications from other servers that the server handled. */
   heardCount: number;
-  /** The tally for the server's vote at the end of the round. */
+  /** The count of supporters of the server's vote at the end of the round. */
   tally: TallyEvent | undefined;
-  /** The tallies at which the server's vote gained a quorum. */
+  /** The `tally` events in this round at which the server's vote gained a quorum. */
   readonly reached: TallyEvent[];
 }
 
 /** One round of an election. Round n+1 contains the votes caused by the votes of round n. */
 export interface Round {
   readonly round: number;
-  /** One row per server, sorted by sid. */
+  /** What each server did in this round of the election, sorted by sid. */
   readonly rows: Row[];
   /** True if any server cast a vote in this round. In the last round, votes are only counted. */
   readonly casts: boolean;
@@ -70,12 +70,12 @@ export interface Round {
 /** The range of the timeouts that expired while one server waited for notifications. */
 interface Waits {
   readonly sid: number;
-  /** The shortest timeout, in ms. `most` is the longest. */
+  /** The shortest timeout that expired while the server waited for notifications, in ms. `most` is the longest. */
   least: number;
   most: number;
 }
 
-/** The current vote and tally of a server that is LOOKING. */
+/** The current vote of a LOOKING server, and the supporters that it has counted for that vote. */
 export interface Proposal {
   readonly sid: number;
   readonly electionEpoch: number;
@@ -83,20 +83,22 @@ export interface Proposal {
   readonly tally: TallyEvent | undefined;
 }
 
-/** A part of a trace that is shown as one unit: a step and the election that it causes, if any. */
+/**
+ * A stretch of a trace that is shown as one unit: a scenario step and the election that it causes, or just an election.
+ */
 export interface Section {
   readonly step: StepEvent | undefined;
-  /** The cluster with the membership that applies to this section's election. */
+  /** The cluster, with the members that it had during this election. */
   cluster: TraceCluster;
   readonly start: number;
-  /** The timestamp of the section's first log line, as written in the log. Only in traces made from logs. */
+  /** The timestamp of the first log line of this election, as written in the log. Only in traces made from logs. */
   at: string | undefined;
   end: number;
-  /** If the section never settles, the period in ms with which its events repeat. */
+  /** Set if this scenario step never ends because the same events keep repeating: the length of one cycle, in ms. */
   repeats?: number;
   /** The events in which servers became LOOKING, in order. */
   readonly looking: StateEvent[];
-  /** The servers that were already LOOKING when the section began. */
+  /** The servers that were already LOOKING when this scenario step or election began, with their votes. */
   readonly stillLooking: readonly Proposal[];
   readonly crashed: StateEvent[];
   rounds: Round[];
@@ -104,7 +106,8 @@ export interface Section {
   readonly decisions: DecideEvent[];
   readonly phases: PhaseEvent[];
   /**
-   * The events in which a leader began to serve during this section. Its Zab phases may belong to an earlier section.
+   * The events in which a leader began to serve clients during this scenario step or election. Its earlier Zab phases
+   * may belong to a previous one.
    */
   readonly serving: PhaseEvent[];
   readonly epochs: EpochEvent[];
@@ -112,18 +115,19 @@ export interface Section {
   readonly written: (ProposeEvent | LoggedEvent)[];
   readonly commits: CommitEvent[];
   /**
-   * The batches that were proposed, logged, committed, discarded or lost in this section, in their state at its end.
+   * The transactions that were proposed, logged, committed, discarded or lost during this scenario step or election,
+   * with their outcome at its end.
    */
   batches: readonly Batch[];
-  /** Each server's last zxid and epochs at the end of the section. */
+  /** Each server's last zxid and epochs at the end of this scenario step or election, by sid. */
   standings: ReadonlyMap<number, LogPosition>;
-  /** Each server's state at the end of the section. */
+  /** Each server's state at the end of this scenario step or election, by sid. */
   states: ReadonlyMap<number, ServerState>;
-  /** The servers that are still LOOKING at the end of the section. */
+  /** The servers that are still LOOKING at the end of this scenario step or election, with their votes. */
   proposals: readonly Proposal[];
 }
 
-/** A whole trace, grouped into sections and rounds. */
+/** A whole trace, grouped into sections (one per scenario step or election) and, within those, into rounds of votes. */
 export interface RoundLog {
   readonly header: Header;
   readonly sections: Section[];

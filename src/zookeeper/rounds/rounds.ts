@@ -1,6 +1,9 @@
 import type { Round, Row } from "./round-log-types.ts";
 
-/** Groups the rows of all servers by round. The rounds after the last cast vote are merged into one counting round. */
+/**
+ * Groups the vote table rows of all servers by election round. All rounds after the last vote change are merged into
+ * one, since servers only count votes in them.
+ */
 export function groupIntoRounds(rows: Row[]): Round[] {
   const lastCast = Math.max(0, ...rows.filter((row) => row.cast).map((row) => row.round));
   const rounds = new Map<number, Row[]>();
@@ -19,7 +22,10 @@ export function groupIntoRounds(rows: Row[]): Round[] {
     }));
 }
 
-/** Merges time-ordered rows into one row per server. The input rows are not modified. */
+/**
+ * Merges the vote table rows of several rounds, given in time order, into one row per server. The input is not
+ * modified.
+ */
 export function mergeRows(rows: readonly Row[]): Row[] {
   const merged: Row[] = [];
   for (const { castBefore, heard, reached, ...row } of rows) {

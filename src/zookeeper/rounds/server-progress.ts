@@ -1,10 +1,13 @@
 import type { ReceiveEvent, ServerState, TallyEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { Proposal, Row } from "./round-log-types.ts";
 
-/** Called when a row of a large ensemble replaces a vote or a notification with a later one. */
+/**
+ * A callback for a vote or notification that is left out of the vote tables. For a large ensemble, they keep only each
+ * server's last one per round.
+ */
 export type OnDiscard = (event: VoteEvent | ReceiveEvent) => void;
 
-/** Tracks one server's election state while a trace is processed, and builds its rows for the current section. */
+/** Tracks one server's election state while a trace is read, and builds its rows of the vote tables, one per round. */
 export class ServerProgress {
   readonly sid: number;
   state: ServerState;
@@ -16,9 +19,9 @@ export class ServerProgress {
   /** The last notification from each other server. */
   readonly #last = new Map<number, ReceiveEvent>();
   #rows: Row[] = [];
-  /** The rounds of the votes that the server cast in the current section. */
+  /** The election rounds in which the server has voted since its table rows were last taken with `takeRows`. */
   readonly #castRounds = new Set<number>();
-  /** The round of the row that holds the server's latest vote. */
+  /** The election round in whose table the server's latest vote is shown. */
   #castIn = 1;
 
   readonly #onDiscard: OnDiscard | undefined;
@@ -33,7 +36,7 @@ export class ServerProgress {
     return { sid: this.sid, electionEpoch: this.#electionEpoch, vote: this.#vote, tally: this.#tally };
   }
 
-  /** Returns the server's rows and resets them for the next section. */
+  /** Returns the server's vote table rows and clears them, ready for the next scenario step or election. */
   takeRows(): Row[] {
     const rows = this.#rows;
     this.#rows = [];
@@ -91,10 +94,10 @@ export class ServerProgress {
   }
 
   /**
-   * Records a notification from another server.
+   * Records a notification from another server in this server's vote table row.
    *
-   * @param ofThisSection true if the sender cast the vote in the current section
-   * @param keeps if false, the notification is only counted, unless the server adopted or joined it
+   * @param ofThisSection true if the sender cast the vote during the current scenario step or election
+   * @param keeps if false, the notification is only counted, unless it made the server change its vote or join a leader
    */
   hear(event: ReceiveEvent, ofThisSection: boolean, keeps: boolean): void {
     const row = this.#row(this.#roundOf(event, ofThisSection));
@@ -108,8 +111,9 @@ export class ServerProgress {
   }
 
   /**
-   * Returns the round in which a notification is shown, normally the one after its vote's round. A vote from an earlier
-   * section goes in round 2. A report from a server that has decided goes after the receiver's latest vote.
+   * Returns the election round in whose table a received notification is shown, normally the round after the one in
+   * which its vote was cast. A vote from an earlier scenario step goes in round 2. A notification from a server that
+   * has decided goes in the round after the receiver's latest vote.
    */
   #roundOf(event: ReceiveEvent, ofThisSection: boolean): number {
     const casts = event.outcome === "adopted" || (event.by === "electionEpoch" && event.rule !== undefined);
@@ -118,7 +122,10 @@ export class ServerProgress {
     return ofThisSection ? event.round + 1 : 2;
   }
 
-  /** Returns the row for a round, creating it if needed. If the server is past that round, returns its latest row. */
+  /**
+   * Returns the server's vote table row for a round, creating it if needed. If the server is past that round, returns
+   * its latest row.
+   */
   #row(round: number): Row {
     const last = this.#rows.at(-1);
     if (last && last.round >= round) return last;

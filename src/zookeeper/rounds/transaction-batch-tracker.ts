@@ -2,7 +2,10 @@ import type { CommitEvent, PhaseEvent, ProposeEvent, ZxidRange } from "../../tra
 import { epochOf } from "../../zxid.ts";
 import type { Batch } from "./transaction-batch.ts";
 
-/** The mutable state of a batch while a trace is processed. The servers that have it are computed on demand. */
+/**
+ * A range of transactions that were proposed together, and what has happened to them so far. The mutable form of
+ * `Batch`.
+ */
 interface Entry {
   first: bigint;
   last: bigint;
@@ -14,10 +17,13 @@ interface Entry {
 
 type Holders = (range: ZxidRange) => number[];
 
-/** The transaction batches of a trace, in zxid order. A batch is split when an event affects only part of it. */
+/**
+ * Tracks what happens to each batch of transactions (a zxid range proposed together), in zxid order. A batch is split
+ * when an event affects only some of its transactions.
+ */
 export class Batches {
   readonly #entries: Entry[] = [];
-  /** The batches that are neither committed nor lost. This set stays small even in a long trace. */
+  /** The batches of transactions that are neither committed nor lost yet. This set stays small even in a long trace. */
   readonly #open = new Set<Entry>();
   #changed = new Set<Entry>();
 
@@ -28,10 +34,10 @@ export class Batches {
   }
 
   /**
-   * Returns all batches in zxid order.
+   * Returns all batches of transactions in zxid order.
    *
-   * @param logged returns the servers that have a range in their log
-   * @param inTree returns the servers that have a range only in their data tree
+   * @param logged returns the servers that have a zxid range in their log
+   * @param inTree returns the servers that have a zxid range only in their data tree
    */
   all(logged: Holders, inTree: Holders): Batch[] {
     return this.#entries.map((entry) => batchOf(entry, logged, inTree));
@@ -65,7 +71,7 @@ export class Batches {
     for (const entry of this.#within(range)) this.#changed.add(entry);
   }
 
-  /** Marks a range as committed. Returns false if no known batch overlaps it. */
+  /** Marks a zxid range as committed. Returns false if none of its transactions is known to have been proposed. */
   commit(range: ZxidRange, event: CommitEvent): boolean {
     const entries = this.#within(range);
     for (const entry of entries) this.#settle(entry, event, undefined);
@@ -73,8 +79,8 @@ export class Batches {
   }
 
   /**
-   * Handles a leader that begins to serve. Open batches that it has are committed. Those of earlier epochs that it
-   * lacks are lost.
+   * Handles a leader that begins to serve. Uncommitted transactions that it has become committed. Those of earlier
+   * epochs that it lacks are lost.
    */
   settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (const entry of this.#open) {
@@ -85,8 +91,8 @@ export class Batches {
   }
 
   /**
-   * Marks committed batches as lost if the new leader lacks them. Stops at the newest one it has, since it then has all
-   * older ones.
+   * Marks committed transactions as lost if the new leader lacks them. It searches backwards and stops at the first
+   * batch that the leader has, since it then has all older ones.
    */
   #undo(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (let at = this.#entries.length - 1; at >= 0; at--) {
@@ -105,7 +111,7 @@ export class Batches {
     this.#changed.add(entry);
   }
 
-  /** Returns the entries in a range, after splitting any that cross its boundaries. */
+  /** Returns the batches of transactions within a zxid range, after splitting any that cross its boundaries. */
   #within([first, last]: ZxidRange): Entry[] {
     this.#cut(first - 1n);
     this.#cut(last);
@@ -119,7 +125,7 @@ export class Batches {
     return found;
   }
 
-  /** Splits the entry that contains this zxid, so that it ends there. */
+  /** Splits the batch of transactions that contains this zxid in two, so that the first half ends at the zxid. */
   #cut(zxid: bigint): void {
     const at = this.#indexAfter(zxid);
     const entry = this.#entries[at - 1];
@@ -131,7 +137,7 @@ export class Batches {
     if (this.#changed.has(entry)) this.#changed.add(rest);
   }
 
-  /** Returns the index of the first entry that starts after this zxid (binary search). */
+  /** Returns the index of the first batch of transactions that starts after this zxid (binary search). */
   #indexAfter(zxid: bigint): number {
     let low = 0;
     let high = this.#entries.length;

@@ -26,7 +26,7 @@ export interface Batch {
   readonly lost: PhaseEvent | undefined;
 }
 
-/** Returns a batch's outcome. It is `open` while a later leader could still have the batch and commit it. */
+/** Returns what became of a batch of transactions. "open" means undecided: a later leader could still commit it. */
 export function batchOutcomeOf({ committed, lost, servers }: Batch): "committed" | "committed-lost" | "lost" | "open" {
   if (committed) return lost ? "committed-lost" : "committed";
   return lost || servers.length === 0 ? "lost" : "open";

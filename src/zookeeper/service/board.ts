@@ -7,7 +7,10 @@ import { type Style, symbolsFor } from "../../render/style.ts";
 import { renderElectionBoard } from "../views/board/index.ts";
 import { collectView } from "./collect-trace-events.ts";
 
-/** Creates a printer that renders a trace as a board. It does not store `send`, `receive` or `timeout` events. */
+/**
+ * Creates a printer that renders a trace as the board, the default table with one column per server. It does not store
+ * `send`, `receive` or `timeout` events.
+ */
 export function createBoardPrinter(
   options: TableOptions,
   format: Exclude<TableOptions["format"], "csv" | "animation">,

@@ -15,7 +15,7 @@ import type { Explanation } from "../facts/explanation.ts";
 import { simulate } from "../simulation/simulate.ts";
 import type { ExplainedRun } from "../what-if/facts.ts";
 
-/** Builds the full explanation of a source. */
+/** Builds the full explanation of a scenario, which it simulates, or of an existing trace. */
 export async function buildExplanation(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {
   let explainer: Explainer | undefined;
   const end = await feed(source, (header) => {
@@ -53,7 +53,7 @@ export async function buildConclusionWithView(
 
 /** Simulates a cluster, and returns its result and its explanation. */
 export function simulateAndExplain(cluster: Cluster): ExplainedRun {
-  // The individual notifications of a large ensemble are not needed to compare two runs.
+  // Leave out the individual notifications of a large ensemble: they are not needed to compare two runs.
   const explainer = new Explainer(traceHeader(cluster), { condenses: true });
   const { result, line } = feedCluster(cluster, explainer);
   return { explanation: explainer.finish(result, line), result };
@@ -83,10 +83,13 @@ export async function clusterOf(
   return normalize({ data: cluster, faults: [], place });
 }
 
-/** The answer of an explanation, with a note if the trace is truncated. */
+/**
+ * What `explain --brief` reports: who leads and why, whether the trace is truncated, and whether the expected leader
+ * won.
+ */
 export type BriefExplanation = Pick<Explanation, "answer" | "unknown"> & { readonly expect: ResultEvent["expect"] };
 
-/** Builds only the answer for a source, without storing its events. */
+/** Works out only who leads and why, for a scenario or a trace, without storing its events. */
 export async function buildBriefExplanation(source: Source): Promise<BriefExplanation> {
   let explainer: BriefExplainer | undefined;
   const start = (header: Header) => {
@@ -103,13 +106,15 @@ interface EventSink {
 }
 
 interface End {
-  /** Undefined if the trace is truncated. */
+  /** The trace's final `result` line. Undefined if the trace is truncated. */
   readonly result: ResultEvent | undefined;
-  /** The line of the result, or else the last line that could be read. */
+  /** The line number of the trace's result, or of the last line that could be read if the trace is truncated. */
   readonly line: number;
 }
 
-/** Passes every event of a source, with its line number, to the sink that `start` creates. */
+/**
+ * Simulates a scenario or reads a trace, and passes each event with its line number to the sink that `start` creates.
+ */
 async function feed(source: Source, start: (header: Header) => EventSink): Promise<End> {
   if (source.kind === "trace") return feedTrace(source, start);
   return feedCluster(source.cluster, start(traceHeader(source.cluster)));
@@ -142,9 +147,9 @@ async function feedTrace(
       }
     }
   } catch (error) {
-    // A truncated trace can still be explained up to the cut.
+    // Rethrow every error except a truncated trace, which can still be explained up to where it ends.
     if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
-    // For a partial line, the error names that line. Otherwise it names the last complete line.
+    // Find the last complete line. If the trace ends in the middle of a line, the error names that line, so subtract 1.
     last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }
   return { result, line: last };

@@ -22,7 +22,8 @@ export class ZooKeeperSummary {
   constructor(header: Header) {
     this.#history = new HistoryTracker(header);
     this.#outages = new OutageTracker(header.cluster, initialServerStates(header.cluster));
-    // If the simulation stops at the decision, no server ever starts serving.
+    // Time without service can be measured only if Zab is simulated. With `until: elected`, no server ever starts
+    // serving.
     this.#isServed = header.cluster["until"] !== "elected";
     const { leader, committed } = header.cluster;
     this.#knownBefore = leader != null || committed !== undefined;
@@ -37,7 +38,7 @@ export class ZooKeeperSummary {
 
   finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
-      // If every vote arrives, exactly one server can win: the one that is best by epoch, zxid and sid.
+      // Only the actual leader was eligible: if every vote arrives, the best server by epoch, zxid and sid always wins.
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },
@@ -71,7 +72,7 @@ export class ZooKeeperSummary {
   }
 }
 
-/** Checks whether a later leader had this batch, and committed it when it started serving. */
+/** Checks whether these transactions were committed by a later leader, which had them when it started serving. */
 function isCommittedByNewLeader({ committed }: Batch): boolean {
   return committed?.type === "phase";
 }
@@ -90,7 +91,7 @@ interface Search {
  */
 class RoundCounter {
   readonly #searches = new Map<number, Search>();
-  /** The rounds of each election, keyed by the number of leaders elected before it. */
+  /** The number of voting rounds that each election needed, keyed by the number of leaders elected before it. */
   readonly #needed = new Map<number, number>();
   #elected = 0;
 

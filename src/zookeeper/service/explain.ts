@@ -13,9 +13,9 @@ import { checkRounds, checkServers } from "./check-options.ts";
 import { renderExplanationJson } from "./explanation-json.ts";
 import { explainWithChanges } from "./what-if.ts";
 
-/** Runs `explain` for a ZooKeeper source, and returns the text in the requested format. */
+/** Runs `explain` for a ZooKeeper scenario or trace, and returns the text in the requested format. */
 export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
-  // ZooKeeper's JSON already has the document format that all protocols share.
+  // Treat the "document" format, the JSON layout that all protocols share, as "json": ZooKeeper's JSON already has it.
   const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
   if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
   if (options.brief) return brief(source, options, tools);

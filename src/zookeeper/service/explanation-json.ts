@@ -5,7 +5,7 @@ import { javaReferencesOf } from "../explain/java-references.ts";
 import type { Explanation, Fact, Part } from "../facts/explanation.ts";
 import type { WhatIfData, WhyNotData } from "../what-if/json.ts";
 
-/** Selects the facts to print, and whether to add their Java methods. */
+/** The options that select what a JSON explanation contains. `source` adds the ZooKeeper Java methods to each entry. */
 interface Asked extends FactFilter {
   readonly source?: boolean;
 }
@@ -27,9 +27,12 @@ interface Envelope {
 }
 
 interface SourcedPart extends Omit<Part, "facts"> {
-  /** The facts in narrative order: the cause, the rounds, the decisions, and their results. */
+  /**
+   * What happened in this scenario step or election, in narrative order: the cause, the voting rounds, the decisions,
+   * and their results.
+   */
   readonly facts: readonly (Fact & {
-    /** With `--source`: the ZooKeeper methods that carry out this fact. */
+    /** With `--source`: the ZooKeeper Java methods that perform what this entry describes. */
     readonly source?: readonly string[];
   })[];
 }
@@ -44,7 +47,10 @@ interface BriefDocument extends Envelope, Brief {}
 /** Explains why a ZooKeeper election ended as it did. */
 export type ExplanationDocument = WholeDocument | BriefDocument;
 
-/** Renders an explanation, or its selected facts, as one JSON document. Zxids are written as `"0x…"`. */
+/**
+ * Renders an explanation as one JSON document, reduced to the selected servers, rounds or step. Zxids are written as
+ * `"0x…"`.
+ */
 export function renderExplanationJson(
   explanation: Explanation | Brief,
   asked: Asked = {},

@@ -3,7 +3,10 @@ import { isPicture } from "../../render/picture/picture.ts";
 import type { Style } from "../../render/style.ts";
 import { createBoardPrinter } from "./board.ts";
 
-/** Creates the printer that the options ask for: the board, the animation, or the round-by-round tables. */
+/**
+ * Creates the printer that the options ask for: the default table (the board), the HTML page's animation, or the
+ * round-by-round vote tables.
+ */
 export async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
   const { format } = options;
   if (format === "animation") return (await import("./animation.ts")).createAnimationPrinter();
@@ -12,7 +15,7 @@ export async function createTracePrinter(options: TableOptions, style: () => Sty
   return (await import("./rounds.ts")).createRoundsPrinter(options, style);
 }
 
-/** Checks whether any option asks for the round-by-round tables instead of the board. */
+/** Checks whether any option asks for the round-by-round vote tables instead of the default table. */
 function showsMessages({ messages, rounds, server, phases }: TableOptions): boolean {
   return messages === true || rounds !== undefined || server !== undefined || phases === true;
 }

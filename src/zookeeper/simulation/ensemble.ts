@@ -10,13 +10,13 @@ import { TickLimits } from "./tick-limits.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 import { ZabRunner } from "./zab-runner.ts";
 
-/** Callbacks from the ensemble to the simulation. */
+/** Callbacks through which the leader-learner connections (`Ensemble`) report a server's changes to the simulation. */
 export interface EnsembleEvents {
-  /** The server must start a new election. */
+  /** Called when the server has lost its leader or its quorum, and must start a new election. */
   look(node: Node, reason: StateReason): void;
-  /** The server has reached the point where the scenario crashes it. */
+  /** Called when the server reaches the point during synchronization at which the scenario crashes it. */
   stops(node: Node): void;
-  /** The server has started serving in `epoch`. */
+  /** Called when the server starts serving clients in `epoch`. */
   serves(node: Node, epoch: number): void;
 }
 
@@ -39,7 +39,10 @@ export class Ensemble {
   readonly #zab: ZabRunner;
   /** True if a leader has dropped learners that have not noticed yet. */
   #hasDropped = false;
-  /** The first zxid whose proposals the current step holds back, or null if it holds back none. */
+  /**
+   * If the scenario delivers a write to only some servers: the first zxid whose packets are held back until the next
+   * scenario step. Otherwise null.
+   */
   #heldFrom: bigint | null = null;
 
   constructor(
@@ -101,7 +104,7 @@ export class Ensemble {
   /** Opens and closes connections until nothing more changes at the current time. */
   update(): void {
     this.#links.unblock(this.#clock.now);
-    // Deliver delayed packets first, so that no server times out while a packet is waiting for it.
+    // Return if delayed packets are due, so that they are delivered before any server can time out waiting for them.
     if (this.nextArrival() <= this.#clock.now) return;
     let changed = true;
     while (changed) {
@@ -113,7 +116,8 @@ export class Ensemble {
           changed = true;
         }
       }
-      // A dropped learner may have been checked earlier in this pass, so run another pass.
+      // Check all servers again if a leader dropped a learner, because that learner may have been checked before the
+      // drop.
       if (this.#hasDropped) changed = true;
       this.#hasDropped = false;
       for (const node of this.#nodes) if (this.#tryAttach(node)) changed = true;
@@ -130,7 +134,7 @@ export class Ensemble {
   deliver(): void {
     this.#zab.reportCommits();
     for (const { link, to, packet } of this.#links.arrivals()) {
-      // An earlier packet in this batch may have closed the link or stopped the server.
+      // Skip the packet if an earlier one in this batch closed the connection or stopped the receiver.
       if (!link.open || to.paused) continue;
       const leadership = this.#leadershipOf(to);
       if (leadership.leader) leadership.leader.heardAt = this.#clock.now;
@@ -140,7 +144,9 @@ export class Ensemble {
     }
   }
 
-  /** Reports the pending commits. Called after all events at the current time have been handled. */
+  /**
+   * Emits trace events for the commits not yet reported. Called after all events at the current time have been handled.
+   */
   reportCommits(): void {
     this.#zab.reportCommits();
   }
@@ -161,9 +167,9 @@ export class Ensemble {
   }
 
   /**
-   * Returns the virtual time in ms at which a leader next drops a learner for a missing acknowledgement. This happens
-   * only while a step holds acknowledgements back. The next step releases them, so the simulation does not wait for
-   * this timeout.
+   * Returns the virtual time in ms at which a leader next drops a learner for a missing acknowledgement. This can
+   * happen only while a scenario step holds acknowledgements back. The next step releases them, so the simulation does
+   * not wait for this timeout.
    */
   nextAckLimit(): number {
     let next = Number.POSITIVE_INFINITY;
@@ -202,7 +208,10 @@ export class Ensemble {
     if (reach) this.#expectAcks(leader);
   }
 
-  /** Starts the acknowledgement timeout for each follower. Needed only when a step holds acknowledgements back. */
+  /**
+   * Starts the leader's timeout for each follower's acknowledgement. Needed only if the scenario holds acknowledgements
+   * back.
+   */
   #expectAcks(leader: Node): void {
     const leadership = this.#leadershipOf(leader);
     for (const [learner, side] of leadership.learners) {
@@ -224,7 +233,10 @@ export class Ensemble {
     }
   }
 
-  /** Releases the packets that a step has held back. */
+  /**
+   * Releases the proposals and acknowledgements that a scenario step held back by delivering a write to only some
+   * servers.
+   */
   release(): void {
     if (this.#heldFrom === null) return;
     this.#heldFrom = null;
@@ -292,7 +304,7 @@ export class Ensemble {
         leadership.givesUpAt = Number.POSITIVE_INFINITY;
         return undefined;
       }
-      // The leader keeps proposing until its next quorum check.
+      // A leader does not notice the loss of its quorum at once. It keeps proposing until its next periodic check.
       if (leadership.givesUpAt === Number.POSITIVE_INFINITY) {
         leadership.givesUpAt = this.#limits.nextLook(leadership, this.#clock.now);
       }
@@ -322,7 +334,7 @@ export class Ensemble {
   }
 
   /**
-   * Checks whether this side abandons the connection, because it sees it closed or it has been silent for `limitMs`.
+   * Checks whether `node` gives up its connection to `other`, because it was closed or has been silent for `limitMs`.
    */
   #hasLostConnection(node: Node, other: Node, side: ConnectionSide, limitMs: number): boolean {
     if (this.#isSilent(node, other)) {
@@ -342,7 +354,10 @@ export class Ensemble {
     return other.paused || !this.#carries(other.index, node.index);
   }
 
-  /** Checks whether the chosen leader is reachable. If the learner is still unconnected, that means it was refused. */
+  /**
+   * Checks whether a learner's attempt to connect is refused rather than unanswered: its chosen leader is reachable.
+   * Meaningful only while the learner has no connection.
+   */
   #isRefused(node: Node): boolean {
     const leader = this.#chosenLeader(node);
     return leader !== undefined && !this.#cannotReply(node, leader);
@@ -373,7 +388,7 @@ export class Ensemble {
     return link;
   }
 
-  /** If Zab is not simulated, marks a leader as established as soon as a quorum has connected to it. */
+  /** If the simulation skips Zab's phases, treats a leader as serving as soon as a quorum has connected to it. */
   #tryToServe(node: Node): boolean {
     const leadership = this.#leaderships.get(node);
     if (this.#simulatesZab || !leadership || leadership.established || node.paused || node.fle?.peerState !== "LEADING")

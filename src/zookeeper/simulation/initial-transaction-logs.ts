@@ -4,8 +4,8 @@ import { type History, loadDatabase } from "../zab/history.ts";
 import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/log.ts";
 
 /**
- * Builds each server's initial history, by sid. Servers without an explicit log share one history, each up to its own
- * zxid. An explicit log is appended to the part of the shared history that precedes it.
+ * Builds each server's initial transactions and epochs, by sid. Servers for which the scenario lists no `log` share one
+ * sequence of transactions, each up to its own zxid. A listed `log` is appended to the shared transactions before it.
  */
 export function buildInitialHistories({ servers, commitLogCount }: Cluster): Map<number, History> {
   const common = commonHistory(servers);
@@ -42,19 +42,28 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
   return { ...loadDatabase(history, commitLogCount), zxid, processed: zxid };
 }
 
-/** Infers the last snapshot's zxid. An epoch start, or data before an explicit log, must be from a snapshot. */
+/**
+ * Infers the zxid of a server's last snapshot if the scenario gives none. The data before a listed `log` must come from
+ * a snapshot, and so must a zxid with counter 0.
+ */
 function impliedSnapshot(server: Disk): bigint {
   if (server.log) return beforeLog(server);
   return counterOf(server.zxid) === 0 ? server.zxid : 0n;
 }
 
-/** Returns the zxid just before the server's explicit log, or 0 if the log starts with the very first transaction. */
+/**
+ * Returns the zxid just before the first transaction that the scenario lists in the server's `log`, or 0 if there is
+ * none.
+ */
 function beforeLog({ log = [] }: Disk): bigint {
   const [first = 1n] = log;
   return first - 1n;
 }
 
-/** Builds the shared history: for each epoch, all transactions up to the highest zxid that any server has in it. */
+/**
+ * Builds the transactions that the servers have in common at the start: for each epoch, all up to the highest zxid that
+ * any server has in that epoch.
+ */
 function commonHistory(servers: readonly Server[]): TransactionLog {
   const counters = new Map<number, number>();
   for (const server of servers) {

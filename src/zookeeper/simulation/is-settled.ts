@@ -29,7 +29,7 @@ export function isSettled(
   function hasHeard(node: Node, sender: Node): boolean {
     const newest = newestFor(node, sender);
     if (!newest || !network.carries(sender.index, node.index)) return true;
-    // A server that has decided only sends replies, so it must be reachable too.
+    // A server that has decided only replies to votes. If `node` cannot reach it, there is no reply to wait for.
     if (sender.fle?.peerState !== "LOOKING" && !network.carries(node.index, sender.index)) return true;
     const last = heard(node, sender);
     return (

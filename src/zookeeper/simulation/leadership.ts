@@ -5,7 +5,10 @@ import type { Node } from "./simulated-server.ts";
 /** One side of a connection between a leader and a learner. */
 export interface ConnectionSide {
   readonly link: Link;
-  /** The virtual time in ms since which this side has received nothing from the other. */
+  /**
+   * The virtual time in ms since which this end of a leader-learner connection has received nothing. Undefined if it
+   * works.
+   */
   silentSince: number | undefined;
   /** Leader only: the virtual time in ms at which it disconnects a learner that has not acknowledged a proposal. */
   ackUntil?: number | undefined;
@@ -19,11 +22,13 @@ export interface LeaderSide extends ConnectionSide {
 
 /** The connection state of a server that has decided to lead or to follow. */
 export interface Leadership {
-  /** The virtual time in ms of the decision. For a leader, it is reset at each new Zab stage. */
+  /**
+   * The virtual time in ms at which the server decided to lead or to follow. A leader resets it at each new Zab stage.
+   */
   since: number;
-  /** A learner's side of its connection to the leader, once there is one. */
+  /** If this server is a learner, its end of the connection to the leader. Null until it has connected. */
   leader: LeaderSide | null;
-  /** A leader's sides of the connections to its learners. */
+  /** If this server is a leader, its end of the connection to each learner. */
   readonly learners: Map<Node, ConnectionSide>;
   /** Leader only: true once a quorum has followed it. */
   established: boolean;
@@ -33,7 +38,7 @@ export interface Leadership {
   leaving: StateReason | undefined;
 }
 
-/** @param since the virtual time of the decision, in ms */
+/** Creates the connection state of a server that decided to lead or to follow at virtual time `since`, in ms. */
 export function newLeadership(since: number): Leadership {
   return {
     since,

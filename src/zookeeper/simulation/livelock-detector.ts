@@ -1,20 +1,28 @@
 import { counterOf, epochOf } from "../../zxid.ts";
 import type { Node } from "./simulated-server.ts";
 
-/** How many times a state must repeat at equal intervals before it counts as a livelock. */
+/** How many times the cluster's state must repeat at equal intervals before it counts as a livelock. */
 const minRepeats = 3;
-/** Repetitions required on a random network, where intervals vary and the cycle may eventually break. */
+/**
+ * How many times the cluster's state must repeat to count as a livelock if the network has random latency or loss.
+ * Intervals then vary, and the cycle may eventually break.
+ */
 const minRandomRepeats = 50;
 
 /** The state of all servers at one moment. */
 interface ClusterSample {
-  /** The serialized state without logical clocks and epochs, because those only grow. */
+  /**
+   * The state of all servers as a string, for detecting repeats. It omits logical clocks and epochs, which only grow.
+   */
   readonly text: string;
   readonly clocks: readonly Clock[];
 }
 
 interface Clock {
-  /** Identifies the counter type and the network partition. Only clocks with the same scale are compared. */
+  /**
+   * The kind of counter (election clock or epoch) and the server's side of the network, such as "epoch 0". Only
+   * counters with the same value here are compared with each other.
+   */
   readonly scale: string;
   readonly value: number;
 }
@@ -22,15 +30,18 @@ interface Clock {
 interface Sighting {
   readonly clocks: readonly Clock[];
   readonly t: number;
-  /** The time at which the state was first seen, and how many times it has repeated since. */
+  /**
+   * The virtual time at which the cluster was first seen in this state. `times` is how often the state has repeated
+   * since.
+   */
   readonly first: number;
   readonly times: number;
   readonly interval: number;
 }
 
 /**
- * Detects a step that never settles. A server that reaches only some of the others may repeatedly choose a leader that
- * cannot lead, time out, and choose it again. Real servers do the same.
+ * Detects a simulation that would never become stable. A server that reaches only part of the cluster may repeatedly
+ * choose a leader that cannot lead, time out, and choose it again. Real servers do the same.
  *
  * The cluster state is sampled whenever a server abandons its leader. Two samples match if all votes, states and
  * remaining timeouts are equal. Clocks and epochs may differ if those that grew did so by the same amount and the rest
@@ -42,7 +53,10 @@ export class LivelockDetector {
   /** Returns the time in ms until a server abandons its chosen leader, or Infinity if no timeout is pending. */
   readonly #timeUntilTimeout: (node: Node) => number;
   readonly #componentOf: ReadonlyMap<Node, number>;
-  /** On a random network, the minimum time in ms for which a state must keep repeating. Otherwise undefined. */
+  /**
+   * If the network has random latency or loss: how many ms the cluster's state must keep repeating to count as a
+   * livelock. Otherwise undefined.
+   */
   readonly #minRandomMs: number | undefined;
   readonly #seen = new Map<string, Sighting>();
 
@@ -101,7 +115,10 @@ export class LivelockDetector {
   }
 }
 
-/** Checks that, within each scale, all growing clocks grew by the same amount and the unchanged ones are below them. */
+/**
+ * Checks whether two samples of the servers' logical clocks and epochs would compare alike. Among comparable counters,
+ * all that grew must have grown by the same amount, and the unchanged ones must not be above them.
+ */
 function haveGrownAlike(before: readonly Clock[], after: readonly Clock[]): boolean {
   const scales = new Map<string, { growth: number; least: number; resting: number }>();
   for (const [index, { scale, value }] of before.entries()) {

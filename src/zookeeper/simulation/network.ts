@@ -15,7 +15,7 @@ export interface Delivery {
 /** Called for each notification sent. `lost` is true if the network drops it. */
 export type OnSend = (to: number, notification: Notification, lost: boolean) => void;
 
-/** The notifications that one server has queued for the next flush: a broadcast and direct replies. */
+/** The notifications that one server is about to send: at most one broadcast, and direct replies by recipient. */
 interface Queued {
   broadcast: Notification | undefined;
   direct: Map<number, Notification> | undefined;
@@ -37,7 +37,7 @@ export class Network {
   #links: Links | null;
   readonly #unsent: (Notification | undefined)[][] = [];
   readonly #lastSent: (Notification | undefined)[][] = [];
-  /** The notifications queued since the last flush, by sender. A broadcast is addressed to every voter. */
+  /** The notifications that each server is about to send, by server index. A broadcast is addressed to every voter. */
   readonly #queued: Queued[] = [];
   readonly #voters: readonly number[];
   readonly #isVoter: boolean[];
@@ -113,7 +113,7 @@ export class Network {
     this.#dirty = true;
   }
 
-  /** Lets only servers in the same group reach each other. Notifications in flight between groups are lost. */
+  /** Partitions the network: only servers in the same group reach each other. Notifications between groups are lost. */
   partition(groups: readonly ReadonlySet<number>[]): void {
     this.#change([...groups], this.#links);
     this.#drop((from, to) => !this.carries(from, to));
@@ -125,7 +125,7 @@ export class Network {
     this.#drop((from, to) => !this.carries(from, to));
   }
 
-  /** Ends the partition and restores the links that steps have cut. */
+  /** Ends the network partition and restores the links that the scenario's `cut` steps have cut. */
   heal(): void {
     this.#change(null, this.#links?.healed() ?? null);
   }
@@ -165,7 +165,7 @@ export class Network {
     if (notification && !this.#hasQueued(from, to)) this.queue(from, to, notification);
   }
 
-  /** Checks whether a newer notification is already queued. A paused server sends it when it resumes. */
+  /** Checks whether `from` has a notification queued for `to`. A paused server sends it when it resumes. */
   #hasQueued(from: number, to: number): boolean {
     const queued = this.#queued[from];
     if (!queued) return false;

@@ -9,7 +9,10 @@ import type { Network } from "./network.ts";
 import { killProcess, type Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 
-/** The limit on inputs per step is this base, which allows long waits, plus `inputsPerPair` per pair of servers. */
+/**
+ * The base limit on election inputs (notifications and timeouts) in one scenario step. It is large to allow long waits.
+ * `inputsPerPair` more are allowed for each pair of servers.
+ */
 export const inputsPerStep = 2_000_000;
 export const inputsPerPair = 50;
 
@@ -30,14 +33,20 @@ export class Processes {
   notifications = 0;
   /** Pending notifications that servers sent to themselves. They bypass the network. */
   #loopback: Notification[] = [];
-  /** Maximum number of inputs in one step. */
+  /**
+   * Maximum number of notifications and timeouts handled in one scenario step. It stops an election that never ends.
+   */
   readonly maxInputs: number;
   /** When a server last started an election, decided, or lengthened its timeout, in virtual ms. */
   lastNews = 0;
   #inputs = 0;
-  /** Incremented by every change that could affect an election, to detect when the cluster has settled. */
+  /**
+   * Counts the changes that could affect an election. If no server's resent vote increases it, the cluster is stable.
+   */
   #changes = 0;
-  /** The value of `#changes` when each server last resent its vote, by node index. */
+  /**
+   * For each server, by index: the value of the change counter (`#changes`) when it last timed out and resent its vote.
+   */
   readonly #sentAgainAt: number[];
   /** The last notification received, by receiver and then by sender's sid. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
@@ -61,18 +70,18 @@ export class Processes {
     this.#sentAgainAt = new Array(nodes.length).fill(-1);
   }
 
-  /** @param changes true if the step's action can affect an election */
+  /** Resets the input count for a new scenario step. `changes` is true if the step's action can affect an election. */
   beginStep(changes: boolean): void {
     this.#inputs = 0;
     if (changes) this.#changes++;
   }
 
-  /** Number of inputs handled in this step. */
+  /** Number of notifications, timeouts and other election inputs handled in the current scenario step. */
   get inputs(): number {
     return this.#inputs;
   }
 
-  /** Returns the highest round of any vote cast in this election, or 0 if there were no votes. */
+  /** Returns how many rounds of vote exchange the election with this electionEpoch had, or 0 if it had no votes. */
   highestRound(electionEpoch: number): number {
     return this.#rounds.get(electionEpoch) ?? 0;
   }
@@ -153,9 +162,9 @@ export class Processes {
   }
 
   /**
-   * Checks whether the server's timeout has reached its maximum. Two such servers can time out in the same ms forever,
-   * each postponed by the other's message. The caller therefore fires this timeout before it delivers a message that
-   * arrives at the same time.
+   * Checks whether the server's timeout for resending its vote has reached the maximum. Two such servers can time out
+   * in the same ms forever, each postponed by the other's message. The caller therefore fires this timeout before it
+   * delivers a message that arrives at the same time.
    */
   #hasMaxTimeout({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;
@@ -256,7 +265,10 @@ export class Processes {
     return next;
   }
 
-  /** Checks whether only vote resend timeouts remain. Assumes that no notification is in flight. */
+  /**
+   * Checks whether the election can make no more progress, so that servers would only resend their votes. Assumes that
+   * no notification is in flight.
+   */
   settled(): boolean {
     return isSettled(
       this.#nodes,

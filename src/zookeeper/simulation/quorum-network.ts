@@ -7,13 +7,15 @@ import { lastZxidOf } from "../zab/log.ts";
 import type { Packet } from "../zab/packets.ts";
 import type { Node } from "./simulated-server.ts";
 
-/** One direction of a connection. Packets arrive in order. */
+/** One direction of the connection between a leader and a learner. Packets arrive in order. */
 interface Stream {
   readonly to: Node;
   readonly channel: Channel;
   /** Packets that the receiver has not read yet because it is paused or unreachable. */
   readonly waiting: Packet[];
-  /** Packets about this zxid or a later one, and all packets after them, are held back until the next step. */
+  /**
+   * If set, packets about this zxid or a later one, and all packets after them, are held until the next scenario step.
+   */
   heldFrom: bigint | null;
 }
 
@@ -23,7 +25,7 @@ export interface Link {
   readonly learner: Node;
   readonly toLeader: Stream;
   readonly toLearner: Stream;
-  /** False once either side has closed it. */
+  /** False once the leader or the learner has closed the connection. */
   open: boolean;
 }
 
@@ -33,7 +35,10 @@ interface Transit {
   readonly packet: Packet;
 }
 
-/** Gives these links their own random sequence, so that simulating Zab does not change the election's randomness. */
+/**
+ * XORed into the scenario's seed for the leader-learner connections, so that simulating Zab does not change the random
+ * numbers that the election gets.
+ */
 const seedOfQuorumNetwork = 0x5ab;
 
 /** Simulates the connections between leaders and learners, and the packets in flight on them. */

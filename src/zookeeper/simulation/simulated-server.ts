@@ -10,17 +10,17 @@ import type { SyncMilestone } from "../zab/packets.ts";
 
 /** One simulated server: its process, its data on disk and its pending notifications. */
 export interface Node {
-  /** The index among all configured servers, in sid order. */
+  /** This server's index among all configured servers, in sid order. */
   readonly index: number;
   readonly sid: number;
   readonly self: ServerConfig;
-  /** The index among the voters, or undefined for an observer. */
+  /** This server's index among the voting servers, or undefined for an observer. */
   readonly voter: number | undefined;
   /** The FastLeaderElection state, or null while the process is down. */
   fle: ServerState | null;
   /** The server's data, both on disk (which survives a crash) and in memory. */
   history: History;
-  /** The Zab state after an election. At most one of `leader` and `learner` is set. */
+  /** The server's Zab state if it was elected leader, or else null. At most one of `leader` and `learner` is set. */
   leader: LeaderState | null;
   learner: LearnerState | null;
   /** The logical clock at process start: the configured value the first time, and 0 after a crash. */
@@ -30,7 +30,9 @@ export interface Node {
   inbox: Notification[];
   /** The synchronization step at which the scenario crashes this server, or null if there is none. */
   failsAt: SyncMilestone | null;
-  /** The last zxid on disk when the server reached `failsAt`, or null if it has not reached it. */
+  /**
+   * The server's last zxid on disk when the scenario stopped it during synchronization. Null if that has not happened.
+   */
   failedWith: bigint | null;
   /** The virtual time in ms at which the wait for a notification times out. Infinity if the server is not waiting. */
   pollUntil: number;
@@ -72,13 +74,13 @@ export function newNode(
   };
 }
 
-/** Starts the process. The caller starts the election separately. */
+/** Starts a simulated server's process with a fresh election state. The caller starts the election separately. */
 export function startProcess(node: Node): ServerState {
   node.fle = newServer(node.self, node.startClock);
   return node.fle;
 }
 
-/** Ends the process and discards its in-memory election state. */
+/** Ends a simulated server's process and discards its in-memory election state. */
 export function killProcess(node: Node): void {
   node.fle = null;
   node.startClock = 0;
@@ -88,7 +90,10 @@ export function killProcess(node: Node): void {
   node.pollUntil = Number.POSITIVE_INFINITY;
 }
 
-/** Returns the server's current proposal or last decision. If it has neither, the vote has no leader. */
+/**
+ * Returns the vote that a LOOKING server proposes, or else the one it last decided on. If it has neither, the returned
+ * vote has no leader.
+ */
 export function reportedVote(node: Node): { vote: Vote; electionEpoch: number } {
   if (node.fle?.peerState === "LOOKING") return { vote: node.fle.proposal, electionEpoch: node.fle.logicalClock };
   if (node.decided) return node.decided;

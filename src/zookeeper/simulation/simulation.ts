@@ -18,7 +18,10 @@ import { type Clock, Processes } from "./processes.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 import { TraceReporter } from "./trace-reporter.ts";
 
-/** Livelock detection starts once servers have abandoned a leader more often than this, on average, in one step. */
+/**
+ * The check for endlessly repeating elections starts only after each server has, on average, abandoned a leader more
+ * than this many times in one scenario step.
+ */
 const electionsBeforeSampling = 1;
 
 /** Simulates a ZooKeeper cluster in virtual time: its servers, its network and the scenario steps that affect them. */
@@ -32,11 +35,17 @@ export class Simulation {
   readonly #clock: Clock = { now: 0 };
   readonly #processes: Processes;
   #ensembleNeedsUpdate = false;
-  /** True once a server has reached the crash point named by the next step, which ends the current step early. */
+  /**
+   * True once a server has reached the point in synchronization at which the next scenario step crashes it. The current
+   * step then ends early.
+   */
   #reachedCrashPoint = false;
-  /** How many times servers have abandoned their chosen leader in this step. */
+  /** How many times servers have abandoned their chosen leader in the current scenario step. */
   #givenUp = 0;
-  /** Servers that are suspended because the serving leader's epoch is lower than their acceptedEpoch. */
+  /**
+   * Servers that the simulation has paused because they would join and leave the leader forever: their acceptedEpoch is
+   * higher than its epoch.
+   */
   readonly #suspended = new Set<Node>();
 
   constructor(cluster: Cluster, emit?: (event: TraceEvent) => void) {
@@ -70,7 +79,10 @@ export class Simulation {
     if (cluster.leader !== null) this.#installInitialLeader(cluster.leader);
   }
 
-  /** Performs a step's action, then runs until the cluster settles or the step's time limit is reached. */
+  /**
+   * Runs one scenario step: performs its action, such as a crash, then simulates until nothing new happens or the
+   * step's time limit is reached.
+   */
   run(step: Step, index: number): void {
     const { action, forMs } = step;
     this.#report?.event({ type: "step", t: this.#clock.now, index, action: serializeStep(this.#effectiveStep(step)) });
@@ -90,14 +102,20 @@ export class Simulation {
     this.#setCrashPoint(next, undefined);
   }
 
-  /** Returns the step as it really happens: a `fail` step loses its crash point if the server never reached it. */
+  /**
+   * Returns a scenario step as it should appear in the trace. If a `fail` step names a point in synchronization (`at`)
+   * that the server never reached, that point is removed.
+   */
   #effectiveStep(step: Step): Step {
     const { action } = step;
     if (action.kind !== "fail" || this.#reachedCrashPoint) return step;
     return { ...step, action: { kind: "fail", sids: action.sids } };
   }
 
-  /** If the next step crashes servers, sets the point at which they stop during the current step. */
+  /**
+   * If the next scenario step crashes servers, sets the point in synchronization at which they stop in the current
+   * step.
+   */
   #setCrashPoint(next: Action | undefined, at: CrashPoint | undefined): void {
     if (next?.kind !== "fail") return;
     for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
@@ -157,8 +175,8 @@ export class Simulation {
   }
 
   /**
-   * Performs the action and releases the packets held back by the previous step. A fault is applied before the release,
-   * so that it can drop those packets.
+   * Performs a scenario step's action, and releases the packets that the previous step held back. A fault is applied
+   * before the release, so that it can drop those packets.
    */
   #begin(action: Action): void {
     if (action.kind !== "write") {
@@ -169,7 +187,7 @@ export class Simulation {
     this.#ensemble.release();
     this.#runDueEvents();
     this.#act(action);
-    // A leader that has used up its epoch's zxids steps down.
+    // Check the connections after a write, because a leader that has used up its epoch's zxids steps down.
     this.#ensembleNeedsUpdate = true;
   }
 
@@ -205,19 +223,19 @@ export class Simulation {
         this.#ensemble.write(action.count, action.reach);
         break;
       case "wait":
-      // ZooKeeper has no protocol-specific commands.
+      // A `command` step controls another protocol, so ZooKeeper ignores it.
       case "command":
         break;
     }
   }
 
-  /** Returns those of the servers that are running. An earlier start may have failed. */
+  /** Returns the servers among `sids` that are running. A server that the scenario started may have exited at once. */
   #running(sids: readonly number[]): Node[] {
     return sids.map((sid) => this.#node(sid)).filter(({ fle }) => fle !== null);
   }
 
   #start(node: Node, reason: "start" | "restart"): void {
-    // The server is still up if a command for another protocol was meant to stop it.
+    // Crash the server first if it is still up, which happens if only another protocol's command was meant to stop it.
     if (node.fle) this.#crash(node);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
@@ -238,7 +256,7 @@ export class Simulation {
   }
 
   #wipe(node: Node): void {
-    // The server is still up if a command for another protocol was meant to stop it.
+    // Crash the server first if it is still up, which happens if only another protocol's command was meant to stop it.
     if (node.fle) this.#crash(node);
     node.history = emptyHistory(this.#cluster.commitLogCount);
     node.decided = null;
@@ -275,7 +293,10 @@ export class Simulation {
     this.#suspended.clear();
   }
 
-  /** Handles every event that is due now, including those it causes at the same time. Then reports the tallies. */
+  /**
+   * Handles every event that is due now, including those it causes at the same time. Then traces each server's vote
+   * count.
+   */
   #runDueEvents(): void {
     const onSend =
       this.#report &&
@@ -316,9 +337,9 @@ export class Simulation {
   }
 
   /**
-   * Advances the clock to `ms` after the beginning of the step with this index.
+   * Simulates until `ms` after `begin`, the virtual time at which scenario step number `index` (0-based) started.
    *
-   * @throws InputError as soon as it is clear that the wait exceeds the limit on events
+   * @throws InputError as soon as it is clear that the wait would produce too many events
    */
   #advance(index: number, begin: number, ms: number): void {
     const until = begin + ms;
@@ -347,7 +368,7 @@ export class Simulation {
       this.#runDueEvents();
       if (this.#givenUp === givenUp) continue;
       givenUp = this.#givenUp;
-      // A few elections per server are normal, so do not sample the state for those.
+      // Do not look for a livelock yet: it is normal for each server to abandon a leader once in a scenario step.
       if (givenUp <= electionsBeforeSampling * this.#nodes.length) continue;
       recurrence ??= this.#createLivelockDetector();
       repeats = recurrence.look(this.#clock.now);

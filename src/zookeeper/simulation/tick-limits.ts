@@ -2,9 +2,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { isEstablished, type LeaderSide, type Leadership } from "./leadership.ts";
 import type { Node } from "./simulated-server.ts";
 
-/**
- * A follower's connection attempts to its leader, and the pause between them (Learner.LeaderConnector.connectToLeader).
- */
+/** How many times a follower tries to connect to its leader (Learner.LeaderConnector.connectToLeader). */
 const connectTries = 5;
 const connectPauseMs = 100;
 
@@ -56,7 +54,7 @@ export class TickLimits {
     return since + triesMs;
   }
 
-  /** Returns the deadline for a quorum to complete the leader's current stage. */
+  /** Returns the virtual time at which a new leader gives up if no quorum has completed its current handshake stage. */
   quorumUntil({ since }: Leadership): number {
     return this.#simulatesZab ? since + this.#initMs : never;
   }

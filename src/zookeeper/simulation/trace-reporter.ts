@@ -7,15 +7,15 @@ import type { VoteSet } from "../election/vote-set.ts";
 
 type Decided = Extract<ElectionEffect, { kind: "decided" }>;
 
-/** The parts of a server that are needed to report its election events. */
+/** The fields of a simulated server that are needed to write its election events to the trace. */
 export interface ReportedServer {
   readonly sid: number;
   readonly self: ServerConfig;
-  /** The election state, or null while the process is down. */
+  /** The server's FastLeaderElection state, or null while the process is down. */
   readonly fle: Election | null;
 }
 
-/** The last tally reported for a server, kept so that only changes are reported. */
+/** The vote count last written to the trace for a server. It is kept so that only changes are written. */
 interface LastTally {
   readonly vote: Vote;
   readonly electionEpoch: number;
@@ -126,7 +126,7 @@ export class TraceReporter {
     this.#emit({ type: "tally", t, sid: node.sid, electionEpoch, vote, supporters, quorum });
   }
 
-  /** Clears the last reported tally when a server starts a new election. */
+  /** Forgets the vote count last written to the trace for a server. Called when the server starts a new election. */
   forget(node: ReportedServer): void {
     this.#lastTallies.delete(node);
   }

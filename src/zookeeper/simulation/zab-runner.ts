@@ -193,7 +193,9 @@ export class ZabRunner {
     }
   }
 
-  /** Stops the server at its crash point, leaving it with the data that it had written by then. */
+  /**
+   * Stops the server at the point in synchronization where the scenario crashes it. It keeps the data written by then.
+   */
   #stop(node: Node, history: History): void {
     node.history = history;
     if (node.learner) node.learner = { ...node.learner, history, snapshot: null };

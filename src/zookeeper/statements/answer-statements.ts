@@ -10,26 +10,29 @@ import { describeOverlap } from "./step-narrator.ts";
 import type { TwoLeadersClaim } from "./step-statement.ts";
 
 export type AnswerClaim =
-  /** `hasQuorum` is false if too few servers follow it, so that it cannot serve. */
+  /** This server was elected and leads. `hasQuorum` is false if too few servers follow it, so that it cannot serve. */
   | {
       readonly kind: "leads";
       readonly leader: number;
       readonly voters: readonly number[];
       readonly support: Support;
       readonly hasQuorum: boolean;
-      /** Another server is LEADING too, and the logs show no quorum behind either. */
+      /** True if another server is LEADING too, and the logs show no quorum behind either. */
       readonly isContested: boolean;
     }
-  /** The field by which the winning vote beat the first votes of its voters. `tied` had the same epoch and zxid. */
+  /**
+   * Why the leader won: `by` is the vote field in which it beat its voters' initial votes. `tied` lists the servers
+   * with the same epoch and zxid as the winner.
+   */
   | {
       readonly kind: "won-by";
       readonly vote: Vote;
       readonly by: "peerEpoch" | "zxid" | "sid";
       readonly tied: readonly number[];
-      /** All voters are in `tied`. */
+      /** True if all servers that voted for the winner had the same epoch and zxid as the winner. */
       readonly isAllTied: boolean;
     }
-  /** The trace shows no election that the leader won. */
+  /** This server leads, but the trace shows no election that it won. */
   | {
       readonly kind: "leads-unelected";
       readonly leader: number;
@@ -37,22 +40,37 @@ export type AnswerClaim =
       readonly hasQuorum: boolean;
     }
   | TwoLeadersClaim
-  /** `cut`: the trace is truncated. `open`: the logs end during the election. `no-votes`: they contain no vote. */
+  /**
+   * The trace does not show who leads. "cut": it is truncated. "open": the logs end during the election. "no-votes":
+   * they contain no vote.
+   */
   | { readonly kind: "leader-unknown"; readonly why: "cut" | "open" | "no-votes" | "not-shown" }
-  /** `too-few`: `support` counts the running voters. `split`: it counts the supporters of the best vote. */
+  /**
+   * There is no leader. "too-few": not enough voters are running, and `support` counts them. "split": no vote has a
+   * quorum, and `support` counts the supporters of the best one.
+   */
   | { readonly kind: "no-leader"; readonly why: "too-few" | "split"; readonly support: Support }
   | { readonly kind: "no-leader"; readonly why: "other" }
-  /** In logs, a quorum agrees and has not decided. `isOverdue`: for much longer than finalizeWait. */
+  /**
+   * At the end of real logs, a quorum votes for `candidate` but no server has decided. `isOverdue` is true if this has
+   * lasted much longer than finalizeWait.
+   */
   | { readonly kind: "undecided"; readonly candidate: number; readonly support: Support; readonly isOverdue: boolean }
-  /** The last state that logs without votes show. */
+  /** The state in which these servers were last seen. Reported for logs that contain no votes. */
   | { readonly kind: "last-seen"; readonly sids: readonly number[]; readonly state: ServerState };
 
 export type AnswerStatement = AnswerClaim & Proven;
 
-/** Real servers with a quorum of votes decide within finalizeWait, which is 200 ms, unless better votes keep coming. */
+/**
+ * A decision is overdue this many ms after a quorum agrees. Real servers decide within finalizeWait, which is 200 ms,
+ * unless better votes keep coming.
+ */
 const overdueMs = 2000;
 
-/** Returns the answer. Several LEADING servers are always part of it, and come first if they last to the end. */
+/**
+ * Returns the opening lines of the short explanation: who leads and why, or why no server does. If several servers were
+ * LEADING at once, that is reported too, and first if it lasts to the end of the trace.
+ */
 export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatement[] {
   const { events } = answer;
   const claims = answer.kind === "none" ? describeNoLeader(answer, timeline) : describeLeader(answer, timeline);
@@ -62,7 +80,10 @@ export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatem
   return [...statements, ...summarizeEndedOverlaps(timeline)];
 }
 
-/** Adds up the overlaps of each set of servers, and returns a statement for the set with the longest total, if any. */
+/**
+ * Reports the servers that were LEADING at the same time. If there were several such sets, it reports the one with the
+ * longest total time.
+ */
 function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
   const totals = new Map<string, TwoLeadersClaim & Proven>();
   for (const overlap of overlaps) {
@@ -114,7 +135,7 @@ function describeNoLeader(
   const { view, outcome, end } = timeline;
   const { header, result } = view.trace;
   if (!result) return [{ kind: "leader-unknown", why: "cut" }];
-  // An observer's vote is for no server.
+  // Check whether the logs contain no real vote. An observer's vote names no leader, so it does not count.
   if (header.source === "log" && view.ofType("vote").every(({ event }) => event.vote.leader === null)) {
     return [{ kind: "leader-unknown", why: "no-votes" }, ...describeLastStates(timeline)];
   }

@@ -1,4 +1,4 @@
-/** What the captions of the page can say. Each statement carries the trace lines that prove it. */
+/** The content of one caption of the HTML page's animation, as data, before it is put into words. */
 
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
@@ -6,7 +6,10 @@ import type { Proven } from "../facts/evidence.ts";
 import type { VoteRule } from "./step-statement.ts";
 
 export type CaptionClaim =
-  /** Before the first event. `behind` lack the leader's last write, and `ahead` have later ones. */
+  /**
+   * The situation before the first event. The servers in `behind` lack the leader's last write; those in `ahead` have
+   * later ones.
+   */
   | {
       readonly kind: "initial";
       readonly leader: number;
@@ -15,12 +18,18 @@ export type CaptionClaim =
       readonly ahead: readonly number[];
       readonly isSame: boolean;
     }
-  /** The voters that are LOOKING. */
+  /** A caption that says which voting servers are LOOKING. */
   | { readonly kind: "looking"; readonly sids: readonly number[]; readonly support: Support }
-  /** Each of these servers casts its first vote, for itself, and then sends it. */
+  /**
+   * Each of these servers casts its first vote, for itself ("own-votes"), or sends that vote to the other servers
+   * ("sent").
+   */
   | { readonly kind: "own-votes" | "sent"; readonly sids: readonly number[] }
   | { readonly kind: "taken"; readonly sids: readonly number[]; readonly vote: Vote; readonly rule: VoteRule }
-  /** These servers receive the vote of `from` for itself and keep their own, although `from` has a higher sid. */
+  /**
+   * The servers in `sids` receive server `from`'s vote for itself, but keep their own votes, although `from` has a
+   * higher sid.
+   */
   | {
       readonly kind: "refused";
       readonly sids: readonly number[];
@@ -29,9 +38,12 @@ export type CaptionClaim =
     }
   /** These servers hold the same vote, and are a quorum. */
   | { readonly kind: "majority"; readonly sids: readonly number[]; readonly vote: Vote; readonly support: Support }
-  /** The time from the leader's quorum to its decision. `isRestarted`: messages made the wait longer than usual. */
+  /**
+   * How many ms the leader waited between reaching a quorum and deciding. `isRestarted` is true if incoming messages
+   * made the wait longer than usual.
+   */
   | { readonly kind: "waited"; readonly sid: number; readonly ms: number; readonly isRestarted: boolean }
-  /** `followers` are FOLLOWING this leader, and `rivals` are LEADING too. */
+  /** A server is LEADING. `followers` are FOLLOWING it, and `rivals` are LEADING at the same time. */
   | {
       readonly kind: "leading";
       readonly leader: number;
@@ -39,5 +51,7 @@ export type CaptionClaim =
       readonly rivals: readonly number[];
     };
 
-/** A claim about a state holds just after the last of its lines. */
+/**
+ * A caption's content with the trace lines that prove it. A state that it describes holds just after the last of them.
+ */
 export type CaptionStatement = CaptionClaim & Proven;

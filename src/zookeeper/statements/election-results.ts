@@ -7,7 +7,7 @@ import type { LeaderTerm } from "../timeline/leader-terms.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { StepClaim } from "./step-statement.ts";
 
-/** Servers that count the same quorum decide within this time, unless messages are very slow. */
+/** Servers that elect the same leader decide within this many ms of each other, unless messages are very slow. */
 const sameElectionMs = 1000;
 
 /**
@@ -23,7 +23,11 @@ export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occu
   });
 }
 
-/** @param moment when to list the leader's followers */
+/**
+ * Describes how a leader was elected: its voters, its quorum and its followers.
+ *
+ * @param moment the index of the trace event before which the followers are listed
+ */
 export function describeElection(
   decision: Occurrence<DecideEvent>,
   moment: number,
@@ -38,15 +42,16 @@ export function describeElection(
     return now.kind === "follows" && now.leader !== null && now.leader !== leader;
   });
   const support = supportOf(timeline.view.clusterAt(decision.index), voters);
-  // Clocks of real servers differ, so logs do not prove that one server moved on before another decided.
+  // List voters that had already changed their vote only for simulations. Real servers' clocks differ, so logs cannot
+  // prove the order.
   const isOrdered = timeline.view.trace.header.source === "simulation";
   const followers = timeline.followersAt(leader, moment);
   return { kind: "elected", leader, via, voters, support, outdated: isOrdered ? outdated : [], followers };
 }
 
 /**
- * Returns how long a leader waited between its quorum and its own decision. Returns undefined if the trace does not show
- * that, or if a step lies in between, which may have paused it.
+ * Returns how long a leader waited between reaching a quorum and its own decision. Returns undefined if the trace does
+ * not show that, or if a scenario step in between may have paused the leader.
  */
 export function findWait({ event, index, line }: Occurrence<DecideEvent>, timeline: Timeline) {
   const { sid, leader, via, t } = event;

@@ -3,15 +3,21 @@ import type { Timeline } from "../timeline/timeline.ts";
 import { narrateSteps } from "./step-narrator.ts";
 import type { StepStatement } from "./step-statement.ts";
 
-/** Returns the statements of "What happened". It shortens them only by leaving some out. */
+/** Returns the items of the short explanation's "What happened" list, in order, without endless repetitions. */
 export function describeWhatHappened(timeline: Timeline): StepStatement[] {
   return addQuorumSize(dropRepetitions(narrateSteps(timeline)), timeline);
 }
 
-/** With more statements than this, the steps before the last election are shortened. */
+/**
+ * If the "What happened" list has more items than this, details of the scenario steps before the last election are left
+ * out.
+ */
 const maxDetailed = 24;
 
-/** Leaves out the votes of all steps before the last election, if the list is long. Their results stay. */
+/**
+ * Shortens a long "What happened" list by leaving out the voting details before the last election. Earlier results
+ * stay.
+ */
 export function shortenEarlierSteps(statements: readonly StepStatement[]): readonly StepStatement[] {
   const last = statements.findLast(({ kind }) => kind === "elected")?.step ?? 0;
   if (statements.length <= maxDetailed) return statements;
@@ -33,7 +39,10 @@ const detailKinds: ReadonlySet<StepStatement["kind"]> = new Set([
   "outage",
 ] as const);
 
-/** In a step that never ends, or in which a server can never follow its leader, each statement is made only once. */
+/**
+ * Removes repeated items from the "What happened" list in a scenario step that loops: one that never ends, or in which
+ * a server keeps joining and leaving a leader.
+ */
 function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] {
   const isLoop = (one: StepStatement) =>
     one.kind === "repeats" || (one.kind === "looking" && one.reason === "leader-behind");
@@ -57,7 +66,7 @@ function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] 
   });
 }
 
-/** States the size of a quorum once, after the first votes. */
+/** Inserts an item that gives the quorum size into the "What happened" list, after the first votes. */
 function addQuorumSize(statements: StepStatement[], { view }: Timeline): StepStatement[] {
   const first = statements.findIndex((one) => one.kind === "looking" && one.votes.length > 0);
   const statement = statements[first];

@@ -1,4 +1,4 @@
-/** "Why not the others": for each group of servers, the first thing that kept them from winning. */
+/** Why a server did not win the election, as shown in the short explanation's "Why not the others" list. */
 
 import { isQuorum, type Support, supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
@@ -14,40 +14,44 @@ export interface LossReason {
   readonly criterion:
     | Exclude<Criterion, "cut-off">
     | NonNullable<Loss["how"]>
-    /** It was down during the election, and is running at the end. */
+    /** The server lost because it was down during the election. It is running again at the end. */
     | "back"
-    /** The network is split, and its side has no quorum. */
+    /** The server lost because the network is partitioned and its side has no quorum. */
     | "side"
-    /** In a log, the other servers heard nothing from it. */
+    /** The server lost because, according to the logs, the other servers heard nothing from it. */
     | "silent"
-    /** It was LEADING itself. */
+    /** The server took no part in the election because it still considered itself the leader. */
     | "led"
-    /** It is LEADING at the end, at the same time as the winner. */
+    /** The server is LEADING at the end of the trace, at the same time as the winner. */
     | "leading"
-    /** It is FOLLOWING at the end, and the trace does not show its vote. */
+    /** The server is FOLLOWING at the end of the trace, which does not show its vote. */
     | "follower"
-    /** It is still LOOKING at the end. */
+    /** The server is still LOOKING at the end of the trace. */
     | "looking";
-  /** A field in which its vote was higher, but which is compared after the field that decided. */
+  /**
+   * A vote field in which the losing server was higher than the winner, to no effect because an earlier field decided.
+   */
   readonly ahead: "zxid" | "sid" | undefined;
-  /** With `late`: the field by which its vote was better than the winner's. */
+  /** If the server lost because its vote came too late: the field in which its vote was better than the winner's. */
   readonly better: "peerEpoch" | "zxid" | "sid" | undefined;
-  /** With `late`: how long its vote took, in ms, if its link has its own latency. */
+  /** If the server lost because its vote came too late, and its link has its own latency: that latency, in ms. */
   readonly latency: Loss["latency"] | undefined;
-  /** With `late`: it voted before the winner became LOOKING. */
+  /** True if the server's vote came too late although it was cast before the winner became LOOKING. */
   readonly isEarly: boolean;
-  /** With `side`: the votes on its side. */
+  /**
+   * If the server lost because its side of a partition has no quorum: the votes on that side, and the number needed.
+   */
   readonly side: Support | undefined;
 }
 
 export interface LossStatement extends LossReason, Proven {
   readonly sids: readonly number[];
-  /** Their first votes, where the trace shows them. */
+  /** The initial votes of the losing servers, as far as the trace shows them. */
   readonly own: readonly Vote[];
   readonly winner: Vote | null;
 }
 
-/** With these reasons a server could not have won on any side of the network. */
+/** The reasons for losing an election that would apply on any side of a network partition. */
 const unable: ReadonlySet<LossReason["criterion"]> = new Set(["observer", "member", "weight", "down"]);
 
 export function describeLosses(
@@ -62,7 +66,8 @@ export function describeLosses(
     let reason = findLossReason(loss, moment, timeline);
     const { presence, reaches } = view.servers.of(loss.sid, moment) ?? {};
     const side = isSplit && presence === "up" && reaches ? supportOf(view.clusterAt(moment), reaches) : undefined;
-    // Votes on different sides were never compared.
+    // If a server is on a side of a partition without a quorum, give that as the reason: its vote was never compared
+    // with those on the other side.
     const isCutOff = side !== undefined && !isQuorum(side) && !unable.has(reason.criterion);
     if (isCutOff) reason = { ...reason, criterion: "side", side, ahead: undefined };
     else if (isAgreed && reason.criterion === "short") reason = { ...reason, criterion: "looking" };
@@ -77,7 +82,12 @@ export function describeLosses(
   }));
 }
 
-/** @param moment when the leader was elected. What a server was doing then counts before its vote. */
+/**
+ * Works out why a server lost the election.
+ *
+ * @param moment the index of the trace event in which the leader was elected; the server's situation then takes
+ * precedence over its vote
+ */
 function findLossReason(loss: Loss, moment: number, timeline: Timeline): LossReason {
   const { criterion, own, winner, comparison, latency } = loss;
   return {
@@ -113,7 +123,8 @@ function findCriterion(
 
 function findBetterField(own: Vote, winner: Vote): LossReason["better"] {
   const field = firstDifference(own, winner);
-  // The leader's vote is as old as its election. Anything that its follower has written since came from the leader.
+  // Do not call a zxid from a later epoch better than the leader's vote. That vote dates from the leader's election,
+  // and the server got its newer writes from this leader.
   const isSince = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
   return field === "equal" || isSince || !isBetterVote(own, winner) ? undefined : field;
 }

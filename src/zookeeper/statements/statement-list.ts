@@ -1,17 +1,22 @@
 import type { Occurrence } from "../../trace/view/event-position.ts";
 import type { StepClaim, StepStatement } from "./step-statement.ts";
 
-/** Events within this time may be described by one statement. */
+/** Similar events within this many ms of each other may be merged into one item of the "What happened" list. */
 export const togetherMs = 100;
 
 type Writable<T> = { -readonly [Field in keyof T]: T[Field] extends readonly (infer Item)[] ? Item[] : T[Field] };
 
-/** A statement that later events can still be added to. */
+/**
+ * A mutable item of the explanation's "What happened" list. More servers and trace lines can still be merged into it.
+ */
 export type Draft<Kind extends StepClaim["kind"] = StepClaim["kind"]> = Writable<
   Extract<StepStatement, { kind: Kind }>
 >;
 
-/** The statements of one step. New events are added only at the end, so the order of events is kept. */
+/**
+ * Builds the "What happened" list for one scenario step. Items are added only at the end, so the order of events is
+ * kept.
+ */
 export class StatementList {
   readonly statements: StepStatement[] = [];
   readonly #step: number;
@@ -20,7 +25,11 @@ export class StatementList {
     this.#step = step;
   }
 
-  /** @param lines the lines that prove the claim, if they are not just the line of `first` */
+  /**
+   * Appends an item to the "What happened" list, and returns it so that later events can be merged into it.
+   *
+   * @param lines the trace lines that prove the item; by default, the line of `first`
+   */
   add<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines: readonly number[] = [first.line]) {
     const { t, at } = first.event as { t: number; at?: string };
     const statement = { ...claim, t, at, step: this.#step, events: [...lines] };
@@ -29,8 +38,8 @@ export class StatementList {
   }
 
   /**
-   * Returns a statement that an event at time `t` can be added to. It must be recent, and only statements of the same kind
-   * about other servers may come after it.
+   * Finds an item of the "What happened" list into which a server's event at time `t` can be merged. The item must be
+   * recent, and may be followed only by items of the same kind about other servers.
    */
   findOpen<Kind extends StepClaim["kind"]>(
     kind: Kind,

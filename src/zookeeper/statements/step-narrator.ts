@@ -1,4 +1,6 @@
-/** Turns the timeline into the statements of "What happened", in the order of the events. */
+/**
+ * Turns a trace's timeline into the items of the short explanation's "What happened" list, in the order of the events.
+ */
 
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
@@ -29,13 +31,21 @@ class StepNarrator {
   readonly #timeline: Timeline;
   readonly #view: ZooKeeperView;
   readonly #changes: VoteChanges;
-  /** Terms by the index of the event that begins them, and of the event with which the leader starts to serve. */
+  /**
+   * Each leader's period as leader, keyed twice: by the index of the event in which it became LEADING, and of the event
+   * in which it started serving.
+   */
   readonly #terms = new Map<number, LeaderTerm>();
   readonly #overlaps: ReadonlyMap<number, LeaderOverlap>;
-  /** By sid: the last tally of its current vote, and the first one that had a quorum. */
+  /**
+   * For each server, by sid: the latest `tally` event of its current vote. `#quorums` has the first one with a quorum.
+   */
   readonly #tallies = new Map<number, Occurrence<TallyEvent>>();
   readonly #quorums = new Map<number, Occurrence<TallyEvent>>();
-  /** By sid: the statement in which it became LOOKING, until it casts its first vote. */
+  /**
+   * For each server that is LOOKING and has not voted yet: the "What happened" item to which its first vote will be
+   * added.
+   */
   readonly #looking = new Map<number, Draft<"looking">>();
   /** The servers that change their state anywhere in the trace. */
   readonly #changed: ReadonlySet<number>;
@@ -52,7 +62,7 @@ class StepNarrator {
     for (const term of timeline.terms)
       for (const one of [term.began, term.serving]) if (one) this.#terms.set(one.index, term);
     this.#overlaps = new Map(timeline.overlaps.map((overlap) => [overlap.began?.index ?? 0, overlap]));
-    // Logs may begin long after the first leader served.
+    // Assume that some leader has already served clients if the trace comes from logs or starts with a leader.
     this.#hasServed = this.#view.trace.header.source === "log" || timeline.terms.some(({ began }) => !began);
   }
 
@@ -71,7 +81,7 @@ class StepNarrator {
   }
 
   #add(event: TraceEvent, index: number, segment: ZooKeeperSegment): void {
-    // A large election has half a million votes, so they are handled without building an occurrence.
+    // Handle votes first, without allocating an object for their position: a large election has half a million of them.
     if (event.type === "vote") {
       this.#vote(event, index);
       return;
@@ -89,13 +99,16 @@ class StepNarrator {
     }
   }
 
-  /** Adds a statement, after the vote changes that happened before it. */
+  /** Adds an item to the "What happened" list, after any vote changes that are still waiting to be listed. */
   #state<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines?: readonly number[]) {
     this.#changes.flush(this.#list);
     return this.#list.add(claim, first, lines);
   }
 
-  /** Adds one server to a recent statement that differs only in its servers, or else adds a new statement. */
+  /**
+   * Adds an item about one server to the "What happened" list. If a recent item says the same about other servers, adds
+   * the server to that item instead.
+   */
   #stateTogether<Claim extends Extract<StepClaim, { sids: unknown }>>(
     claim: Claim,
     here: Occurrence<StateEvent | DecideEvent>,
@@ -174,7 +187,8 @@ class StepNarrator {
     const term = this.#terms.get(here.index);
     const decision = term && findElectingDecision(term, this.#timeline);
     if (!decision) {
-      // After a gap in a log, a change of leader looks like a reconfiguration, although the members are the same.
+      // Report a takeover by reconfiguration only if the members really changed. After a gap in a log, any change of
+      // leader looks like one.
       const isHandover = reason === "reconfigured" && this.#view.ofType("members").length > 0;
       this.#state(
         isHandover ? { kind: "takes-over", leader: sid } : { kind: "seen", sids: [sid], state: "LEADING" },
@@ -190,7 +204,7 @@ class StepNarrator {
   #decide(here: Occurrence<DecideEvent>, segment: ZooKeeperSegment): void {
     const { sid, leader, via } = here.event;
     if (sid === leader) return;
-    // The change of state follows the decision.
+    // Check whether the server became an observer. Its `state` event directly follows the decision, hence index + 2.
     const observes = this.#timeline.stateAt(sid, here.index + 2) === "OBSERVING";
     if (via === "joined") {
       this.#stateTogether({ kind: "joins", sids: [sid], leader, observes }, here);
@@ -198,25 +212,31 @@ class StepNarrator {
     }
     if (!observes && (this.#isAboutToLead(here, segment) || this.#addFollower(here))) return;
     const isCounted = here.event.supporters.length > 0;
-    // A candidate has at least voted. If it has no event at all, the trace is incomplete.
+    // Report the chosen leader's state only if the trace has state changes for it. Otherwise its events are missing.
     const isShown = this.#changed.has(leader);
     const leaderState = isShown ? this.#timeline.stateAt(leader, here.index) : undefined;
     this.#stateTogether({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, here);
   }
 
-  /** Returns whether the chosen leader is elected a moment later. That statement then names this follower. */
+  /**
+   * Checks whether the leader that a follower has just chosen is itself elected within 100 ms. The item about that
+   * election then names the follower, so it needs no item of its own.
+   */
   #isAboutToLead({ event: { sid, leader, t }, index }: Occurrence<DecideEvent>, { to }: ZooKeeperSegment): boolean {
     const term = this.#timeline.terms.find((one) => one.sid === leader && one.began && one.began.index > index);
     if (!term?.began || term.began.index >= to || term.began.event.t - t > togetherMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
-    // The state change that comes next would drop the server's last vote change.
-    // A large ensemble gets one statement about them, not one per follower.
+    // List the pending vote changes now, because the follower's next state change would discard its own. In a large
+    // ensemble, list them only once, not once per follower.
     if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
     return true;
   }
 
-  /** Adds a follower to the statement that its leader was elected, if that is the last statement. */
+  /**
+   * Adds a follower to the last "What happened" item if that item reports its leader's election. Returns true if it
+   * did.
+   */
   #addFollower({ event, line }: Occurrence<DecideEvent>): boolean {
     if (this.#isLarge) this.#changes.reset(event.sid);
     else this.#changes.flush(this.#list);
@@ -239,7 +259,7 @@ class StepNarrator {
     this.#hasServed = true;
   }
 
-  /** States the outages that ended before the event at `index`. */
+  /** Adds the next outage to the "What happened" list if it ended before the trace event at `index`. */
   #endOutages(index: number, { step }: ZooKeeperSegment, hasEnded: (t: number) => boolean): void {
     const outage = this.#timeline.service.outages[this.#outagesStated];
     if (!outage || index === 0 || !hasEnded(outage.ended)) return;
@@ -253,7 +273,8 @@ class StepNarrator {
   #finish(segment: ZooKeeperSegment): void {
     const { to, end, settled, events } = segment;
     const isLast = to === this.#timeline.end;
-    // An outage that ends exactly when the next step begins belongs to that step, unless an event here ended it.
+    // An outage that ends exactly when the next scenario step begins is listed under that step, unless an event of this
+    // step ended it.
     const lastT = events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
     this.#endOutages(to, segment, (ended) => isLast || ended < end || ended === lastT);
     this.#changes.flush(this.#list);
@@ -281,7 +302,10 @@ class StepNarrator {
   }
 }
 
-/** Servers and lines are collected in the order of their events. */
+/**
+ * Returns a "What happened" item with its servers and trace lines sorted. They were collected in the order of the
+ * events.
+ */
 function sortServers(statement: StepStatement): StepStatement {
   const sorted = { ...statement, events: sortUnique(statement.events) };
   if (sorted.kind === "elected") return { ...sorted, followers: sortUnique(sorted.followers) };

@@ -6,20 +6,23 @@ import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 import type { StatementList } from "./statement-list.ts";
 import type { VoteRule } from "./step-statement.ts";
 
-/** If votes change in more ways than this at once, only the last way is given. */
+/**
+ * Maximum number of different vote changes listed in a row. If there are more, all but the last are summarized in one
+ * item.
+ */
 const maxGroups = 5;
 
 /**
- * Collects vote changes until another kind of statement is due, and then states each server's last vote. Earlier votes
- * are left out, so the order of a server's votes is never changed.
+ * Buffers vote changes for the "What happened" list until another kind of item is added. It then lists only each
+ * server's latest vote, so a server's votes never appear out of order.
  */
 export class VoteChanges {
   readonly #view: ZooKeeperView;
-  /** By sid: the index of its last vote that has not been stated. */
+  /** For each server, by sid: the event index of its latest vote that the explanation has not mentioned yet. */
   readonly #pending = new Map<number, number>();
-  /** By sid: the vote that was stated last. */
+  /** For each server, by sid: the last of its votes that the explanation has mentioned. */
   readonly #stated = new Map<number, Vote>();
-  /** Servers with a pending vote that moved to a newer election. */
+  /** The servers that switched to a newer election since the explanation last mentioned their vote. */
   readonly #moved = new Set<number>();
 
   constructor(view: ZooKeeperView) {
@@ -31,7 +34,10 @@ export class VoteChanges {
     if (by === "electionEpoch") this.#moved.add(sid);
   }
 
-  /** Records a vote that another statement gives, or that the server no longer has one. */
+  /**
+   * Drops a server's buffered vote change. `vote` is the vote that the explanation has just mentioned for it; omit it
+   * if the server no longer has one.
+   */
   reset(sid: number, vote?: Vote): void {
     this.#pending.delete(sid);
     this.#moved.delete(sid);

@@ -20,9 +20,12 @@ export interface WonElection {
   readonly decide: EventAtLine<DecideEvent>;
   readonly standings: ReadonlyMap<number, VoteTracker>;
   readonly reach: NetworkReach;
-  /** By sid: the first initial vote that the server cast after the decision. */
+  /** For each server, by sid: the first vote for itself that it cast after this election was decided. */
   readonly later: ReadonlyMap<number, EventAtLine<VoteEvent>>;
-  /** Set if the leader later went away, came back, and learned that it still leads. */
+  /**
+   * Set if the elected leader later stopped leading, and then learned from other servers that it is still their leader:
+   * that decision.
+   */
   readonly returned?: EventAtLine<DecideEvent>;
 }
 
@@ -32,18 +35,18 @@ export interface NetworkReach {
   readonly groups: readonly (readonly number[])[] | null;
   readonly partitioned: number;
   /**
-   * The individual links that are cut. `linksCut` is the line of the last step that cut one, or 0 if they were cut from
-   * the start.
+   * Which individual network links are cut. `linksCut` is the trace line of the last scenario step that cut one, or 0
+   * if they were cut from the start.
    */
   readonly links: NetworkSplit;
   readonly linksCut: number;
-  /** By sid of a paused server: the line of the step that paused it. */
+  /** For each paused server, by sid: the trace line of the scenario step that paused it. */
   readonly paused: ReadonlyMap<number, number>;
 }
 
 interface Election extends WonElection {
   readonly later: Map<number, EventAtLine<VoteEvent>>;
-  /** Whether the leader itself has decided, rather than only its followers. */
+  /** True if the leader itself has decided that it won the election. False if only its followers have. */
   readonly certain: boolean;
 }
 
@@ -54,10 +57,16 @@ interface Election extends WonElection {
 export class ElectionTracker {
   #header: Header;
   readonly #standings = new Map<number, VoteTracker>();
-  /** By leader: the election of its current term. `#former` holds the election of its previous term. */
+  /**
+   * For each current leader, by sid: the election that it won. `#former` holds elections of servers that stopped
+   * leading.
+   */
   readonly #elections = new Map<number, Election>();
   readonly #former = new Map<number, Election>();
-  /** By sid: the line from which logs show the server's state, if they do not show it from the start. */
+  /**
+   * For each server, by sid: the first trace line from which its state is known. Real logs may not show it from the
+   * start.
+   */
   readonly #knownFrom = new Map<number, number>();
   #reach: NetworkReach;
   #result: EventAtLine<ResultEvent> | undefined;
@@ -108,7 +117,7 @@ export class ElectionTracker {
     return this.#hasChangedMembers;
   }
 
-  /** The line of the most recent decision by any server, or 0 if there was none. */
+  /** The trace line of the most recent `decide` event of any server, or 0 if there was none. */
   get lastDecision(): number {
     return this.#lastDecision;
   }
@@ -117,7 +126,9 @@ export class ElectionTracker {
     return this.#elections.get(leader);
   }
 
-  /** Returns whether logs leave a server's state open just after a line. Call it after the last event. */
+  /**
+   * Returns true if the logs do not show the server's state just after this trace line. Call it after the last event.
+   */
   isUnknownAt(sid: number, line: number): boolean {
     const known = this.#knownFrom.get(sid);
     return known !== undefined && (line < known || known === Number.POSITIVE_INFINITY);
@@ -157,8 +168,8 @@ export class ElectionTracker {
   }
 
   /**
-   * Records a decision. The leader's own decision takes precedence; a follower's is used only until then, or if it is
-   * missing.
+   * Records that a server chose a leader. The leader's own decision describes its election; a follower's is used only
+   * until then, or if the leader's is missing.
    */
   #decided(decide: EventAtLine<DecideEvent>): void {
     const { sid, leader, via, electionEpoch } = decide.event;
@@ -166,7 +177,7 @@ export class ElectionTracker {
     if (via === "quorum") this.#hasElected = true;
     const known = this.#elections.get(leader);
     if (sid !== leader) {
-      // A server that has led all along is not elected again by servers that only lost contact with it.
+      // A follower's decision is not a new election if its leader has led all along and the follower only lost contact.
       const leads = known?.certain === true || this.#leadsSince(leader, electionEpoch);
       const isNew = !leads && known?.decide.event.electionEpoch !== electionEpoch;
       if (via === "quorum" && isNew) this.#won(decide, false);
@@ -174,7 +185,8 @@ export class ElectionTracker {
     }
     const former = this.#former.get(leader);
     if (via === "quorum") this.#won(decide, true);
-    // A leader may learn from a follower that it leads before its own wait ends. That follower's decision elected it.
+    // The leader learned from its followers that it won, before its own finalizeWait ended. Keep the follower's
+    // decision as the record of the election.
     else if (known?.decide.event.electionEpoch === electionEpoch)
       this.#elections.set(leader, { ...known, certain: true });
     else if (former) this.#elections.set(leader, { ...former, returned: decide });
@@ -185,7 +197,8 @@ export class ElectionTracker {
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // Logs may lack the leader's own decision, and show its followers' decisions after it is first seen leading.
+    // In logs, compare electionEpochs: followers' decisions from the same election may appear after the leader is first
+    // seen leading.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

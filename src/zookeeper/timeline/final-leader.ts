@@ -4,7 +4,10 @@ import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { ElectionTracker } from "./election-tracker.ts";
 import type { VoteTracker } from "./vote-tracker.ts";
 
-/** Returns the leader at the end, or null. Logs may show a leader without showing the quorum that follows it. */
+/**
+ * Returns the leader at the end of a trace, or null. For real logs, it may be a leader whose quorum the logs do not
+ * show.
+ */
 export function findFinalLeader(tracker: ElectionTracker): number | null {
   const { result, header } = tracker;
   if (!result) return findLeaderByStates(tracker);
@@ -13,13 +16,13 @@ export function findFinalLeader(tracker: ElectionTracker): number | null {
 
 /** Returns the server that is LEADING. If there are several, it returns the one that decided last. */
 function findLeaderByStates(tracker: ElectionTracker): number | null {
-  // If a log has no event of a server, it does not show that the server is still in its first state.
+  // In real logs, ignore a server that never changes state: nothing shows that it is still in its initial state.
   const isShown = ({ changed }: VoteTracker) => changed !== undefined || tracker.header.source === "simulation";
   const leading = [...tracker.standings.values()].filter((one) => one.state === "LEADING" && isShown(one));
   const decidedAt = ({ sid, changed }: VoteTracker) => tracker.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
   const [last] = leading.sort((a, b) => decidedAt(b) - decidedAt(a));
   if (last) return last.sid;
-  // The leader's own events may be missing. Then it is the server that a quorum follows.
+  // If no server is shown as LEADING, the leader's log may be missing. Look for a server that a quorum follows.
   const silent = [...tracker.standings.values()].filter(({ changed }) => changed === undefined).map(({ sid }) => sid);
   return silent.find((sid) => tracker.electionOf(sid) && isFollowedByQuorum(tracker, sid)) ?? null;
 }
@@ -33,15 +36,15 @@ export function isFollowedByQuorum({ header, standings }: ElectionTracker, leade
 }
 
 /**
- * Returns whether logs leave it possible that a quorum follows a leader at the end. Servers whose state or leader is
- * unknown count as its followers.
+ * Returns true if a quorum may follow `leader` at the end of real logs, as far as they show. Servers whose state or
+ * leader is unknown count as its followers.
  *
- * @param leader null for any server that the logs do not rule out
+ * @param leader null for any server that the logs do not rule out as leader
  */
 export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): boolean {
   const { header, standings } = tracker;
   if (header.source !== "log") return false;
-  // A leader that is missing from the member list counts its quorum by another list.
+  // If the leader is not in the known member list, it uses a different list, so its quorum cannot be ruled out.
   if (leader !== null && !header.cluster.servers.some(({ sid, member }) => sid === leader && member !== false))
     return true;
   const isUnknown = (sid: number) => tracker.isUnknownAt(sid, Number.POSITIVE_INFINITY);
@@ -49,11 +52,13 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
     leader === null ? isUnknown(sid) || standings.get(sid)?.state === "LEADING" : sid === leader;
   const possible = [...standings.values()].filter(({ sid, state, changed, decision }) => {
     if (isUnknown(sid) || mayLead(sid)) return true;
-    // Logs show a crash only indirectly. A serving leader that had lost its quorum by it would log that itself.
+    // Still count a follower that seems to have crashed if its leader has served. Logs show crashes only indirectly,
+    // and a leader that had really lost its quorum would log that.
     const isGone = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
     if (isGone) return leader !== null && standings.get(leader)?.hasServed === true;
     const chosen = changed ? decision?.event.leader : header.cluster.leader;
-    // After a reconfiguration, servers follow the new leader without deciding on it.
+    // After a reconfiguration, any follower may follow this leader, because servers switch to it without a logged
+    // decision.
     return state === "FOLLOWING" && (chosen == null || mayLead(chosen) || tracker.hasChangedMembers);
   });
   const support = supportOf(

@@ -2,22 +2,24 @@ import type { DecideEvent, PhaseEvent, StateEvent } from "../../trace/format/eve
 import type { Occurrence } from "../../trace/view/event-position.ts";
 import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 
-/** A time in which one server is LEADING. A pause does not end it. */
+/** A period in which one server is LEADING. Pausing the server does not end it. */
 export interface LeaderTerm {
   readonly sid: number;
-  /** The change to LEADING. Undefined if the server is LEADING before the first event. */
+  /** The event in which the server became LEADING. Undefined if it was LEADING before the trace's first event. */
   readonly began: Occurrence<StateEvent> | undefined;
   /** The server's own decision to lead. Undefined if the trace does not show it. */
   readonly decision: Occurrence<DecideEvent> | undefined;
-  /** The start of its broadcast phase. Undefined if it never serves in this term, or if the trace does not show it. */
+  /**
+   * The event in which the leader started serving clients. Undefined if it never did, or if the trace does not show it.
+   */
   readonly serving: Occurrence<PhaseEvent> | undefined;
-  /** The change to another state. Undefined if it is still LEADING at the end. */
+  /** The event in which the server stopped LEADING. Undefined if it is still LEADING at the end of the trace. */
   readonly ended: Occurrence<StateEvent> | undefined;
 }
 
 type OpenTerm = { -readonly [Field in keyof LeaderTerm]: LeaderTerm[Field] };
 
-/** Returns all terms, in the order in which they began. */
+/** Returns every period in which a server was LEADING, in the order in which they began. */
 export function findLeaderTerms(view: ZooKeeperView): LeaderTerm[] {
   const terms: OpenTerm[] = [];
   const open = new Map<number, OpenTerm>();

@@ -7,33 +7,43 @@ import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 
 /** What a server is doing at one moment, as far as the trace shows. */
 export type ServerActivity =
-  /** LOOKING, with this vote. */
+  /** The server is LOOKING, and currently holds this vote. */
   | { readonly kind: "vote"; readonly vote: Vote }
-  /** LOOKING without a vote: it is an observer, it has not voted yet, or the trace does not show the vote. */
+  /**
+   * The server is LOOKING without a vote: it is an observer, it has not voted yet, or the trace does not show the vote.
+   */
   | { readonly kind: "looking" }
-  /** FOLLOWING or OBSERVING. `leader` is null if the trace does not show the leader. */
+  /** The server is FOLLOWING or OBSERVING. `leader` is null if the trace does not show its leader. */
   | { readonly kind: "follows" | "observes"; readonly leader: number | null }
-  /** LEADING. `leads`: it has started to serve. `elected`: it has not, and it may give up before it does. */
+  /**
+   * The server is LEADING. "leads": it has started serving clients. "elected": it has not yet, and may still give up.
+   */
   | { readonly kind: "leads" | "elected" }
   /**
-   * `off`: not running since the trace began. `stopped`: shut down. `down`: crashed. `paused`: frozen by a step.
-   * `silent`: in a log, the others hear nothing from it, because it is frozen or cut off.
+   * The server is inactive. "off": not running since the trace began. "stopped": shut down. "down": crashed. "paused":
+   * frozen by a scenario step. "silent": in real logs, other servers hear nothing from it, because it is frozen or cut
+   * off.
    */
   | { readonly kind: "off" | "stopped" | "down" | "paused" | "silent" };
 
 interface Role {
-  /** The server that it follows, or its own sid if it leads. */
+  /** The sid of the leader that this server follows, or its own sid if it leads. Null if none is known. */
   readonly leader: number | null;
   readonly serves: boolean;
-  /** The index of the event with which it last became LOOKING, or -1. Earlier votes no longer count. */
+  /**
+   * The index of the trace event in which the server last became LOOKING, or -1. Its votes before that no longer count.
+   */
   readonly lookedAt: number;
 }
 
-/** Indexes a trace in one pass. A vote costs one number, because a large election has half a million of them. */
+/**
+ * Looks up any server's role and vote at any point in a trace. To save memory, it stores each vote as an event index: a
+ * large election has half a million votes.
+ */
 export class ServerHistories {
   readonly #view: ZooKeeperView;
   readonly #roles: ServerTimeline<Role>;
-  /** By sid: the indexes of its vote events, ascending. */
+  /** For each server, by sid: the indexes of its `vote` events in the trace, ascending. */
   readonly #votes = new Map<number, number[]>();
 
   constructor(view: ZooKeeperView) {
@@ -48,7 +58,7 @@ export class ServerHistories {
     events.forEach((event, index) => {
       if (event.type === "vote") this.#votes.get(event.sid)?.push(index);
       if (event.type !== "state" && event.type !== "decide" && event.type !== "phase") return;
-      // A log may be of a server that the configuration does not list.
+      // Use a default role for a server that has a log but is not listed in the configuration.
       const before = now.get(event.sid) ?? { leader: null, serves: false, lookedAt: -1 };
       const after = roleAfter(before, event, index);
       if (after === before) return;
@@ -108,19 +118,24 @@ function roleAfter(
     case "state":
       if (event.to === "LOOKING") return { leader: null, serves: false, lookedAt: index };
       if (event.reason !== "heard") return role;
-      // A log may begin with a leader that has served for a long time, or with a follower of an unknown leader.
+      // The log shows this state but not how it was reached. Assume that such a leader already serves clients. A
+      // follower's leader is unknown unless it has just decided.
       return { ...role, serves: event.to === "LEADING", leader: event.from === "LOOKING" ? role.leader : null };
     case "decide":
       return { ...role, leader: event.leader };
     case "phase":
-      // Without an election, only a phase shows which leader a server follows.
+      // Take the leader from the Zab phase event: if the trace has no election, nothing else shows whom the server
+      // follows.
       return { ...role, leader: event.detail.leader, serves: role.serves || event.phase === "broadcast" };
   }
 }
 
 const voters = new WeakMap<TraceCluster, ReadonlySet<number>>();
 
-/** Returns the servers that have a vote. An observer adopts the votes of others, but only to find the leader. */
+/**
+ * Returns the sids of the voting servers. Observers are left out: they adopt other servers' votes only to find the
+ * leader.
+ */
 export function votersOf(cluster: TraceCluster): ReadonlySet<number> {
   const known = voters.get(cluster);
   if (known) return known;

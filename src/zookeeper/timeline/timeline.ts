@@ -27,30 +27,30 @@ export type ServerSituation = ServerActivity | { readonly kind: "unknown" };
 
 /** Two or more servers are LEADING at the same time, for 1 ms or longer. A paused server does not count. */
 export interface LeaderOverlap extends Span {
-  /** Ascending. */
+  /** The sids of the servers that are LEADING at the same time, ascending. */
   readonly sids: readonly number[];
-  /** How long it lasted, or has lasted by the end of the trace. */
+  /** How many ms the servers were LEADING at the same time, up to the end of the trace if they still are. */
   readonly ms: number;
-  /** The lines on which these servers became LEADING, and on which the overlap began and ended. */
+  /** The trace lines on which the simultaneous leaders became LEADING, and on which their overlap began and ended. */
   readonly events: readonly number[];
 }
 
-/** The times in which no server could commit a write, after one could. */
+/** The outages in a trace: the periods in which no write could be committed, after a leader had served clients. */
 export interface OutageSummary {
   /** The outages that are over, in order. */
   readonly outages: readonly Outage[];
-  /** The last outage has not ended, and no server is about to serve. */
+  /** True if the trace ends during an outage, and no server is about to start serving clients. */
   readonly isLost: boolean;
 }
 
-/** How a trace ends. */
+/** The situation at the end of a trace: there is a leader, there is none, or the logs do not show it. */
 export type Outcome =
   | {
       readonly kind: "leader";
       readonly leader: number;
       /**
-       * Whether a quorum follows the leader. `unknown`: the logs leave it open. `missing`: too many servers are known
-       * not to follow it, so it was elected but cannot serve.
+       * Whether a quorum follows the final leader. "unknown": the logs do not show it. "missing": too many servers are
+       * known not to follow it, so it was elected but cannot serve.
        */
       readonly quorum: "shown" | "unknown" | "missing";
     }
@@ -58,12 +58,12 @@ export type Outcome =
   | { readonly kind: "none" }
   /** The logs end in the middle of an election. */
   | { readonly kind: "open" }
-  /** The logs show no leader, but the servers that they leave open are enough to have one. */
+  /** The logs show no leader, but enough servers have an unknown state that there could be one. */
   | { readonly kind: "unknown" };
 
 export class Timeline {
   readonly view: ZooKeeperView;
-  /** The moment after the last event. */
+  /** The event index that stands for the end of the trace, which is the number of events. */
   readonly end: number;
   #histories: ServerHistories | undefined;
   #unknown: readonly UnknownStretch[] | undefined;
@@ -78,28 +78,40 @@ export class Timeline {
     this.end = view.trace.events.length;
   }
 
-  /** Returns what a server is doing at a moment. */
+  /** Returns what a server is doing just before the trace event at index `moment`. */
   serverAt(sid: number, moment: number): ServerSituation {
     const isUnknown = this.unknownStretches.some((one) => one.sid === sid && one.from <= moment && moment <= one.to);
     return isUnknown ? { kind: "unknown" } : this.#servers.activityAt(sid, moment);
   }
 
-  /** Returns a server's state in ZooKeeper's terms, also if it is paused or silent. Undefined if the state is unknown. */
+  /**
+   * Returns a server's ZooKeeper state, such as LOOKING, just before the event at index `moment`. A paused or
+   * unreachable server keeps its state. Undefined if the logs do not show it.
+   */
   stateAt(sid: number, moment: number): ServerState | undefined {
     return this.serverAt(sid, moment).kind === "unknown" ? undefined : this.view.servers.of(sid, moment)?.state;
   }
 
-  /** Returns the leader that a server has chosen, also if it is paused or silent. Undefined if the trace shows none. */
+  /**
+   * Returns the leader that a server has chosen just before the event at index `moment`, even if the server is paused
+   * or unreachable. Undefined if the trace shows none.
+   */
   leaderOf(sid: number, moment: number): number | undefined {
     return this.#servers.leaderAt(sid, moment) ?? undefined;
   }
 
-  /** Returns the last vote that a server cast in its current or last election. It stays after the server has decided. */
+  /**
+   * Returns the last vote that a server cast before the event at index `moment`, in its current or most recent
+   * election.
+   */
   voteAt(sid: number, moment: number): Occurrence<VoteEvent> | undefined {
     return this.#servers.voteAt(sid, moment);
   }
 
-  /** Returns the servers that are FOLLOWING this leader at a moment, ascending. Observers are not included. */
+  /**
+   * Returns the sorted sids that are FOLLOWING `leader` just before the event at index `moment`. Observers are left
+   * out.
+   */
   followersAt(leader: number, moment: number): number[] {
     return sidsOf(this.view.trace.header.cluster.servers).filter((sid) => {
       const now = this.serverAt(sid, moment);
@@ -108,8 +120,8 @@ export class Timeline {
   }
 
   /**
-   * Returns the servers that voted for the winner of a decision, ascending. These are the votes that the deciding server
-   * counted, and the same vote of other running servers in that election, which it did not wait for.
+   * Given a server's decision on a leader, returns the sorted sids that voted for that leader: those whose votes the
+   * deciding server counted, and other running servers that had cast the same vote in that election.
    */
   votersFor({ event, index }: Occurrence<DecideEvent>): number[] {
     const others = [...votersOf(this.view.clusterAt(index))].filter((sid) => {
@@ -126,7 +138,7 @@ export class Timeline {
     return this.#terms;
   }
 
-  /** Every time that several servers were LEADING, in order. Each view must report these. */
+  /** Every period in which several servers were LEADING at once, in order. All output formats must report these. */
   get overlaps(): readonly LeaderOverlap[] {
     this.#overlaps ??= this.#findOverlaps();
     return this.#overlaps;
@@ -142,7 +154,9 @@ export class Timeline {
     return this.#service;
   }
 
-  /** The leader at the end. It is the same server that the explanation's `answer` names. */
+  /**
+   * Which server leads at the end of the trace, if any. It is the same server that the explanation's `answer` names.
+   */
   get outcome(): Outcome {
     this.#outcome ??= this.#findOutcome();
     return this.#outcome;
@@ -159,7 +173,8 @@ export class Timeline {
       const moment = (began?.index ?? -1) + 1;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
-        // A crash leaves no line in a log. A silent leader is known to be running only if it logs its end later.
+        // Count an unreachable leader only if it later logs that it stopped leading. Otherwise it may have crashed,
+        // which leaves no log line.
         if (kind === "silent") return one.ended !== undefined;
         return kind === "leads" || kind === "elected";
       });
@@ -181,7 +196,8 @@ export class Timeline {
       if (silent) for (const { sid } of silent) tracker.silence(sid);
     });
     tracker.finish();
-    // A truncated trace does not show how it continued, and a leader without a log does not show when it serves.
+    // Report an ongoing outage only if the trace's result says there is no leader. A truncated trace does not show how
+    // it continued, and a leader whose log is missing may already be serving.
     return { outages: tracker.outages, isLost: tracker.isLost && result?.leader === null };
   }
 
@@ -206,7 +222,7 @@ export class Timeline {
 
 const timelines = new WeakMap<ZooKeeperView, Timeline>();
 
-/** Returns the timeline of a view. The view may lack `send`, `receive` and `timeout` events. */
+/** Returns the cached timeline of a trace. The trace may lack `send`, `receive` and `timeout` events. */
 export function timelineOf(view: ZooKeeperView): Timeline {
   const timeline = timelines.get(view) ?? new Timeline(view);
   timelines.set(view, timeline);

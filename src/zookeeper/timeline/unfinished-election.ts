@@ -15,14 +15,14 @@ interface End {
   readonly t: number;
   /** The time of the last vote, in ms. */
   readonly lastVote: number | undefined;
-  /** By sid: the server's last state. Servers whose state never changed are left out. */
+  /** Each server's last state in the trace, by sid. Servers whose state never changed are left out. */
   readonly states: ReadonlyMap<number, ServerState>;
 }
 
 export function endsMidElection({ source, cluster }: Header, { t, lastVote, states }: End): boolean {
   if (source !== "log" || lastVote === undefined || t - lastVote > stuckMs) return false;
   if (![...states.values()].includes("LOOKING")) return false;
-  // A server that appears in no log is not known to be down.
+  // Treat a server as down only if the logs show that. One that appears in no log may be running.
   const isDown = ({ sid, state, inferred = [] }: TraceServer) =>
     (states.get(sid) ?? (inferred.includes("zxid") ? undefined : state)) === "DOWN";
   const others = cluster.servers.filter((server) => !isDown(server)).map(({ sid }) => sid);

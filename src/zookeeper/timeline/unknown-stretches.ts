@@ -1,18 +1,20 @@
 import type { ServerState, StateEvent, TraceServer } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 
-/** A part of a trace in which the state of one server is unknown. Only traces from logs have such parts. */
+/**
+ * A range of trace events during which one server's state is unknown. This happens only in traces made from real logs.
+ */
 export interface UnknownStretch {
   readonly sid: number;
   /**
-   * `no-events`: the trace never shows the server's state. `before-log`: the server was already running when the logs
-   * first show it. `gap`: its state changed, and the change is not in the trace.
+   * Why the server's state is unknown. "no-events": the trace never shows it. "before-log": the server was already
+   * running when the logs first show it. "gap": its state changed, and the change is not in the trace.
    */
   readonly reason: "no-events" | "before-log" | "gap";
-  /** The first and the last moment at which the state is unknown. Both are included. */
+  /** The first event index at which the server's state is unknown. `to` is the last one, inclusive. */
   readonly from: number;
   readonly to: number;
-  /** The line of the event that ends the stretch. Empty if the header alone proves it. */
+  /** The trace line of the event at which the server's state becomes known again. Empty if it never does. */
   readonly events: readonly number[];
 }
 
@@ -35,13 +37,15 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // The last event before the gap still shows the old state, so the moment after it is known.
+        // The unknown range starts two indexes after the server's last event, because its state just after that event
+        // is known.
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }
       states.set(sid, event.to);
     }
-    // Traces are shown with and without their notifications, and the stretches must be the same in both.
+    // Ignore message and timeout events, so that the result is the same whether or not the caller has filtered them
+    // out.
     if (event.type !== "send" && event.type !== "receive" && event.type !== "timeout") lastSeen.set(sid, index);
   });
   for (const server of header.cluster.servers) {

@@ -33,13 +33,19 @@ export class VoteTracker {
   vote: EventAtLine<VoteEvent> | undefined;
   tally: EventAtLine<TallyEvent> | undefined;
   decision: EventAtLine<DecideEvent> | undefined;
-  /** It has entered the broadcast phase in its current state, or a log first shows it in that state. */
+  /**
+   * True if the server has started serving clients since its last state change, or was already in its state when first
+   * seen in a log.
+   */
   hasServed = false;
   /** The server's initial vote and last vote in its previous election. */
   before:
     | { readonly initial: EventAtLine<VoteEvent> | undefined; readonly vote: EventAtLine<VoteEvent> | undefined }
     | undefined;
-  /** By recipient: the line of the first vote that was lost on the way to it in the current election. */
+  /**
+   * The votes of this server that the network lost in the current election: for each recipient's sid, the trace line of
+   * the first one.
+   */
   lost: ReadonlyMap<number, number> = new Map();
 
   constructor(sid: number, state: ServerState) {
@@ -80,7 +86,7 @@ export class VoteTracker {
     }
   }
 
-  /** Returns a snapshot that later events do not change. */
+  /** Returns a copy of this server's tracked state and votes, which later events do not change. */
   copy(): VoteTracker {
     return Object.assign(new VoteTracker(this.sid, this.state), this);
   }

@@ -2,7 +2,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChange } from "../../scenario/model/what-if-change.ts";
 import type { ChangeFact, StartOrder } from "./facts.ts";
 
-/** Converts a change to a `ChangeFact` by adding its text and the cluster's original value. */
+/** Describes a `--what-if` change for output: adds its command-line text and the scenario's original value. */
 export function toChangeFact(change: Change, cluster: Cluster): ChangeFact {
   const text = formatChange(change);
   if (change.field === "start") return { text, field: "start", value: change.order, was: startOrder(cluster) };

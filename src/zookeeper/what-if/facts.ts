@@ -21,8 +21,8 @@ export type ChangeFact = {
       readonly sid: number;
       readonly value: number;
       /**
-       * The original value. Null if the server had no weight or group, because it was an observer or there were no
-       * groups.
+       * The value before the change. Null if the server had no weight or group, because it was an observer or there
+       * were no groups.
        */
       readonly was: number | null;
     }
@@ -35,12 +35,13 @@ export type ChangeFact = {
 export type StartOrder = readonly (readonly number[])[];
 
 /**
- * A trial run with one change reduced or removed. The server does not win it, which shows that the change is needed.
+ * A trial run for `--why-not` in which one of the proposed changes is reduced or removed. The server loses this run,
+ * which shows that the change is needed.
  */
 export interface Attempt {
-  /** The change that was reduced or removed. */
+  /** The proposed change to the scenario that this trial run reduced or removed. */
   readonly change: ChangeFact;
-  /** The reduced change, or null if the change was removed. */
+  /** The smaller change that this trial run used instead, or null if it left the change out. */
   readonly instead: ChangeFact | null;
   /** All changes of this run, in `--what-if` syntax. Empty for the unchanged scenario. */
   readonly text: string;
@@ -48,19 +49,19 @@ export interface Attempt {
   readonly leader: number | null;
 }
 
-/** The reason why no winning change was found. */
+/** Why `--why-not` found no change to the scenario that makes the server win. */
 export type NoChange =
   /** The input is a log of real servers, which cannot be run again. */
   | "log"
   /** No leader was elected, so there was no election to win. */
   | "no-election"
-  /** The server was cut off from the others, so its vote did not matter. */
+  /** The server was cut off from the other servers, so no better vote would have made it win. */
   | "cut-off"
   /** The server would have the best vote, but cannot gather a quorum. */
   | "no-quorum"
-  /** The winner's epoch and zxid are already at their maximum. */
+  /** The server cannot be given a better vote, because the winner's epoch and zxid are already at their maximum. */
   | "limit"
-  /** The search ended without a result. */
+  /** The search for a change that makes the server win ended without finding one. */
   | "not-found";
 
 /** The smallest change that makes the server win, or the reason why none was found. */
@@ -69,18 +70,23 @@ export type SmallestChange =
       readonly kind: "found";
       readonly changes: readonly ChangeFact[];
       readonly text: string;
-      /** The outcome with these changes. */
+      /** The result of running the scenario with the changes that make the server win. */
       readonly after: ExplainedRun;
-      /** For each change, a run that shows that the next smaller change is not enough. */
+      /**
+       * For each proposed change, a trial run which shows that a slightly smaller change would not make the server win.
+       */
       readonly attempts: readonly Attempt[];
     }
   | {
       readonly kind: "none";
       readonly reason: NoChange;
-      /** The changes that were tried and were not enough. */
+      /** The changes to the scenario that were tried, but did not make the server win. */
       readonly changes: readonly ChangeFact[];
       readonly text: string;
-      /** The outcome with those changes, and why the server still loses. Absent if there is no such run. */
+      /**
+       * The result of running the scenario with the changes that were tried, and why the server still loses. Absent if
+       * there is no such run.
+       */
       readonly after?: Pick<Explanation, "servers" | "answer"> & { readonly loss: Loss };
     };
 

@@ -5,19 +5,22 @@ import type { ExplainedRun, StartOrder } from "./facts.ts";
 import { moveInStartOrder } from "./propose-changes.ts";
 import type { Trials } from "./trial-runs.ts";
 
-/** A set of changes in which `change` is replaced by the smaller `instead`, or removed if that is null. */
+/**
+ * A smaller variant of a set of scenario changes: `change` is replaced by the smaller `instead`, or removed if that is
+ * null.
+ */
 interface Smaller {
   readonly change: Change;
   readonly instead: Change | null;
   readonly changes: readonly Change[];
 }
 
-/** A reduced set of changes, and the run that shows that the server does not win with it. */
+/** A reduced set of scenario changes, and the run which shows that the server no longer wins with it. */
 interface Failed extends Smaller {
   readonly run: ExplainedRun;
 }
 
-/** A minimal set of changes, and the failed runs that prove that none of them can be reduced. */
+/** A minimal set of scenario changes that make a server win, and the lost runs which prove that none can be reduced. */
 interface Minimal {
   readonly changes: readonly Change[];
   readonly attempts: readonly Failed[];
@@ -57,7 +60,10 @@ function without(changes: readonly Change[], left: Change): Change[] {
   );
 }
 
-/** Returns the changes with one of them reduced by one step. Undefined for a group change, which has no size. */
+/**
+ * Returns the scenario changes with `change` made minimally smaller, such as a zxid lower by 1. Undefined for a change
+ * of group, which has no size.
+ */
 function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): Smaller | undefined {
   if (change.field === "group") return undefined;
   const instead = smallerThan(trials, change);
@@ -69,7 +75,9 @@ function replaceChange(changes: readonly Change[], change: Change, instead: Chan
   return changes.map((other) => (other === change ? instead : other));
 }
 
-/** Returns the next smaller version of a change, or null if the next smaller value is the original one. */
+/**
+ * Returns a scenario change made minimally smaller, such as a zxid lower by 1, or null if that would undo the change.
+ */
 function smallerThan({ cluster, sid }: Trials, change: Change): Change | null {
   if (change.field === "start") return laterStart(change.order, startOrder(cluster), sid);
   const range = rangeOf(cluster, change);

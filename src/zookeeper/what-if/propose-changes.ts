@@ -50,7 +50,8 @@ function participant(sid: number, { servers }: Cluster, winner: Vote | null): Ch
 }
 
 /**
- * Proposes removing the server's crash, if it has one. The crash may have cost it the leadership or newer transactions.
+ * Proposes removing the server's crash from the scenario, if it has one. The crash may have cost it the leadership or
+ * newer transactions.
  */
 function proposeNoCrash(sid: number, { steps }: Cluster): Fixes {
   const fails = steps.some(({ action }) => action.kind === "fail" && action.sids.includes(sid));

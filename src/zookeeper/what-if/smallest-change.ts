@@ -8,8 +8,8 @@ import { proposeFixes } from "./propose-changes.ts";
 import { type RerunnableScenario, Trials } from "./trial-runs.ts";
 
 /**
- * Maximum number of fixes in one search. A server rarely loses for more than four reasons, but may need many other
- * servers up.
+ * Maximum number of changes that `--why-not` applies one after another to make a server win. A server rarely loses for
+ * more than four reasons, but may need many other servers to be started.
  */
 const maxFixes = 30;
 
@@ -39,7 +39,7 @@ export function findSmallestChange(again: RerunnableScenario, sid: number): Smal
   return notFound(trials, changes, "not-found");
 }
 
-/** Adds `others` to `changes`, replacing any change that sets the same value. */
+/** Merges two lists of scenario changes. If both set the same field of the same server, the one in `others` wins. */
 export function mergeChanges(changes: readonly Change[], others: readonly Change[]): Change[] {
   const replaced = new Set(others.map(targetOf));
   return [...changes.filter((change) => !replaced.has(targetOf(change))), ...others];
@@ -94,9 +94,9 @@ function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, 
 }
 
 /**
- * Returns the reason why the search stopped at this loss.
+ * Returns why the search for a change that makes a server win gave up, given the reason why the server still loses.
  *
- * @param tried true if there were candidate fixes for it
+ * @param tried true if there were candidate changes for that reason
  */
 function reasonOf({ criterion, winner }: Loss, tried: boolean): NoChange {
   if (criterion === "cut-off" || criterion === "no-election") return criterion;

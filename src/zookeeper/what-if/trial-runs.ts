@@ -30,7 +30,10 @@ interface Trial {
   readonly run: ExplainedRun;
 }
 
-/** Maximum number of runs in the search for one server. The built-in scenarios need about ten. */
+/**
+ * Maximum number of simulations that `--why-not` runs to find a change that makes a server win. The built-in scenarios
+ * need about ten.
+ */
 export const maxRuns = 300;
 
 /** Runs a scenario with different sets of changes, and caches the result of each set. */

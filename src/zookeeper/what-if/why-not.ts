@@ -22,7 +22,10 @@ export function runWhyNot(what: RerunnableScenario | Explanation, sid: number): 
   return { sid, before, loss, isBack, gaveUp: gaveUp(before, loss), smallest };
 }
 
-/** Returns the last fact in which the server switched its vote to the winner, or null if there is none. */
+/**
+ * Returns the explanation entry in which the losing server last switched its vote to the winner, or null if it never
+ * did.
+ */
 function gaveUp({ parts }: Explanation, { sid, winner }: Loss): VoteChangedFact | ElectionJoinedFact | null {
   const changes = parts.flatMap(({ facts }) =>
     facts.filter((fact) => fact.kind === "vote-changed" || fact.kind === "election-joined"),

@@ -11,7 +11,9 @@ import {
 
 /** One server's copy of the transaction history, on disk and in memory. Immutable. */
 export interface History {
-  /** The epoch files: the last epoch that the server accepted, and the last epoch in which it served. */
+  /**
+   * The content of the acceptedEpoch file: the last new epoch that the server accepted from a leader, or chose as one.
+   */
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   /** The transactions that the server has logged or received in a snapshot from its leader. */
@@ -60,7 +62,7 @@ export function commit(history: History, zxid: bigint, commitLogCount: number): 
   if (zxid <= history.processed) return history;
   const applied = logAfter(logUpTo(history.log, zxid), history.processed);
   const committedLog = trimCommittedLog(appendToLog(history.committedLog, applied), commitLogCount);
-  // This runs once per write and server, and listing the fields is faster in V8 than an object spread.
+  // List the fields instead of using an object spread: it is faster in V8, and this runs once per write and server.
   const { acceptedEpoch, currentEpoch, log, treeOnly, snapshot, files, beginsFile, zxid: last } = history;
   return {
     acceptedEpoch,

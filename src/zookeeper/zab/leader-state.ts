@@ -5,7 +5,10 @@ import type { Packet, StepResult } from "./packets.ts";
 /** The leader's state for one connected learner (LearnerHandler). */
 export interface LearnerView {
   readonly votes: boolean;
-  /** The handshake stage. `acked`: the learner has sent ACKEPOCH. `ready`: it has acknowledged NEWLEADER. */
+  /**
+   * How far the learner's handshake with the leader has got. "acked": it has sent ACKEPOCH. "ready": it has
+   * acknowledged NEWLEADER.
+   */
   readonly stage: "connected" | "acked" | "syncing" | "ready";
   /** The last zxid that the learner reported. */
   readonly zxid: bigint;
@@ -32,10 +35,10 @@ export interface LeaderState {
   readonly learners: ReadonlyMap<number, LearnerView>;
   /** The acceptedEpoch of the leader and of each server that has connected, by sid (connectingFollowers). */
   readonly heard: ReadonlyMap<number, number>;
-  /** The voters that have acknowledged the epoch (electingFollowers), and those that have acknowledged NEWLEADER. */
+  /** The sids of the voters that have acknowledged the leader's new epoch (Leader.electingFollowers). */
   readonly electing: ReadonlySet<number>;
   readonly newLeader: ReadonlySet<number>;
-  /** The last proposed zxid and the last committed zxid. */
+  /** The zxid of the last transaction that the leader has proposed. */
   readonly proposed: bigint;
   readonly committed: bigint;
 }

@@ -107,7 +107,7 @@ function receive(state: LeaderState, from: number, packet: Packet): Result {
   }
 }
 
-/** Chains two steps: returns the final state and the effects of both. */
+/** Runs `next` on the leader state that `first` produced. Returns the final state and the effects of both. */
 function then(first: Result, next: (state: LeaderState) => Result): Result {
   const { state, effects } = next(first.state);
   return { state, effects: [...first.effects, ...effects] };
@@ -199,7 +199,8 @@ function synchronize(state: LeaderState, to: number): Result {
   const sync: Packet =
     mode === "SNAP" ? { kind: mode, zxid, ...snapshot, why } : { kind: mode, zxid, log: proposals, why };
   const effects: ZabEffect[] = [send(sync)];
-  // Uncommitted proposals (Leader.startForwarding). An observer receives them only after they are committed.
+  // Also send a follower the proposals that are not committed yet (Leader.startForwarding). An observer receives them
+  // only after they are committed.
   const open = view.votes && state.stage === "broadcast" ? logAfter(history.log, max(last, committed)) : emptyLog;
   if (open.length > 0) effects.push(send({ kind: "PROPOSAL", log: open }));
   effects.push(send({ kind: "NEWLEADER", epoch }));

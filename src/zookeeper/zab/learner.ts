@@ -24,22 +24,30 @@ import type { Packet, StepResult, SyncMilestone, ZabEffect } from "./packets.ts"
 /** The state of a follower or an observer after the election. Immutable. */
 export interface LearnerState {
   readonly leader: number;
-  /** False for an observer, which cannot vote. */
+  /** True if the learner is a follower, and false if it is an observer, which cannot vote. */
   readonly votes: boolean;
   readonly commitLogCount: number;
   readonly order: SyncOrder;
   readonly history: History;
-  /** In `newleader`, the learner has acknowledged NEWLEADER and is waiting for UPTODATE. */
+  /**
+   * The learner's Zab phase. "newleader" is the end of synchronization: it has acknowledged NEWLEADER and awaits
+   * UPTODATE.
+   */
   readonly stage: "discovery" | "synchronization" | "newleader" | "broadcast";
   /** The leader's epoch, or 0 until LEADERINFO arrives. */
   readonly epoch: number;
   readonly mode: "DIFF" | "TRUNC" | "SNAP" | null;
   /** A snapshot that the learner has received but not yet written to disk. */
   readonly snapshot: Snapshot | null;
-  /** Transactions received but not yet logged, and the zxid up to which they are committed. */
+  /**
+   * The transactions that the learner has received during synchronization but not yet logged. Those up to
+   * `queuedCommit` are committed.
+   */
   readonly queued: TransactionLog;
   readonly queuedCommit: bigint;
-  /** The last zxid that the DIFF, TRUNC or SNAP packet itself delivered. */
+  /**
+   * The last zxid that the learner received with the leader's DIFF, TRUNC or SNAP packet, not counting later proposals.
+   */
   readonly synced: bigint;
   /** The last logged proposal that the learner will acknowledge when it starts serving, or 0 if there is none. */
   readonly owed: bigint;
@@ -48,13 +56,13 @@ export interface LearnerState {
 /** The differences between ZooKeeper releases in how a learner handles NEWLEADER (Learner.syncWithLeader). */
 export interface SyncOrder {
   /**
-   * Up to 3.8.4 and 3.9.1, the learner writes currentEpoch and acknowledges before the transactions are on disk
-   * (ZOOKEEPER-4643, 4646, 4785). After a crash in between, the server claims to have newer data than it has.
+   * True if the learner writes currentEpoch and acknowledges NEWLEADER before the transactions are on disk, as releases
+   * up to 3.8.4 and 3.9.1 do (ZOOKEEPER-4643, 4646, 4785). After a crash in between, it claims newer data than it has.
    */
   readonly epochFirst: boolean;
   /**
-   * Up to 3.8.6 and 3.9.2, the learner also logs uncommitted proposals at NEWLEADER. Later releases log them when they
-   * start serving (ZOOKEEPER-4394).
+   * True if the learner also logs uncommitted proposals at NEWLEADER, as releases up to 3.8.6 and 3.9.2 do. Later
+   * releases log them when they start serving (ZOOKEEPER-4394).
    */
   readonly logsOpen: boolean;
 }
@@ -186,13 +194,19 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
   return { state, effects: [synchronized] };
 }
 
-/** Returns the transactions that a snapshot discards, and those that it adds only to the data tree. */
+/**
+ * Returns the transactions that a learner loses by taking the leader's snapshot, and those that it then has in its data
+ * tree but not in its log.
+ */
 function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
   const had = mergeLogs(before.log, before.treeOnly);
   return { discarded: subtractLog(subtractLog(had, log), treeOnly), inTree: treeOnly };
 }
 
-/** Returns the transactions that a truncation discards, and those that it leaves in the data tree. */
+/**
+ * Returns the transactions that a learner loses in a TRUNC, and those that are cut from its log but stay in its data
+ * tree.
+ */
 function truncationChanges(before: History, left: History) {
   const inTree = left === before ? emptyLog : logAfter(left.treeOnly, left.zxid);
   return { discarded: subtractLog(subtractLog(before.log, left.log), inTree), inTree };
@@ -242,7 +256,8 @@ function historyAfterSync(
   if (mode === "DIFF") return written;
   return {
     ...written,
-    // After a TRUNC, an older snapshot may have a higher zxid, so it still counts as the latest.
+    // Record the zxid of the latest snapshot. After a TRUNC, an older snapshot may have a higher zxid and so still be
+    // it.
     snapshot: mode === "TRUNC" ? max(before.snapshot, written.zxid) : written.zxid,
     // Transactions that come with a snapshot are applied without being added to committedLog.
     ...(mode === "SNAP" && { committedLog: emptyLog }),

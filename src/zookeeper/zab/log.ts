@@ -19,7 +19,7 @@ export function appendToLog(log: TransactionLog, more: TransactionLog): Transact
   return [...kept.slice(0, -1), { first: last.first, last: first.last }, ...rest];
 }
 
-/** Returns the union of two logs. */
+/** Returns all transactions that are in either of two transaction logs, in zxid order. */
 export function mergeLogs(log: TransactionLog, other: TransactionLog): TransactionLog {
   if (other.length === 0) return log;
   const runs = [...log, ...subtractLog(other, log)].sort((a, b) => (a.first < b.first ? -1 : 1));

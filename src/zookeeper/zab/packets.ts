@@ -9,20 +9,32 @@ export type SyncReason = "same" | "behind" | "new-epoch" | "ahead" | "diverged" 
 
 /** A packet between a leader and a learner. The names are those in Leader.java. */
 export type Packet =
-  /** The learner registers with the leader. With `votes` false, this represents OBSERVERINFO. */
+  /** The packet with which a learner registers with the leader. With `votes` false, it represents OBSERVERINFO. */
   | { readonly kind: "FOLLOWERINFO"; readonly acceptedEpoch: number; readonly votes: boolean }
   | { readonly kind: "LEADERINFO"; readonly epoch: number }
-  /** `currentEpoch` is null if the learner had already accepted this epoch and so cannot accept it again. */
+  /**
+   * The learner's reply to the leader's new epoch. `currentEpoch` is null if it had already accepted that epoch
+   * earlier.
+   */
   | { readonly kind: "ACKEPOCH"; readonly currentEpoch: number | null; readonly zxid: bigint }
-  /** `log` holds the committed proposals that follow. On TRUNC, the learner first drops everything after `zxid`. */
+  /**
+   * The leader brings a learner up to date with the committed transactions in `log`. On TRUNC, the learner first drops
+   * everything after `zxid`.
+   */
   | { readonly kind: "DIFF" | "TRUNC"; readonly zxid: bigint; readonly log: TransactionLog; readonly why: SyncReason }
   | ({ readonly kind: "SNAP"; readonly why: SyncReason } & Snapshot)
-  /** Transactions proposed at the same time share one packet. */
+  /**
+   * The leader sends new transactions: PROPOSAL to a follower, INFORM (already committed) to an observer. Transactions
+   * proposed at the same time share one packet.
+   */
   | { readonly kind: "PROPOSAL" | "INFORM"; readonly log: TransactionLog }
   /** Commits all proposals up to `zxid`. */
   | { readonly kind: "COMMIT"; readonly zxid: bigint }
   | { readonly kind: "NEWLEADER"; readonly epoch: number }
-  /** Confirms that all proposals up to `zxid` are on disk. With counter 0, it acknowledges NEWLEADER. */
+  /**
+   * A follower confirms that it has logged all proposals up to `zxid`. If the zxid's counter is 0, it acknowledges
+   * NEWLEADER.
+   */
   | { readonly kind: "ACK"; readonly zxid: bigint }
   | { readonly kind: "UPTODATE" };
 
@@ -39,7 +51,10 @@ export type ZabEffect =
   | { readonly kind: "refuse"; readonly from: number; readonly currentEpoch: number; readonly zxid: bigint }
   /** The server must start a new election. */
   | { readonly kind: "leave"; readonly reason: "leader-behind" | "zxid-rollover" }
-  /** The server writes an epoch file. `heard` lists the acceptedEpoch values that a leader based its new epoch on. */
+  /**
+   * The server writes an epoch file. For a leader that chooses a new epoch, `heard` lists each connected server's
+   * acceptedEpoch.
+   */
   | {
       readonly kind: "epoch";
       readonly file: "acceptedEpoch" | "currentEpoch";
@@ -47,7 +62,10 @@ export type ZabEffect =
       readonly was: number;
       readonly heard?: readonly { readonly sid: number; readonly epoch: number }[];
     }
-  /** The server reached a point where a scenario can crash it. `history` is its data at that point. */
+  /**
+   * The server reached a point during synchronization at which a scenario may crash it. `history` is its data at that
+   * point.
+   */
   | { readonly kind: "reached"; readonly moment: SyncMilestone; readonly history: History }
   /** A quorum has accepted the leader's epoch, so the leader starts synchronizing. */
   | { readonly kind: "synchronizes"; readonly epoch: number }
@@ -68,7 +86,10 @@ export type ZabEffect =
   | { readonly kind: "serves"; readonly epoch: number }
   | { readonly kind: "proposed"; readonly count: number; readonly zxid: bigint }
   | { readonly kind: "logged"; readonly count: number; readonly zxid: bigint }
-  /** `servers` lists the voters that had acknowledged the transactions when they were committed. */
+  /**
+   * The leader committed `count` transactions, up to `zxid`. `servers` lists the voters that had acknowledged them by
+   * then.
+   */
   | { readonly kind: "committed"; readonly count: number; readonly zxid: bigint; readonly servers: readonly number[] };
 
 export interface StepResult<S> {

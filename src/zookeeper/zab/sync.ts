@@ -7,11 +7,14 @@ import type { SyncReason } from "./packets.ts";
 export interface SyncPlan {
   readonly mode: "DIFF" | "TRUNC" | "SNAP";
   readonly why: SyncReason;
-  /** The zxid in the packet: the end of the DIFF or snapshot, or the last zxid that a TRUNC keeps. */
+  /**
+   * The zxid that the leader's DIFF, TRUNC or SNAP packet carries: the end of the DIFF or snapshot, or the last zxid
+   * that a TRUNC keeps.
+   */
   readonly zxid: bigint;
-  /** Committed proposals that follow the packet. */
+  /** The committed transactions that the leader sends after its DIFF or TRUNC packet. */
   readonly proposals: TransactionLog;
-  /** The learner's last zxid after it has applied the packet and the proposals. */
+  /** The learner's last zxid once it has applied everything that the leader sends to synchronize it. */
   readonly last: bigint;
 }
 
@@ -26,7 +29,8 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
   const { processed, committedLog } = leader;
   const least = committedLog[0]?.first ?? processed;
   const most = committedLog.length > 0 ? lastZxidOf(committedLog) : processed;
-  // No log contains the start of an epoch. A learner with such a zxid has logged nothing since its last snapshot.
+  // A zxid with counter 0 marks the start of an epoch, not a transaction, so it is in no log. A learner with that zxid
+  // has logged nothing since its last snapshot.
   const isBegin = counterOf(zxid) === 0;
 
   if (zxid === processed) return { mode: "DIFF", why: "same", zxid, proposals: emptyLog, last: zxid };
@@ -38,7 +42,10 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
   return proposalsFrom(appendToLog(onDisk, logAfter(committedLog, least)), zxid, most, processed);
 }
 
-/** Returns the transactions in the newest log file up to `least`, or none if the file starts too late for `zxid`. */
+/**
+ * Returns the transactions in the leader's newest log file, up to zxid `least`. Returns none if the file starts too
+ * late to continue from the learner's last zxid, `zxid`.
+ */
 function readNewestLogFile(zxid: bigint, least: bigint, { files, log }: History): TransactionLog {
   const newest = files.at(-1);
   const isThere = newest !== undefined && (newest < zxid || (newest === zxid && files.length === 1));

@@ -9,8 +9,8 @@ import type {
 } from "../../../trace/format/events.ts";
 
 /**
- * A timeout of one server, with the length of its wait in `ms`. Also used for the time at which a server became
- * LOOKING.
+ * A time value of one server, with its trace line. `ms` is either the length of an expired timeout, or the time at
+ * which the server became LOOKING.
  */
 export interface WaitState {
   readonly sid: number;
@@ -25,18 +25,18 @@ export interface AbandonedQuorum {
 }
 
 /**
- * Records details that facts need and the round log does not keep: the line of each event, the notification that caused
- * each vote, and the quiet time before each decision.
+ * Records details of trace events that the explanation needs: the line of each event, the notification that caused each
+ * vote, and how long a server waited before each decision.
  */
 export class EventIndex {
   readonly waits: WaitState[] = [];
   /** By sid: each time at which the server became LOOKING, in ms. */
   readonly looked = new Map<number, WaitState[]>();
-  /** By sid: the lines of the server's votes. */
+  /** For each server, by sid: the trace lines of its votes. */
   readonly votes = new Map<number, { readonly line: number }[]>();
   readonly #lines: Map<object, number> | WeakMap<object, number>;
   readonly #broken = new WeakMap<VoteEvent, AbandonedQuorum>();
-  /** By leader: the vote with which it was last elected. */
+  /** For each server that has won an election, by sid: the vote with which it was last elected. */
   readonly #elected = new Map<number, Vote>();
   readonly #electedAt = new WeakMap<object, Vote>();
   readonly #castOn: Map<ReceiveEvent, VoteEvent> | WeakMap<ReceiveEvent, VoteEvent>;
@@ -44,7 +44,7 @@ export class EventIndex {
   /** By sid: the server's initial vote in its current election. */
   readonly #initial = new Map<number, VoteEvent>();
   readonly #ownAt = new WeakMap<object, VoteEvent>();
-  /** By sid: the first tally in which the server's current vote had a quorum. */
+  /** For each server, by sid: the first `tally` event in which its current vote had a quorum. */
   readonly #reached = new Map<number, TallyEvent>();
   /** By sid: when the server last handled a notification or counted votes, in ms. */
   readonly #lastNews = new Map<number, number>();
@@ -54,7 +54,10 @@ export class EventIndex {
   readonly #lostLeader = new WeakMap<object, number>();
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
-  /** By server: its latest vote whose notification was discarded. Only the row that holds this vote can still cite it. */
+  /**
+   * For each server, by sid: its latest vote whose triggering notification was dropped to save memory. The vote's own
+   * line number can be dropped too once a later vote replaces it.
+   */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;
 
@@ -65,7 +68,7 @@ export class EventIndex {
    */
   constructor(states: ReadonlyMap<number, ServerState>, leader: number | null, condensed: boolean) {
     this.#condensed = condensed;
-    // `discard` keeps these maps small for a large ensemble, and a Map is faster than a WeakMap.
+    // Use plain Maps for a large ensemble: they are faster than WeakMaps, and `discard` keeps them small.
     this.#lines = condensed ? new Map() : new WeakMap();
     this.#castOn = condensed ? new Map() : new WeakMap();
     this.#states = new Map(states);
@@ -77,7 +80,7 @@ export class EventIndex {
     return this.#lines.get(event) ?? 0;
   }
 
-  /** Returns the vote that a notification caused, if any. */
+  /** Returns the vote that a server cast because of this received notification, if any. */
   castOn(event: ReceiveEvent): VoteEvent | undefined {
     return this.#castOn.get(event);
   }
@@ -115,7 +118,10 @@ export class EventIndex {
     return this.#lostLeader.get(looking);
   }
 
-  /** Drops the entries for an event that no row holds any more, unless another fact can cite it. */
+  /**
+   * Frees the data stored for a vote or notification that the explanation of a large ensemble leaves out, unless it may
+   * still be cited.
+   */
   discard(event: VoteEvent | ReceiveEvent): void {
     if (event.type === "vote") {
       if (this.#uncited.get(event.sid) === event) this.#lines.delete(event);
@@ -130,14 +136,16 @@ export class EventIndex {
 
   add(event: TraceEvent, line: number): void {
     if (event.type === "send") return;
-    // A large election has millions of notifications, and a WeakMap of that size is very slow.
+    // For a large ensemble, store the line numbers of only those notifications that may change a vote. There are
+    // millions.
     if (!this.#condensed || event.type !== "receive" || mayChangeVote(event)) this.#lines.set(event, line);
     if (!("sid" in event)) return;
     const { sid } = event;
     switch (event.type) {
       case "receive":
         this.#lastReceived.set(sid, event);
-        // WorkerReceiver replies to an observer by itself, so lookForLeader never sees the notification.
+        // A notification from an observer does not restart the server's finalizeWait: WorkerReceiver answers it
+        // directly, and lookForLeader never sees it.
         if (event.by !== "observer") this.#lastNews.set(sid, event.t);
         break;
       case "vote":
@@ -182,7 +190,8 @@ export class EventIndex {
     const received = event.by !== "initial" && last && canHaveCaused(last, event) ? last : undefined;
     if (received) this.#castOn.set(received, event);
     const tally = this.#reached.get(sid);
-    // A newer election may have reset the server to its own initial vote, which no other server sent.
+    // Name the notification as the source of the new vote only if it carried that vote. After a switch to a newer
+    // election, the server may have returned to its own initial vote instead.
     const by = received && sameVote(received.vote, event.vote) ? received : undefined;
     if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
     this.#reached.delete(sid);

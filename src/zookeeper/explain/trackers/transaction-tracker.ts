@@ -20,7 +20,9 @@ import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 interface Term {
   readonly decide: EventAtLine<DecideEvent>;
   readonly open: readonly Batch[];
-  /** The ranges in `open` that were proposed in the trace, or that a server received from an earlier leader. */
+  /**
+   * The uncommitted zxid ranges that were proposed during the trace, or that a server received from an earlier leader.
+   */
   readonly passedOn: readonly ZxidRange[];
   readonly committed: Quorum | undefined;
 }
@@ -37,13 +39,13 @@ interface Quorum {
  * write is lost. Only traces of simulations contain transactions.
  */
 export class TransactionTracker {
-  /** The facts found so far, ordered by the trace line at which each became true. */
+  /** The explanation entries about transactions found so far, ordered by the trace line at which each became true. */
   readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
   readonly #history: HistoryTracker;
   readonly #cluster: Header["cluster"];
   readonly #atFirst: ReadonlyMap<number, ZxidSet>;
   readonly #tells: boolean;
-  /** By leader: the state of the writes at its latest election. */
+  /** For each elected leader, by sid: which writes were committed and uncommitted when it was elected. */
   readonly #terms = new Map<number, Term>();
   /** By sid: the event in which the server was last synchronized. */
   readonly #brought = new Map<number, EventAtLine<PhaseEvent>>();
@@ -95,7 +97,10 @@ export class TransactionTracker {
     }
   }
 
-  /** Returns the final outcome of each range of transactions that was not simply committed. */
+  /**
+   * Returns what finally became of each range of transactions that a change of leader affected, or that is still
+   * uncommitted.
+   */
   fates(): Fate[] {
     const batches = this.#history.batches();
     const settled = this.facts.flatMap(({ fact }): Fate[] => {
@@ -213,7 +218,8 @@ export class TransactionTracker {
     for (const { range, servers } of open) {
       const fate = now.find(({ range: [first, last] }) => first <= range[0] && last >= range[0]);
       if (!fate) continue;
-      // Do not report a surviving write that was never in doubt.
+      // Report a write if it is lost. Report a surviving one only if it was proposed or sent to a learner during the
+      // trace.
       const isNews = fate.lost !== undefined || passedOn.includes(range);
       const kind = fate.lost ? "lost" : "survived";
       const doubt = fate.lost && !fate.proposed && findPossibleConfirmation(this.#cluster, this.#hadAtFirst(range));

@@ -5,12 +5,15 @@ const lateMs = 1000;
 /** A LOOKING server resends its vote within this time, in ms: maxNotificationInterval plus a margin for delivery. */
 const againMs = 65_000;
 
-/** Whether a notification is the first or a repeated attempt by a server without a log to find the existing leader. */
+/**
+ * Classifies a LOOKING notification from a server whose log is missing: its first attempt to find the leader, or a
+ * repeat.
+ */
 export type InferredLooking = "first" | "again";
 
 /**
- * Detects servers without a log that are LOOKING while the others already have a leader. Such a server has restarted or
- * lost contact with the leader, so its votes do not belong to the previous election.
+ * Detects that a server whose log is missing is LOOKING while the rest of the ensemble already has a leader. That
+ * server has restarted or lost contact with the leader, so its votes do not belong to the previous election.
  */
 export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
@@ -24,7 +27,10 @@ export class InferredLookingTracker {
     this.#logged = logged;
   }
 
-  /** Processes the next record. Returns undefined unless it shows a server without a log looking for the leader. */
+  /**
+   * Processes the next log record. Returns undefined unless it shows that a server whose own log is missing is looking
+   * for the existing leader.
+   */
   take({ record: { sid, entry }, ms, claimant, died }: TimedRecord): InferredLooking | undefined {
     if (died) for (const gone of died) this.#looked.delete(gone);
     if (claimant > 0) return undefined;
@@ -45,7 +51,7 @@ export class InferredLookingTracker {
     if (!hasLeader) this.#decided.set(sid, Number.POSITIVE_INFINITY);
     else if (since === Number.POSITIVE_INFINITY) {
       this.#decided.set(sid, ms);
-      // Earlier attempts belong to the election that has just ended.
+      // Forget the LOOKING notifications seen so far: they belong to the election that has just ended.
       if (this.#looked.size > 0) this.#looked.clear();
     }
   }

@@ -1,23 +1,25 @@
 import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
 import { type InferredLooking, InferredLookingTracker } from "./inferred-looking.ts";
 
-/** The maximum number of records per batch: `idlePiece` between elections, and `longestPiece` during one. */
+/** Maximum number of log records per batch between elections. During an election, `longestPiece` applies instead. */
 const idlePiece = 1000;
 const longestPiece = 50_000;
 
 /** Servers that lose the same leader notice it within this time of each other, in ms. */
 const togetherMs = 1000;
 
-/** A log record. `heard` is set if it shows a server without a log looking for the existing leader. */
+/**
+ * A log record. `heard` is set if it shows that a server whose own log is missing is looking for the existing leader.
+ */
 export interface AnnotatedRecord extends TimedRecord {
   readonly heard?: InferredLooking;
 }
 
 /** Receives log records, split into segments of one election each. */
 export interface SegmentSink {
-  /** Receives a segment, or part of a long one, in chronological order. */
+  /** Receives the next batch of log records, in chronological order. A long election may arrive in several batches. */
   piece(records: readonly AnnotatedRecord[]): void;
-  /** Ends the current segment. */
+  /** Signals that the log records so far are complete, and that the next ones belong to a new election. */
   cut(): void;
 }
 
@@ -32,7 +34,10 @@ export class Segmenter {
   /** The servers that have logged their state since they last started. */
   readonly #known = new Set<number>();
   readonly #heard: InferredLookingTracker;
-  /** The start time of the segment, if it began with a LOOKING notification from a server without a log. */
+  /**
+   * The time at which the current election's records began, if the first was a LOOKING notification from a server whose
+   * own log is missing. Otherwise -Infinity.
+   */
   #heardMs = Number.NEGATIVE_INFINITY;
   #leader: number | undefined;
   /** True if an election is about to start or in progress. */
@@ -48,14 +53,15 @@ export class Segmenter {
     const heard = this.#heard.take(timed);
     const opens = this.#opens(timed);
     if (!this.#isOpen && (opens || heard === "first")) {
-      // A server that is seen LOOKING just before the others has lost the same leader.
+      // Do not start a second election if another server was seen LOOKING just before: both lost the same leader.
       const isSame = timed.ms - this.#heardMs <= togetherMs;
       if (!isSame) {
         this.#flush();
         this.#sink.cut();
       }
       this.#heardMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
-      // A server without a log is assumed to find the existing leader, so it does not keep the segment open.
+      // Only a server with a log marks an election as in progress. One whose log is missing is assumed to find the
+      // leader.
       this.#isOpen = opens;
     }
     this.#trackLooking(timed);
@@ -79,7 +85,8 @@ export class Segmenter {
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#known.has(sid);
-    // If all servers were stopped, the next election begins when one of them starts LOOKING.
+    // The leader's death starts an election, unless a startup line revealed it. Then all servers were stopped, and the
+    // election begins when one starts LOOKING.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 
@@ -108,7 +115,7 @@ export class Segmenter {
   }
 }
 
-/** Checks whether the replay uses this record. */
+/** Checks whether a log record is needed for replaying elections. */
 function isReplayed({ record: { entry }, died }: TimedRecord): boolean {
   switch (entry.kind) {
     case "broken":

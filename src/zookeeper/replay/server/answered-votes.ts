@@ -11,7 +11,8 @@ const maxKept = 8;
 const soonMs = 1000;
 
 /**
- * The recent votes that a server appears to have answered without counting, because its log says it was not LOOKING.
+ * Remembers the votes that a server recently received while its log says that it was not LOOKING. It should only have
+ * replied to them, but its next vote may show that it did count one.
  */
 export class AnsweredVotes {
   #kept: readonly { readonly heard: Heard; readonly ms: number }[] = [];
@@ -20,7 +21,10 @@ export class AnsweredVotes {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
-  /** Removes and returns a recent vote that equals the server's own new vote, so the server must have counted it. */
+  /**
+   * Removes and returns a recently received vote that equals the server's own new vote. The server must have adopted
+   * it.
+   */
   take(own: Ballot, ms: number): Heard | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {
       const { vote, electionEpoch } = ballotOf(heard);

@@ -9,12 +9,19 @@ export class ExpectedVotes {
   #due: { readonly ballot: Ballot; optional: boolean }[] = [];
   #last: Ballot | undefined;
 
-  /** @param optional true if the vote may not have been sent: after a timeout, a server may only reconnect */
+  /**
+   * Expects a vote to appear in the server's log.
+   *
+   * @param optional true if the vote may not have been sent: after a timeout, a server may only reconnect
+   */
   add(ballot: Ballot, optional: boolean): void {
     this.#due.push({ ballot, optional });
   }
 
-  /** Makes all pending votes optional. Called when a new election begins, because they may never be logged. */
+  /**
+   * Stops requiring the expected votes to appear in the log. Called when a new election begins, as they may never be
+   * logged.
+   */
   loosen(): void {
     for (const each of this.#due) each.optional = true;
   }
@@ -40,7 +47,7 @@ export class ExpectedVotes {
     if (this.#last && same(this.#last, ballot)) return undefined;
     this.#last = ballot;
     const due = this.#due.findIndex(({ optional }) => !optional);
-    // The logged vote replaces the expected one, so stop expecting that.
+    // The log shows a different vote than expected. Return the expected vote, and stop waiting for it.
     return due < 0 ? null : (this.#due.splice(0, due + 1).at(-1)?.ballot ?? null);
   }
 }

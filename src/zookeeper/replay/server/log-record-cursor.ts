@@ -21,7 +21,10 @@ export class Lookahead {
     this.#at++;
   }
 
-  /** Returns the server's initial vote for itself in the election that begins at the cursor, if it is logged. */
+  /**
+   * Looks ahead in the server's log for its initial vote, for itself, in the election that starts at the current
+   * record.
+   */
   initialVote(sid: number): Ballot | undefined {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -31,7 +34,7 @@ export class Lookahead {
     return undefined;
   }
 
-  /** Checks whether the server leaves LOOKING before it next votes for `leader`. */
+  /** Looks ahead in the server's log: checks whether it leaves LOOKING before it next votes for `leader`. */
   decidesBefore(sid: number, leader: number | null): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -53,7 +56,9 @@ export class Lookahead {
     return false;
   }
 
-  /** Checks whether the server starts an election before it enters any other state. */
+  /**
+   * Looks ahead in the server's log: checks whether it starts an election before it enters a state other than LOOKING.
+   */
   looksNext(): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -75,7 +80,7 @@ function isOwn(entry: Notification, sid: number): boolean {
   return entry.from === sid && entry.state === "LOOKING";
 }
 
-/** Extracts the ballot from a logged notification. */
+/** Extracts the vote and its electionEpoch from a logged notification. */
 export function ballotOf({ vote: logged }: Pick<Notification, "vote">): Ballot {
   const { leader, zxid, peerEpoch, electionEpoch } = logged;
   return { vote: { leader, zxid, peerEpoch }, electionEpoch };

@@ -22,14 +22,14 @@ export class PhaseReporter {
     return this.#reported.has("broadcast");
   }
 
-  /** Resets the phases when the server gets a new leader. */
+  /** Forgets which Zab phases have been reported for the server. Called when it gets a new leader. */
   begin(): void {
     this.#reported.clear();
     this.#zxid = undefined;
     this.#inTree = undefined;
   }
 
-  /** @param zxid the zxid to which the leader synchronizes the server */
+  /** Records the zxid to which the leader synchronizes the server, for the next `phase` events. */
   sync(zxid: bigint | null): void {
     this.#zxid = zxid ?? undefined;
   }
@@ -48,7 +48,7 @@ export class PhaseReporter {
 
   enter(phase: Phase, mode: Mode, leader: number, epoch: number | undefined, t: number): void {
     if (this.#reported.has(phase)) return;
-    // A learner logs this phase twice. Wait for the second line, which includes the mode.
+    // A learner logs the synchronization phase twice. Wait for the second line, which includes DIFF, TRUNC or SNAP.
     if (phase === "synchronization" && mode === undefined && leader !== this.#sid) return;
     this.#reported.add(phase);
     const detail = {

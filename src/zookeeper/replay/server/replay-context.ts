@@ -5,7 +5,7 @@ import type { ServerConfig } from "../../election/server-state.ts";
 import { sameVote } from "../../election/vote.ts";
 import type { Divergence } from "./divergence.ts";
 
-/** The state and callbacks shared by all replayed servers. */
+/** The state and callbacks shared by all servers while their logs are replayed through the election algorithm. */
 export interface ReplayContext {
   /** The quorum verifier for the current membership. */
   verifier: QuorumVerifier;
@@ -52,12 +52,13 @@ interface Cast extends Ballot {
   readonly t: number;
 }
 
-/** The most recent ballots of each server. */
+/** Stores the most recent votes of each server, with the time and round in which each was cast. */
 class Ballots {
-  /** The ballots by sid, oldest first. */
+  /** Each server's recent votes, oldest first, by sid. */
   readonly bySid = new Map<number, Cast[]>();
   /**
-   * If true, ballots match on leader and electionEpoch only. Needed for decided votes, whose peerEpoch is raised later.
+   * If true, two votes are the same if their leader and electionEpoch match. This is needed for votes that a server has
+   * decided on, because it raises their peerEpoch later.
    */
   readonly #isByLeader: boolean;
 
@@ -104,7 +105,9 @@ export class CastVoteRegistry {
     this.#decided.put(sid, ballot, round, t);
   }
 
-  /** Returns the earliest time at which `from` can have sent this ballot, or undefined if its log does not show it. */
+  /**
+   * Returns the earliest time at which server `from` can have sent this vote, or undefined if its log does not show it.
+   */
   timeOf(from: number, ballot: Ballot, state: PeerState): number | undefined {
     return (state === "LOOKING" ? this.#cast : this.#decided).get(from, ballot)?.t;
   }
@@ -113,7 +116,7 @@ export class CastVoteRegistry {
     return this.#cast.get(sid, ballot) !== undefined;
   }
 
-  /** Checks whether the server decided on the ballot's leader in the ballot's election. */
+  /** Checks whether the server decided on this vote's leader in this vote's election (electionEpoch). */
   hasDecided(sid: number, ballot: Ballot): boolean {
     return this.#decided.get(sid, ballot) !== undefined;
   }
@@ -124,13 +127,17 @@ export class CastVoteRegistry {
   }
 
   /**
-   * Returns the round of a vote cast by `from`. If its log does not show the vote, returns the lowest possible round.
+   * Returns the round of vote exchange in which `from` cast this vote. If its log does not show the vote, returns the
+   * lowest possible round.
    */
   roundOf(from: number, ballot: Ballot): number {
     return this.#cast.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
   }
 
-  /** Like {@link roundOf}, but for a decided vote, whose peerEpoch may have been raised since. */
+  /**
+   * Returns the round of vote exchange in which `from` cast the vote that it decided on. If its log does not show the
+   * decision, returns the lowest possible round. The peerEpoch is ignored, as it is raised after a decision.
+   */
   roundOfDecision(from: number, ballot: Ballot): number {
     return this.#decided.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
   }

@@ -41,9 +41,12 @@ export class Replica {
   readonly #phases: PhaseReporter;
   /** True if the logical clock is known, because the log shows the server starting or voting. */
   #clockKnown = false;
-  /** True while the server is in lookForLeader. */
+  /** True while the server is in an election (FastLeaderElection.lookForLeader). */
   #looking = false;
-  /** Set if the state machine has joined a leader but the log has not confirmed it yet. */
+  /**
+   * Set if the replayed election algorithm has joined an existing leader, but the server's log has not confirmed it
+   * yet.
+   */
   #joined: DecidedEffect | null = null;
   /** The reason for the next election, if the server has just stopped leading or following. */
   #leaving: { readonly reason: StateReason; readonly detail: string } | null = null;
@@ -52,9 +55,9 @@ export class Replica {
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #early: TimedRecord[] = [];
   readonly #answered = new AnsweredVotes();
-  /** The time of the last notification passed to the state machine, in ms since 1970. */
+  /** The time at which the server last handled a notification in the replayed election, in ms since 1970. */
   #heardMs = Number.NEGATIVE_INFINITY;
-  /** True if the log has any vote in the current election, including the server's own. */
+  /** True if the server's log contains any vote of its current election, including its own. */
   #hasVotes = false;
   /** True if the log has only state changes, so the server's votes are unknown. */
   #hasOnlyStates = false;
@@ -62,14 +65,20 @@ export class Replica {
   #reconfigured = false;
   /** The ZooKeeper release, detected from the format of the logged notifications. */
   #release: LoggedNotification["release"] = "3.6.0";
-  /** Whether this election's FOLLOWING and LEADING notifications had a version. Has both values if they were mixed. */
+  /**
+   * Whether each notification from a FOLLOWING or LEADING server in this election had a version field. The set holds
+   * both true and false if only some had one, as in a rolling upgrade.
+   */
   readonly #versioned = new Set<boolean>();
   #isMixed = false;
   #logsPhases = false;
-  /** For logs without phase lines: true once the leader has synchronized this server. */
+  /**
+   * True once the log shows the leader synchronizing this server. Used only for releases that do not log their Zab
+   * phases.
+   */
   #isSynchronized = false;
 
-  /** @param silent true for a second process that claims another server's sid; only its `receive` events are emitted */
+  /** @param silent true if another process has already logged the same sid; then only `receive` events are emitted */
   constructor(sid: number, context: ReplayContext, silent: boolean) {
     this.sid = sid;
     this.#context = context;
@@ -119,7 +128,8 @@ export class Replica {
         if (this.#lacksPhaseLines) this.#enterPhase("broadcast", null, ms);
         break;
       case "left":
-        // If several lines report this, use the first one that gives a reason.
+        // Several log lines may report that the server stopped leading or following. Keep the first one that gives a
+        // reason.
         if (!this.#leaving || (this.#leaving.reason === "left" && this.#leaving.detail === "")) {
           const { cause = "" } = record;
           this.#leaving = {
@@ -150,7 +160,7 @@ export class Replica {
     return this.#release !== "3.6.0" && !this.#logsPhases;
   }
 
-  /** Marks the process as DOWN, citing `record` as the evidence. */
+  /** Marks the server's process as DOWN, and cites the log record that shows it. */
   die(ms: number, record: LogRecord, reason: StateReason): void {
     this.#flushEarly();
     this.#reporter.at = record;
@@ -193,7 +203,8 @@ export class Replica {
     this.#looking = true;
     this.#joined = null;
     this.#reportedLeader = null;
-    // It is a start if the log shows the process starting or exiting, or if this is its first election.
+    // The election is caused by a process start if the log shows the process starting or exiting, or if it is the
+    // process's first election.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaving ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaving = null;
@@ -220,7 +231,8 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.looksStill()) {
-        // The notification arrived before the election began, but the receiver thread logged it later.
+        // The server is in an election, but this line says it was not. The notification arrived just before the
+        // election began and was logged late, so the server only replied to it.
         this.#answered.add(entry, timed);
         this.#answer(timed.ms, entry);
         return;
@@ -235,7 +247,10 @@ export class Replica {
     else this.#feed(timed, entry);
   }
 
-  /** Checks whether finalizeWait ended before the server read this notification, which would have changed its vote. */
+  /**
+   * Checks whether a notification came too late to change the server's vote: it is better, but the log shows that the
+   * server decided without adopting it, because finalizeWait had ended.
+   */
   #hasDecided({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle?.finalizing || state !== "LOOKING" || vote.leader === null) return false;
     const index = this.self.verifier.indexOf(vote.leader);
@@ -244,9 +259,9 @@ export class Replica {
   }
 
   /**
-   * Selects the counting rules for the release that the notification's format reveals. If notifications with and
-   * without a version are mixed, only the leader is compared (Vote.equals). That lets a server join during a rolling
-   * upgrade.
+   * Detects the ZooKeeper release from a logged notification's format, and selects that release's rules for counting
+   * votes. If notifications with and without a version field are mixed, votes count together if they name the same
+   * leader (Vote.equals). That lets a server join during a rolling upgrade.
    */
   #learnRules({ release, state, unversioned }: LoggedNotification): void {
     if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
@@ -321,7 +336,7 @@ export class Replica {
     const notification = this.#notificationOf(late);
     const { state, effects } = stepElection(before, { kind: "receive", notification });
     this.fle = state;
-    // The `receive` event has already been emitted.
+    // Leave out the `handled` effect, because this notification's `receive` event has already been emitted.
     this.#perform(
       ms,
       before,
@@ -347,7 +362,9 @@ export class Replica {
     if (this.#looking && !this.#joined) this.#correctVote(ms, ballot);
   }
 
-  /** Replaces the state machine's proposal with the logged vote, so that the replay can continue. */
+  /**
+   * Replaces the vote that the election algorithm predicted with the vote in the log, so that the replay can continue.
+   */
   #correctVote(t: number, { vote, electionEpoch }: Ballot): void {
     const before = this.fle;
     if (!before) return;
@@ -360,7 +377,8 @@ export class Replica {
 
   #timeOut(next: number, ms: number): void {
     if (!this.fle || !this.#looking || this.#joined) return;
-    // The timeout fired before the server read the votes that gave it a quorum, but another thread logged them first.
+    // A timeout logged just after the server got a quorum is no error. It fired before the server read those votes, but
+    // another thread logged them first.
     const isLate = this.fle.finalizing && ms - this.#heardMs < this.self.finalizeWait;
     if (this.fle.finalizing && !isLate) {
       const { proposal } = this.fle;
@@ -423,7 +441,10 @@ export class Replica {
     this.#flushEarly();
   }
 
-  /** Reports the queued notifications as ignored. They belong to an election whose start is missing from the log. */
+  /**
+   * Reports as ignored the notifications that were waiting for the server's next election, whose start is not in the
+   * log.
+   */
   #flushEarly(): void {
     const [now, early] = [this.#reporter.at, this.#early];
     this.#early = [];
@@ -440,7 +461,10 @@ export class Replica {
     if (from !== state) this.#reporter.changeState(ms, 0, from, state, "heard");
   }
 
-  /** Handles a logged decision, and reports a divergence if the state machine did not reach the same state. */
+  /**
+   * Handles a log line in which the server leaves LOOKING. Reports a mismatch if the election algorithm predicted
+   * another state.
+   */
   #decide(ms: number, state: PeerState): void {
     const before = this.fle;
     if (!before) return;
@@ -478,7 +502,7 @@ export class Replica {
     if (silent) return;
     this.#context.casts.decide(this.sid, this.decided, round, ms);
     if (at) this.#context.decided(this.decided, ms, at);
-    // The leader is unknown for an observer that logged no notifications.
+    // Emit the `decide` event only if the leader is known. It is unknown for an observer that logged no notifications.
     if (vote.leader !== null) this.#reporter.effects(ms, this, before, [decided]);
     const reason = decided.via === "quorum" ? "elected" : "joined";
     this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
@@ -493,7 +517,8 @@ export class Replica {
   }
 
   /**
-   * Called when `leader` logs that it has a quorum. A synchronized follower without phase lines starts serving then.
+   * Called when `leader` logs that it has a quorum. If this server has synchronized with it and its release does not
+   * log Zab phases, it is assumed to start serving now.
    */
   established(leader: number, ms: number, record: LogRecord): void {
     const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;
@@ -510,12 +535,15 @@ export class Replica {
     if (!this.#reporter.silent) this.#phases.enter(phase, mode ?? undefined, leader, epoch, ms);
     if (phase !== "broadcast" || epoch === undefined) return;
     this.currentEpoch = epoch;
-    // QuorumPeer.updateElectionVote was added in 3.4.6.
+    // Raise the vote's peerEpoch to the new epoch, except in releases before 3.4.6, which lack
+    // QuorumPeer.updateElectionVote.
     if (this.#release !== "3.4.0") this.fle = stepElection(this.fle, { kind: "established", epoch }).state;
   }
 }
 
-/** Converts a ballot into an `Act`, dropping any extra fields. */
+/**
+ * Describes a vote as a logged or expected action (`Act`), for reporting a mismatch between a log and the algorithm.
+ */
 function voteAct({ vote, electionEpoch }: Ballot): Extract<Act, { kind: "vote" }> {
   return { kind: "vote", vote, electionEpoch };
 }

@@ -9,9 +9,12 @@ import type { ReplayContext } from "./replay-context.ts";
 
 /** Emits one replayed server's trace events, each with the log record that it comes from. */
 export class ServerReporter {
-  /** The record that is being replayed; null before the first. */
+  /** The log record that is being replayed, which the emitted events cite. Null before the first record. */
   at: LogRecord | null = null;
-  /** True for a second process that claims another server's sid. Only its `receive` events are emitted. */
+  /**
+   * True if another process has already logged this server's sid. Only the `receive` events of such a duplicate are
+   * emitted.
+   */
   readonly silent: boolean;
   readonly #sid: number;
   readonly #context: ReplayContext;
@@ -50,7 +53,7 @@ export class ServerReporter {
     if (!this.silent) this.#reporter.tally(t, node);
   }
 
-  /** Clears the last reported tally when a server starts a new election. */
+  /** Forgets the vote count last written to the trace for a server. Called when the server starts a new election. */
   forget(node: ReportedServer): void {
     this.#reporter.forget(node);
   }

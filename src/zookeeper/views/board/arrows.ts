@@ -1,4 +1,4 @@
-/** The arrows that a picture draws between two rows: adopted votes, and the votes that elected a leader. */
+/** The translated messages and the zxid format needed to label the arrows in a picture of an election. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { AdoptedVote, ElectedBy } from "../../../render/board/board.ts";
 import type { Vote } from "../../../trace/format/events.ts";
@@ -23,7 +23,10 @@ export function buildArrows(frame: Frame, before: Frame | undefined, { words, no
   return { ...(taken.length > 0 && { taken }), ...(elected && { elected }) };
 }
 
-/** Returns one arrow per changed vote, from the new candidate to the server that adopted the vote. */
+/**
+ * Builds the arrows that show vote changes in a picture: one from the new candidate to each server that adopted its
+ * vote.
+ */
 function takenIn(
   changes: readonly VoteChange[],
   columns: ReadonlyMap<number, number>,
@@ -50,7 +53,7 @@ function fieldOf(vote: Vote, rule: Rule): bigint {
   return BigInt((rule === "sid" ? vote.leader : vote.peerEpoch) ?? -1);
 }
 
-/** Formats the deciding numbers, with field names that are the same in every language. */
+/** Formats the comparison that decided between two votes, such as "zxid 8 > 7". The field names are not translated. */
 function comparison(rule: Rule, better: Vote, worse: Vote, notation: BoardNotation): string {
   if (rule === "zxid")
     return `zxid ${formatBoardZxid(better.zxid, notation)} > ${formatBoardZxid(worse.zxid, notation)}`;
@@ -82,5 +85,5 @@ function electedBy(
   };
 }
 
-/** A shorter wait, in ms, is not shown as a wait for better votes. */
+/** A leader's wait for better votes is shown in the picture only if it lasts at least this many ms. */
 const shownMs = 20;

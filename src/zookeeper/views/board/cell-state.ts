@@ -1,18 +1,20 @@
 import { sameVote } from "../../../trace/cluster/vote-order.ts";
 import type { ServerSituation } from "../../timeline/timeline.ts";
 
-/** What a cell of the board shows: a server's state or vote at one moment. */
+/** What one cell of the election table shows: a server's state or vote at one moment. */
 export type CellState = ServerSituation & {
-  /** The cell describes the server after this line of the trace. */
+  /** The trace line after which the server was in the state that this table cell shows. */
   readonly line?: number;
 };
 
-/** Returns whether the other servers hear nothing from a server, so that it has no part in an election. */
+/**
+ * Returns true if a server cannot take part in an election, because it is not running, is paused, or cannot be heard.
+ */
 export function isUnresponsive({ kind }: CellState): boolean {
   return kind === "off" || kind === "stopped" || kind === "down" || kind === "paused" || kind === "silent";
 }
 
-/** Returns whether two cells show the same state, with the same vote or leader. */
+/** Returns whether two table cells show the same server state, with the same vote or leader. */
 export function isSameCellState(a: CellState | undefined, b: CellState): boolean {
   if (a?.kind !== b.kind) return false;
   if (a.kind === "vote" && b.kind === "vote") return sameVote(a.vote, b.vote);

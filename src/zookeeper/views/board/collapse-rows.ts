@@ -3,10 +3,12 @@ import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { findElectedLeader } from "./elections.ts";
 import { type Chapter, type Frame, splitFirstRound } from "./row-types.ts";
 
-/** Maximum number of rows that fit a screen, with the text above and below them. */
+/** Maximum number of rows in the election table, so that it fits on a screen with the text above and below it. */
 export const maxScreenRows = 20;
 
-/** Collapses steps to fit the row limit, keeping the last election in full. */
+/**
+ * Shortens the election table to at most `most` rows by collapsing scenario steps. The last election is kept in full.
+ */
 export function collapseChapters(chapters: readonly Chapter[], most: number): readonly Chapter[] {
   return foldChapters(chapters, most, {
     countRows,
@@ -17,8 +19,8 @@ export function collapseChapters(chapters: readonly Chapter[], most: number): re
 }
 
 /**
- * Returns the rows of the chapters. Round 1 gets a row of its own in every election if the row limit allows that, and
- * otherwise only in the last election, or in none.
+ * Flattens the scenario steps into the rows of the election table. Round 1 of every election gets a row of its own if
+ * the row limit allows that. Otherwise only the last election's does, or none.
  */
 export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
   const frames = chapters.flatMap((chapter) => chapter.frames);
@@ -37,7 +39,7 @@ function rowsIn(chapters: readonly Chapter[]): number {
 }
 
 function inOneRow(chapter: Chapter): Chapter {
-  // A reconfiguration stays, because it decides whose votes count in all later rows.
+  // Keep the row of a reconfiguration when collapsing a step, because it decides whose votes count in all later rows.
   const changes = chapter.frames.filter(({ cause }) => cause.kind === "members");
   const frames = chapter.frames.filter((frame) => !changes.includes(frame));
   const [first, end] = [frames[0], frames.at(-1)];
@@ -56,11 +58,15 @@ function inOneRow(chapter: Chapter): Chapter {
   return { ...chapter, frames: [...before, row, ...changes].sort((a, b) => a.moment - b.moment) };
 }
 
-/** Leaves steps out. It keeps the first step, the last step and the last election, and as many others as fit. */
+/**
+ * Omits scenario steps until the table has at most `most` rows. It always keeps the first step, the last step, and the
+ * step with the last election, at index `last`.
+ */
 function withGaps(chapters: readonly Chapter[], last: number, most: number): readonly Chapter[] {
   const end = chapters.length - 1;
   const kept = new Set([0, Math.max(last, 0), end]);
-  // Add the second and third step first, and then the steps nearest to the end.
+  // The order in which further scenario steps are kept while they fit: the second, the third, then backwards from the
+  // end.
   const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
   for (const at of next) {
     const more = new Set([...kept, at]);
@@ -70,7 +76,10 @@ function withGaps(chapters: readonly Chapter[], last: number, most: number): rea
   return only(kept, chapters);
 }
 
-/** Returns the kept chapters, with one row for each gap between them. */
+/**
+ * Returns the scenario steps whose indexes are in `kept`. Each run of two or more omitted steps becomes one placeholder
+ * row.
+ */
 function only(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
   const found: Chapter[] = [];
   let before = -1;

@@ -2,13 +2,15 @@ import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { Election } from "./elections.ts";
 
-/** The cause of an election in real logs. In a simulation, the steps give the cause. */
+/** What caused an election in real logs. A simulation does not need this, because its scenario steps give the cause. */
 export type Trigger =
-  /** All LOOKING servers have just started or restarted. */
+  /** The election began because all its servers had just started or restarted. */
   | { readonly kind: "start" | "restart"; readonly sids: readonly number[] }
-  /** The leader exited, crashed or was stopped, fell silent, or gave up. */
+  /** The election began because the leader exited, crashed or was stopped, fell silent, or gave up. */
   | { readonly kind: "exits" | "down" | "silent" | "gives-up"; readonly leader: number }
-  /** The leader lost its quorum. `silent` are the followers that it no longer hears. */
+  /**
+   * The election began because the leader lost its quorum. `silent` lists the followers that it no longer hears from.
+   */
   | { readonly kind: "deserted"; readonly leader: number; readonly silent: readonly number[] };
 
 /** Returns the cause of an election, or undefined if the logs do not show it. */

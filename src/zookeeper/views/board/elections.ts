@@ -3,29 +3,44 @@ import type { DecideEvent, StateEvent, VoteEvent } from "../../../trace/format/e
 import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 
-/** A stretch in which servers are LOOKING together. It lasts until the next election or step begins. */
+/**
+ * One election in a trace: a period in which servers are LOOKING together. It lasts until the next election or scenario
+ * step.
+ */
 export interface Election {
-  /** The index of its first event. `to` is the index at which the next election or step begins. */
+  /**
+   * The index of the election's first trace event. `to` is the index at which the next election or scenario step
+   * begins.
+   */
   readonly from: number;
   to: number;
-  /** The time of its first event, in ms. */
+  /** The time of the election's first event, in ms. */
   readonly start: number;
-  /** The servers that became LOOKING in it. `stillLooking` were LOOKING before it began. */
+  /**
+   * The servers that became LOOKING during this election, by sid. Those in `stillLooking` were LOOKING before it began.
+   */
   readonly looking: Map<number, Occurrence<StateEvent>>;
   readonly stillLooking: ReadonlySet<number>;
   readonly votes: Occurrence<VoteEvent>[];
   readonly decisions: DecideEvent[];
-  /** The servers that left LOOKING, also those whose decision is not in the logs. */
+  /** The servers that left LOOKING during this election, including those whose decision is not in the logs. */
   readonly found: Set<number>;
-  /** The servers that are known to lead only from the logs of other servers. */
+  /**
+   * The servers that became leader in this election according to other servers' logs, because their own logs are
+   * missing.
+   */
   readonly heard: Set<number>;
   /** By sid: when the server last counted a quorum for its vote, in ms. */
   readonly quorumAt: Map<number, number>;
-  /** The index after the last decision, or `from` if there is none. */
+  /**
+   * The trace event index just after the election's last decision, or the election's first index if it has no decision.
+   */
   decided: number;
 }
 
-/** Returns the elections of a segment, in order. A server that becomes LOOKING a second time begins a new election. */
+/**
+ * Splits the events of one scenario step into elections. A server that becomes LOOKING a second time begins a new one.
+ */
 export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): Election[] {
   const elections: Election[] = [];
   const lookingAtFirst = [...view.servers.at(segment.from)].flatMap(([sid, { state, presence }]) =>

@@ -1,4 +1,4 @@
-/** Finds the server that a reader would expect to lead, and the reason why it does not. */
+/** A server that a reader would expect to have won the election, and the reason why it did not. */
 
 import type { BetterBy, PassedOverReason } from "../../../locales/en/board.ts";
 import { linkLatency } from "../../../trace/cluster/links.ts";
@@ -13,10 +13,13 @@ import type { Timeline } from "../../timeline/timeline.ts";
 export interface PassedOver {
   readonly sid: number;
   readonly leader: number;
-  /** The field in which its own vote beats the winning vote. Undefined for a former leader with a worse vote. */
+  /**
+   * The field in which the losing server's vote was better than the winner's. Undefined for a former leader with a
+   * worse vote.
+   */
   readonly by: BetterBy | undefined;
   readonly why: PassedOverReason;
-  /** The trace lines of its own vote and of the leader's decision. */
+  /** The trace lines of the losing server's vote for itself and of the leader's decision. */
   readonly events: readonly number[];
 }
 
@@ -53,7 +56,10 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
   return { sid: event.sid, leader, by, why: best.why, events: sortUnique([line, won.line]) };
 }
 
-/** Returns the own vote that a server had when the leader won, or else its next one, if it has not synchronized by then. */
+/**
+ * Returns the vote for itself that a server had when the leader won. If it was not voting then, returns its next such
+ * vote, unless it synchronized with a leader in between.
+ */
 function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timeline: Timeline): Cast | undefined {
   const sid = votes[0]?.event.sid;
   if (sid === undefined) return undefined;
@@ -64,7 +70,12 @@ function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timel
   return phases.some(({ event }) => event.sid === sid) ? undefined : next;
 }
 
-/** @param began the leader's own vote in the election that it won */
+/**
+ * Returns why a server that a reader would expect to win did not, or undefined if it was no contender or the reason is
+ * unknown.
+ *
+ * @param began the leader's vote for itself in the election that it won
+ */
 function findReason(
   { sid, weight }: TraceServer,
   own: Cast,
@@ -76,7 +87,8 @@ function findReason(
   const { leader, vote } = won.event;
   const { kind } = timeline.serverAt(sid, won.index);
   const isBack = kind === "down" || kind === "stopped";
-  // Readers expect a former leader to take over again, whatever its vote is.
+  // Always explain a former leader that was down during the election: readers expect it to take over again, whatever
+  // its vote.
   if (isBack && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index)) return { kind: "led" };
   if (!isBetterVote(own.event.vote, vote)) return undefined;
   if (weight === 0) return { kind: "weightless" };
@@ -91,6 +103,7 @@ function findReason(
   if (latency) return { kind: "slow", latency };
   const isEarly = began && own.event.t < began.event.t && timeline.serverAt(leader, own.index).kind === "follows";
   if (isEarly) return { kind: "early" };
-  // A real leader may have ignored the vote for another reason, such as a different server list.
+  // Give no reason for real logs: a real leader may have ignored the vote for another reason, such as a different
+  // server list.
   return view.trace.header.source === "log" ? undefined : { kind: "uncounted" };
 }

@@ -1,4 +1,4 @@
-/** The text below the board: why votes changed, what happened to the writes, and how long clients could not write. */
+/** The translated messages and the zxid format needed for the text below the election table. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
@@ -49,10 +49,18 @@ function formatVoteComparison(
   }
 }
 
-/** A board with more rows repeats its result at the end, because the headline may have scrolled out of view. */
+/**
+ * If the election table has more rows than this, the result is repeated below it, as the headline may be out of view.
+ */
 const maxRowsWithoutRepeat = 13;
 
-/** @param before the trace up to the shown step, if only one step is shown. What was true before it is left out. */
+/**
+ * Renders the notes below the election table: surprising results, what happened to writes, and how long clients could
+ * not write.
+ *
+ * @param before the trace up to the shown scenario step, if only one is shown; notes that were already true then are
+ * left out
+ */
 export function renderFooter(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
@@ -91,7 +99,10 @@ export function describeIdleCluster(view: ZooKeeperView, words: BoardMessages): 
   return findIdleCluster(view).map((statement) => describeStatement(statement, words))[0];
 }
 
-/** @param isOneStep whether the board shows one step of a longer scenario */
+/**
+ * Puts one note below the election table into words. `isOneStep` is true if the table shows one step of a longer
+ * scenario.
+ */
 function describeStatement(statement: FooterStatement, words: BoardMessages, isOneStep = false): string {
   switch (statement.kind) {
     case "idle":

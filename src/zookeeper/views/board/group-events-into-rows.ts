@@ -1,6 +1,6 @@
 /**
- * Cuts the events of a step into moves: runs of events of the same kind, in the order of the trace. The board draws one
- * row per move. Moves never overlap and are never reordered, so a row is a true snapshot under any latency.
+ * A run of consecutive trace events of the same kind, such as several servers changing their votes. The election table
+ * draws one row for each. Runs never overlap and are never reordered, so a row is a true snapshot under any latency.
  */
 import { sameVote } from "../../../trace/cluster/vote-order.ts";
 import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
@@ -11,26 +11,26 @@ import type { Election } from "./elections.ts";
 
 export interface Move {
   /**
-   * `begin`: servers become LOOKING and cast their first votes. `change`: servers change their votes. `decide`: servers
-   * take a role. `down`: servers stop. `members`: a reconfiguration.
+   * What happens in this run of events. "begin": servers become LOOKING and cast their first votes. "change": they
+   * change their votes. "decide": they take a role. "down": they stop. "members": a reconfiguration.
    */
   readonly kind: "begin" | "change" | "decide" | "down" | "members";
-  /** The index of its first event. */
+  /** The trace index of the first event that this table row covers. */
   readonly from: number;
-  /** The index of the first event of the next move, or the end of the step. */
+  /** The trace index at which the next table row's events begin, or the end of the scenario step. */
   to: number;
   readonly first: TraceEvent;
-  /** The time of its last event, in ms. */
+  /** The time of the last event that this table row covers, in ms. */
   lastMs: number;
   readonly election: Election | undefined;
   readonly sids: Set<number>;
   readonly states: StateEvent[];
   readonly decisions: DecideEvent[];
-  /** The newer election epoch that servers entered in this move or just before it, if any. */
+  /** Set if servers switched to a newer election during this table row's events or just before: its electionEpoch. */
   newEpoch?: number;
 }
 
-/** Events that are further apart than this, in ms, belong to different moves. */
+/** Events that are more than this many ms apart are shown in separate rows of the election table. */
 export const maxGapMs = 1000;
 
 export function findMoves(segment: ZooKeeperSegment, elections: readonly Election[], timeline: Timeline): Move[] {
@@ -48,7 +48,7 @@ class MoveCutter {
   readonly #timeline: Timeline;
   /** The current vote of each LOOKING server. */
   readonly #votes = new Map<number, Vote>();
-  /** By candidate: the servers whose votes made some server decide on that candidate. */
+  /** For each elected candidate, by sid: the servers whose votes formed its quorum. */
   readonly #decisive = new Map<number | null, Set<number>>();
   #voters: ReadonlySet<number>;
   #electionAt = -1;
@@ -96,7 +96,8 @@ class MoveCutter {
     if (sameVote(was, vote)) return;
     const last = this.moves.at(-1);
     const isNextRound = last?.first.type === "vote" && round > last.first.round;
-    // A vote that elects a server must be visible, even if its owner replaces it in the same round.
+    // Start a new row if the server is replacing a vote that helped to elect a leader. That vote must stay visible in
+    // the table.
     const hidesDecisive = this.#decisive.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
     const move = this.#extend("change", event, index, isNextRound || hidesDecisive);
     move.sids.add(sid);
@@ -110,7 +111,8 @@ class MoveCutter {
     this.#votes.delete(sid);
     if (to === "LOOKING") this.#newEpoch = undefined;
     const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
-    // A role that a log reveals, or that a reconfiguration brings, needs no row of its own.
+    // Add no row for a state change that only follows from a reconfiguration, or that is just a log's first sight of a
+    // follower.
     const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
     if (last && kind === "decide" && isSideEffect) return;
     const move = this.#extend(kind, event, index, to === "LEADING" && this.#hasNewLeader());
@@ -122,7 +124,10 @@ class MoveCutter {
     return this.moves.at(-1)?.states.some(({ to }) => to === "LEADING") === true;
   }
 
-  /** Returns the last move if the event continues it, and otherwise a new move. */
+  /**
+   * Returns the table row that an event belongs to: the last one if the event is of the same kind and soon after, or a
+   * new one.
+   */
   #extend(kind: Move["kind"], event: TraceEvent, index: number, mustBeNew = false): Move {
     while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;
     const election = this.#elections[this.#electionAt];

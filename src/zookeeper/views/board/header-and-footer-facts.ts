@@ -1,6 +1,6 @@
 /**
- * What the board says in sentences, as data. Each statement has the trace lines that prove it, and `footer.ts` and
- * `header.ts` only put it into words. The notes about writes come from the explanation's facts (`write-notes.ts`).
+ * The content of the sentences above and below the election table, as data. Each item has the trace lines that prove
+ * it, and `footer.ts` and `header.ts` only put it into words. The notes about writes are in `write-notes.ts`.
  */
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
@@ -13,38 +13,49 @@ import type { Repetition } from "./repeated-elections.ts";
 import type { Chapter } from "./row-types.ts";
 
 interface Proof {
-  /** The trace lines that prove the statement. Line 1 is the header. */
+  /** The trace lines that prove this sentence of the output. Line 1 is the header. */
   readonly events: readonly number[];
 }
 
-/** How the shown part of a trace ends. */
+/**
+ * The result in the headline above the election table: who leads at the end of the shown steps, or that no server does.
+ */
 export type OutcomeStatement = Proof &
   (
     | {
         readonly kind: "leader";
         readonly leader: number;
         /**
-         * `stays`: it led before. `is`: the logs do not show its election. `becomes`: it is the only new leader.
-         * `becomes-again`: it also led before that. `becomes-and-stays`: more steps follow its election.
-         * `last`: it is the last of several new leaders. `without-majority`: too few servers follow it.
+         * How the headline describes the leader. "stays": it led before. "is": the logs do not show its election.
+         * "becomes": it is the only new leader. "becomes-again": it also led before that. "becomes-and-stays": more
+         * scenario steps follow its election. "last": it is the last of several new leaders. "without-majority": too
+         * few servers follow it.
          */
         readonly how: "stays" | "is" | "becomes" | "becomes-again" | "becomes-and-stays" | "last" | "without-majority";
       }
     /** Several servers are LEADING at the end. */
     | { readonly kind: "several-leaders"; readonly sids: readonly number[] }
-    /** `deserted`: a server is LEADING, but without a quorum. The other kinds are those of the timeline's outcome. */
+    /**
+     * No leader is known. "none": no server leads. "deserted": one is LEADING, but without a quorum. "open": the logs
+     * end during an election. "unknown": the logs do not show it.
+     */
     | { readonly kind: "none" | "deserted" | "open" | "unknown" }
   );
 
 export type FooterStatement = Proof &
   (
     | { readonly kind: "idle"; readonly leader: number }
-    /** These servers were LEADING together, for `ms` in all. `isOver` is false if they still are. */
+    /**
+     * These servers were LEADING at the same time, for `ms` milliseconds in total. `isOver` is false if they still are.
+     */
     | { readonly kind: "overlap"; readonly sids: readonly number[]; readonly ms: number; readonly isOver: boolean }
     /** These servers voted for themselves while `leader` was serving, and then joined it. */
     | { readonly kind: "late-votes"; readonly sids: readonly number[]; readonly leader: number }
     | ({ readonly kind: "passed-over" } & PassedOver)
-    /** These servers moved to a newer election epoch. `there` was in it already. */
+    /**
+     * The servers in `sids` switched to a newer election, with electionEpoch `epoch`. `there` is a server that was
+     * already in it.
+     */
     | {
         readonly kind: "newer-election";
         readonly sids: readonly number[];
@@ -71,7 +82,7 @@ export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Cha
   const term = terms.findLast(({ sid }) => sid === leader);
   const statement = { kind: "leader", leader, events: sortUnique([term?.began?.line ?? 1, lastLine]) } as const;
   if (outcome.quorum === "missing") {
-    // A silent server may have crashed, so it is not known to be LEADING any more.
+    // Check whether the leader has gone silent. It may then have crashed, so do not claim that it is still LEADING.
     const isSilent = timeline.serverAt(leader, end).kind === "silent";
     return isSilent ? { kind: "deserted", events: statement.events } : { ...statement, how: "without-majority" };
   }
@@ -88,7 +99,7 @@ export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Cha
   return { ...statement, how: terms.length === 1 && isFollowedBySteps ? "becomes-and-stays" : "becomes" };
 }
 
-/** Finds the statements about the election. They come before the notes about writes. */
+/** Collects the notes about elections that are shown below the table, such as simultaneous leaders or late votes. */
 export function findElectionStatements(view: ZooKeeperView, chapters: readonly Chapter[]): FooterStatement[] {
   const timeline = timelineOf(view);
   return [
@@ -101,9 +112,9 @@ export function findElectionStatements(view: ZooKeeperView, chapters: readonly C
 }
 
 /**
- * Finds the statement about the time in which clients could not write, if there was such a time.
+ * Returns a note about the periods in which clients could not write, or no note if there were none.
  *
- * @param before the trace up to the shown step, if only one step is shown
+ * @param before the trace up to the shown scenario step, if only one step is shown
  */
 export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperView): FooterStatement[] {
   const { service, terms, end } = timelineOf(view);
@@ -114,7 +125,9 @@ export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperVie
   return outages.length === 0 ? [] : [{ kind: "outages", outages, events }];
 }
 
-/** Sums up the overlaps since the moment `from`, one statement for each set of servers. */
+/**
+ * Returns one note for each set of servers that were LEADING at the same time, from the trace event at index `from` on.
+ */
 export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatement[] {
   const shown = overlaps.filter(({ ended }) => !ended || ended.index >= from);
   return groupBy(shown, ({ sids }) => String(sids)).map((same) => ({
@@ -132,17 +145,21 @@ function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[])
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // Both statements give the same reason for a late server, so one of them is enough.
+  // If the server with the best vote is also one of the late servers, both notes give the same reason, so show only
+  // one.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }
 
-/** Finds the servers that came late to the most recent leader that any server came late to. */
+/**
+ * Finds the servers that voted for themselves while a leader was already serving, and then joined it. If this happened
+ * under several leaders, only the last is reported.
+ */
 function findLateVotes(
   timeline: Timeline,
   chapters: readonly Chapter[],
 ): Extract<FooterStatement, { kind: "late-votes" }> | undefined {
-  // A folded row does not show the late server's vote.
+  // Consider only joins that have their own table row, because a collapsed row does not show the late server's vote.
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decided }) =>
@@ -158,7 +175,10 @@ function findLateVotes(
   return { kind: "late-votes", sids: sidsOf(last), leader, events: sortUnique(last.flatMap(({ events }) => events)) };
 }
 
-/** Finds servers that moved to another server's newer election. Readers may think that the newer election wins. */
+/**
+ * Returns a note for each election in which servers switched to another server's higher electionEpoch. Readers may
+ * wrongly think that the higher electionEpoch wins.
+ */
 function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((election) => !isJoinOnly(election));
   return elections.flatMap(({ votes, looking, stillLooking }): FooterStatement[] => {
@@ -185,7 +205,7 @@ export function findIdleCluster({ trace: { header, events } }: ZooKeeperView): F
     : [];
 }
 
-/** Finds the steps that never settle. */
+/** Returns a note for each scenario step that never ends because the same events keep repeating. */
 function findRepetitions(chapters: readonly Chapter[]): FooterStatement[] {
   return chapters.flatMap(({ repetition, segment: { settled } }): FooterStatement[] =>
     repetition && settled ? [{ kind: "repeats", ...repetition, events: [settled.line] }] : [],

@@ -1,4 +1,4 @@
-/** The text above the board: what happened, which server leads, and how to read the cells. */
+/** The translated messages and the zxid format needed for the text above the election table. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
@@ -19,7 +19,7 @@ interface Context {
   readonly notation: BoardNotation;
 }
 
-/** Describes how the shown chapters end, as a clause without a capital or a full stop. */
+/** Describes who leads at the end of the shown scenario steps, as a clause without a capital letter or a full stop. */
 export function describeOutcome(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string {
   const outcome = findOutcomeStatement(view, chapters);
   if (outcome.kind === "leader") return words.leaderOutcome[outcome.how](outcome.leader);
@@ -51,7 +51,7 @@ function describeTrigger(trigger: Trigger, words: BoardMessages): string {
   return kind === "deserted" ? words.leaderDeserted(leader) : words.leaderLeaves(leader, kind);
 }
 
-/** Describes a step as a clause, and mentions it if the leader is among the servers that fail. */
+/** Describes a scenario step as a clause for the headline. If the step crashes the leader, the clause says so. */
 function describeStep(view: ZooKeeperView, { segment }: Chapter, words: BoardMessages): string | undefined {
   if (!segment.step) return undefined;
   const { action } = segment.step;
@@ -70,7 +70,7 @@ function sidsIn(action: StepAction, name: string): number[] {
   return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
 }
 
-/** Says how many votes are needed, and explains the notation with a vote from this board. */
+/** Renders the legend above the election table: how many votes are needed, and how to read a vote, with an example. */
 export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { words, notation }: Context): string {
   const { cluster } = view.trace.header;
   const participants = cluster.servers.filter(({ role }) => role === "participant");
@@ -87,14 +87,16 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
     needed,
     ...memberSentences(view, words),
     ...describeExampleVote(example, { words, notation }),
-    // An example with zxid 0 does not show the epoch:counter notation.
+    // If the example vote has zxid 0, it cannot show the epoch:counter format, so explain that with the highest zxid.
     ...(example?.zxid === 0n && notation.split && highest > 0n
       ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
       : []),
   ]);
 }
 
-/** Explains the cells that are neither a vote nor a state of ZooKeeper. Returns "" if the rows have none of them. */
+/**
+ * Explains the table cells for "elected but not serving yet" and "state unknown". Returns "" if the table has neither.
+ */
 export function describeSpecialCells(view: ZooKeeperView, frames: readonly Frame[], words: BoardMessages): string {
   const kinds = new Set(frames.flatMap(({ holdings }) => [...holdings.values()].map(({ kind }) => kind)));
   return words.sentences([
@@ -124,14 +126,15 @@ function memberSentences(view: ZooKeeperView, words: BoardMessages): string[] {
   ];
 }
 
-/** Explains the notation of a vote with an example. */
+/** Explains how to read a vote such as "(2, 8)", using the given vote as the example. */
 export function describeExampleVote(vote: Vote | undefined, { words, notation }: Context): string[] {
   if (!vote || vote.leader === null) return [];
   const { leader, zxid, peerEpoch } = vote;
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
   const written = formatBoardZxid(zxid, notation);
-  // Logs print zxids in hexadecimal, where counters from 10 up look different.
+  // The example zxid is also given in hexadecimal if it would look different in a log: its epoch is hidden and its
+  // counter is 10 or more.
   const isFamiliar = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
@@ -144,7 +147,7 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   ];
 }
 
-/** Returns the vote that wins the last election on the board, or the best vote if no election is won. */
+/** Picks the example vote for the legend: the one that wins the last election in the table, or else the best vote. */
 function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
   const votesIn = (some: readonly Frame[]) => {
@@ -157,7 +160,8 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
   const votes = votesIn(frames);
-  // Prefer a vote that several servers hold, because a shared column shows own votes only as "itself".
+  // Prefer a vote that several servers hold. In a column shared by several servers, votes for oneself appear only as
+  // "itself".
   const taken = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (taken.length > 0 ? taken : votes).reduce<Vote | undefined>(
     (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),

@@ -19,16 +19,19 @@ export interface BoardOptions {
   readonly signs: Symbols;
   /** The scenario's title. */
   readonly title: string | undefined;
-  /** Show every step with all its rounds, without folding. */
+  /** If true, the table shows every scenario step with all its rounds, instead of being shortened to fit a screen. */
   readonly full?: boolean;
-  /** Show only this step. The first step is 1. */
+  /** If set, the table shows only this scenario step. The first step is 1. */
   readonly step?: number | undefined;
-  /** A slide has room for fewer rows, and has no rows for the last zxids. */
+  /**
+   * True if the table is drawn as a picture for a slide, which has fewer rows and no rows for the servers' last zxids.
+   */
   readonly isSlide?: boolean;
 }
 
 /**
- * Renders an election on one screen: the result, the board, why votes changed, and what happened to the writes.
+ * Renders the default output, which fits on one screen: the result, a table with one column per server (the board), why
+ * votes changed, and what happened to the writes.
  *
  * @param whole the view of the whole trace, which may lack `send` and `receive` events
  */
@@ -42,18 +45,18 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
   const chapters = collapseChapters(all, maxRows);
   const frames = splitFirstRounds(chapters, maxRows);
-  // A slide leaves rows out, but uses the same notation as the whole board.
+  // Choose how votes and zxids are written. A slide uses the full table's format, even though it leaves rows out.
   const notation = chooseBoardNotation(
     view,
     (isSlide ? buildChapters(whole).flatMap((chapter) => chapter.frames) : frames).map(votesIn),
   );
   const context = { words, signs, notation };
-  // The title describes the whole scenario, so it does not fit a single step.
+  // Use the scenario's title in the headline, unless only one of its several steps is shown.
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
   const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
-  // A slide has one paragraph above the board and one below it, and no footer.
+  // Collect the legend's paragraphs. A slide has no footer, so simultaneous leaders are mentioned here.
   const paragraphs = isSlide
     ? [words.sentences([needed, special]).trim(), words.rule, ...describeOverlaps(view, all, words)]
     : [needed, words.rule, special];
@@ -67,7 +70,7 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   ];
 }
 
-/** Returns the chapter of one step, with a first row that shows the state before it. */
+/** Returns the table rows of one scenario step, preceded by a row that shows the servers' states before it. */
 export function selectStep(step: number, chapters: readonly Chapter[]): readonly Chapter[] {
   const at = chapters.findIndex(({ segment }) => segment.number === step);
   const chapter = chapters[at];
@@ -83,7 +86,7 @@ export function createHeaderJoiner(words: BoardMessages) {
   return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
 }
 
-/** Drops the steps that only write. On a slide, the votes show their effect. */
+/** Drops the scenario steps that only write data, to save rows on a slide. The later votes still show their effect. */
 function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   const isWrite = ({ segment, elections }: Chapter) =>
     segment.step?.action["write"] !== undefined && elections.length === 0;
@@ -91,9 +94,10 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   return rest.length < 2 ? [...chapters] : rest;
 }
 
-/** Adds a row of last zxids to each step that changes them without a vote that shows them. */
+/** Adds a table row with each server's last zxid to every scenario step that changes zxids but shows no votes. */
 function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  // Logs show a server's zxid only during an election, and the other servers may have written more by then.
+  // Add no zxid rows for real logs. They show a server's zxid only during an election, so other servers' may be
+  // outdated.
   if (view.trace.header.source === "log") return [...chapters];
   const writes = trackLastWrites(view);
   const at = (index: number) =>

@@ -1,27 +1,30 @@
-/** Finds what repeats in a step that never settles. */
+/** Finds the events that keep repeating in a scenario step that never becomes stable. */
 
 import type { StateReason } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { Election } from "./elections.ts";
 
-/** Servers choose a leader and then give up. */
+/** In an endlessly repeating election: servers that choose a leader and then give up on it, and why. */
 export interface AbandonedChoice {
   readonly sids: readonly number[];
-  /** Undefined if the trace does not show the choice. */
+  /** The leader that the servers chose and then gave up on. Undefined if the trace does not show it. */
   readonly leader: number | undefined;
   readonly reason: StateReason;
-  /** The chosen server reaches too few servers to be elected. */
+  /** True if the chosen leader can reach too few servers for a quorum. */
   readonly isCutOff: boolean;
 }
 
 export interface Repetition {
-  /** The length of one cycle, in ms. */
+  /** The length of one cycle of the endlessly repeating events, in ms. */
   readonly ms: number;
   readonly choices: readonly AbandonedChoice[];
 }
 
-/** Returns undefined if the step settles, as nearly all steps do. */
+/**
+ * Describes the cycle of events in a scenario step that repeats forever. Returns undefined for a normal step, which
+ * ends.
+ */
 export function findRepetition(segment: ZooKeeperSegment, view: ZooKeeperView): Repetition | undefined {
   const settled = segment.settled?.event;
   if (settled?.repeats === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** The rows of the board as data. Every row is a snapshot of all servers at one moment of the timeline. */
+/**
+ * The rows of the election table (the board) as data. A row is a `Frame`: a snapshot of all servers at one moment. The
+ * rows of one scenario step form a `Chapter`.
+ */
 
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
@@ -10,15 +13,15 @@ import { findMoves, type Move, maxGapMs } from "./group-events-into-rows.ts";
 import { dropRepeatedElections, findRepetition, type Repetition } from "./repeated-elections.ts";
 import { countVotes, type VoteCount } from "./vote-counts.ts";
 
-/** When something happens that no step causes at once. */
+/** The time label of a table row whose events are not the immediate effect of a scenario step. */
 interface Time {
-  /** Since the row above, in ms. */
+  /** The time between the previous table row and this one, in ms. */
   readonly afterMs: number;
-  /** In a trace from logs: the timestamp. */
+  /** The log timestamp of this table row's first event. Only in a trace from logs. */
   readonly at?: string;
 }
 
-/** What a row stands for if later rows are folded into it. */
+/** What a table row summarizes if the rows after it are collapsed into it: who joins a leader, and who is elected. */
 interface Folded {
   /** The servers that join an existing leader. */
   readonly joins: readonly number[];
@@ -26,58 +29,77 @@ interface Folded {
   readonly wins?: number;
 }
 
-/** Why the board has a row. */
+/**
+ * What a row of the election table is about, such as a scenario step or a voting round. It determines the row's label.
+ */
 export type FrameCause =
-  /** The state before the first step. */
+  /** The table row that shows the servers' states before the first scenario step. */
   | { readonly kind: "first" }
-  /** A step of the scenario. `leader` leads when the step begins. */
+  /** The table row for a scenario step. `leader` is the server that leads when the step begins. */
   | ({ readonly kind: "step"; readonly action: StepAction; readonly leader: number | undefined } & Folded)
-  /** Steps that a long board leaves out. The first step is 1. */
+  /** A placeholder row for the scenario steps `from` to `to` (1-based), which a long table leaves out. */
   | { readonly kind: "left-out"; readonly from: number; readonly to: number }
-  /** Servers become LOOKING. `ahead` have a newer epoch than their leader. `givingUp` never got to serve in their role. */
+  /**
+   * A row in which servers become LOOKING. Those in `ahead` left their leader because they have a newer epoch or data.
+   * Those in `givingUp` timed out before they could serve clients.
+   */
   | ({ readonly kind: "looking"; readonly ahead: readonly number[]; readonly givingUp: readonly number[] } & Time &
       Folded)
-  /** Servers cast their first votes after others have changed theirs. */
+  /** A row in which these servers cast their first votes late, after other servers have already changed theirs. */
   | { readonly kind: "first-votes"; readonly sids: readonly number[] }
-  /** Round 1 has the first votes, and each later round has changed votes. `anewIn` is a newer election epoch. */
+  /**
+   * A row for one voting round: the first votes in round 1, changed votes later. `anewIn` is set to the electionEpoch
+   * if servers switched to a newer election.
+   */
   | { readonly kind: "round"; readonly round: number; readonly anewIn: number | undefined }
   | { readonly kind: "elected"; readonly leader: number }
-  /** Servers decide on a leader, or on different ones if `leader` is undefined. `isJoin`: the leader existed already. */
+  /**
+   * A row in which servers choose a leader; `leader` is undefined if they choose different ones. `isJoin` is true if
+   * the leader already existed.
+   */
   | {
       readonly kind: "joined";
       readonly sids: readonly number[];
       readonly leader: number | undefined;
       readonly isJoin: boolean;
     }
-  /** Servers change their state without an election. `down` are those that stop. */
+  /** A row in which servers change their state without an election. `down` lists those that stop. */
   | ({ readonly kind: "states"; readonly down: readonly number[] } & Time)
-  /** The last election has no winner. `isOpen`: the logs end during it. */
+  /**
+   * The closing row if the last election has no winner. `isOpen` is true if the logs end before they show its result.
+   */
   | { readonly kind: "nobody"; readonly isOpen: boolean }
-  /** A reconfiguration, the event at `index`. `sids` are the members from now on. */
+  /** A row for a reconfiguration, which is the trace event at `index`. `sids` are the members from then on. */
   | {
       readonly kind: "members";
       readonly sids: readonly number[];
       readonly at: string | undefined;
       readonly index: number;
     }
-  /** The rows above repeat for ever, every `ms`. */
+  /** A row which says that the rows above it repeat forever, every `ms` milliseconds. */
   | { readonly kind: "repeats"; readonly ms: number };
 
 export interface Frame {
   readonly cause: FrameCause;
-  /** The row shows every server just before the event with this index. */
+  /** The index of a trace event. This table row shows every server's state just before that event. */
   readonly moment: number;
   readonly holdings: ReadonlyMap<number, CellState>;
-  /** The votes per candidate. Empty in rows that are not a round of voting. */
+  /** The number of votes for each candidate in this table row. Empty if the row is not a voting round. */
   readonly counts: readonly VoteCount[];
-  /** The votes that differ from those in the row above. */
+  /** The votes in this table row that differ from the same server's vote in the row above. */
   readonly changes: readonly VoteChange[];
-  /** The row is also round 1 of an election. `splitFirstRound` gives that round a row of its own. */
+  /**
+   * True if this table row also shows round 1 of an election. `splitFirstRound` can move that round to a row of its
+   * own.
+   */
   readonly isFirstRound?: true;
   readonly election?: Election;
-  /** The round that the trace gives to the changed votes. */
+  /**
+   * The round number that the trace's `vote` events give to this row's vote changes. It can differ from the row's
+   * label.
+   */
   readonly depth?: number;
-  /** The last zxid of each server, if the board has a row for them. */
+  /** Each server's last zxid, by sid. If set, the table shows them in an extra row below this one. */
   readonly lastWrites?: ReadonlyMap<number, bigint>;
 }
 
@@ -89,16 +111,16 @@ export interface VoteChange {
   readonly line: number;
 }
 
-/** A step with its rows. In a trace from logs, which has no steps, each election is a chapter. */
+/** The table rows of one scenario step. In a trace from logs, which has no steps, the rows of one election. */
 export interface Chapter {
   readonly segment: ZooKeeperSegment;
   readonly frames: readonly Frame[];
   readonly elections: readonly Election[];
-  /** What repeats for ever, if the step never settles. */
+  /** Set if this scenario step never ends: the cycle of events that keeps repeating. */
   readonly repetition?: Repetition;
 }
 
-/** A reaction that comes later than this after a step, in ms, does not share the step's row. */
+/** If servers react to a scenario step within this many ms, their reaction is shown in the step's own table row. */
 const maxReactionMs = 100;
 
 const giveUpReasons: readonly StateReason[] = ["leader-unreachable", "quorum-never", "sync-timeout"];
@@ -107,19 +129,21 @@ export function buildChapters(view: ZooKeeperView): Chapter[] {
   return new FrameBuilder(timelineOf(view)).chapters();
 }
 
-/** Returns the votes that a row shows. */
+/** Returns the votes of all LOOKING servers in one row of the election table. */
 export function votesIn({ holdings }: Frame): Vote[] {
   return [...holdings.values()].flatMap((holding) => (holding.kind === "vote" ? [holding.vote] : []));
 }
 
-/** Splits a row that is also round 1 into two rows: the servers' states, and then their votes. */
+/**
+ * Splits a table row that also shows round 1 of an election into two rows: the servers' states, and then their votes.
+ */
 export function splitFirstRound(frame: Frame): Frame[] {
   const { isFirstRound, ...row } = frame;
   if (!isFirstRound) return [frame];
   return [withoutVotes(row), { ...row, cause: { kind: "round", round: 1, anewIn: undefined } }];
 }
 
-/** Returns the row with LOOKING in place of each vote. */
+/** Returns a copy of a table row that shows LOOKING in place of each vote. */
 function withoutVotes(frame: Frame): Frame {
   const holdings = new Map(frame.holdings);
   for (const [sid, { kind, line }] of holdings) {
@@ -136,7 +160,7 @@ class FrameBuilder {
   constructor(timeline: Timeline) {
     this.#timeline = timeline;
     this.#view = timeline.view;
-    // A log may be of a server that the given configuration does not list. It gets a column after the members.
+    // Also give a column, after the members, to any server that has a log but is not listed in the configuration.
     const logged = sidsOf(this.#view.ofType("state").map(({ event }) => event));
     this.#sids = [...new Set([...sidsOf(this.#view.trace.header.cluster.servers), ...logged])];
   }
@@ -159,7 +183,7 @@ class FrameBuilder {
     });
   }
 
-  /** Returns the only chapter of a trace without events: the state and the last zxid of each server. */
+  /** Builds the table for a trace without events: each server's state and last zxid. */
   #idleChapters(): Chapter[] {
     const [now] = this.#initialFrames();
     if (!now) return [];
@@ -170,13 +194,13 @@ class FrameBuilder {
     return [{ segment: { ...segment, step: undefined, settled: undefined }, frames, elections: [] }];
   }
 
-  /** Returns the row before the first event, unless no server is known to be running then. */
+  /** Returns the table row for the state before the first event, or no row if no server is known to be running then. */
   #initialFrames(): Frame[] {
     const frame = this.#snapshot({ kind: "first" }, 0);
     return [...frame.holdings.values()].some(({ kind }) => kind !== "off" && kind !== "unknown") ? [frame] : [];
   }
 
-  /** Returns the closing row of a trace whose last election has no result. */
+  /** Returns a closing table row if the trace's last election has no result, and otherwise no row. */
   #noWinnerFrames(election: Election | undefined): Frame[] {
     const { outcome, end } = this.#timeline;
     if (!election || election.decisions.length + election.found.size + election.heard.size > 0) return [];
@@ -187,7 +211,7 @@ class FrameBuilder {
   #framesOf(segment: ZooKeeperSegment, moves: readonly Move[]): Frame[] {
     const { step, from, to, start } = segment;
     const frames: Frame[] = [];
-    // The row of a step shows the servers that the step stops.
+    // Skip the crashes that the scenario step itself causes, because the step's own row already shows them.
     const rest = moves.slice(step && moves[0]?.kind === "down" ? 1 : 0);
     const [next] = rest;
     let stepCause: Extract<FrameCause, { kind: "step" }> | undefined = step && {
@@ -197,7 +221,7 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // After a heal, for example, servers continue with the votes that they had before.
+      // If servers next change their votes, as after a partition heals, show the votes they still hold as round 1.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }
@@ -222,7 +246,8 @@ class FrameBuilder {
       } else if (kind === "change") {
         const frame = snapshot({ kind: "round", round: round + 1, anewIn: move.newEpoch });
         const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, move.from), frame);
-        // A server may return to the vote that the row above shows.
+        // Add no row if no vote differs from the row above, which happens when a server changes its vote and changes it
+        // back.
         if (changes.length === 0) return;
         round++;
         frames.push({ ...this.#withCounts(frame), changes, ...(first.type === "vote" && { depth: first.round }) });
@@ -232,7 +257,7 @@ class FrameBuilder {
         const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
         frames.push(this.#snapshot({ kind: "members", sids, at: first.at, index: move.from }, move.to));
       } else {
-        // If other servers react at once, their row shows the stopped servers too.
+        // Add no row for stopped servers if an election follows at once, because its first row shows them too.
         const reaction = rest[at + 1];
         if (reaction?.kind === "begin" && reaction.first.t - move.lastMs <= maxGapMs) return;
         frames.push(this.#snapshot({ kind: "states", down: sortUnique(move.sids), ...time }, move.to));
@@ -271,7 +296,7 @@ function electionOf({ election }: Move): Pick<Frame, "election"> {
   return election ? { election } : {};
 }
 
-/** Returns whether all servers of a move join a leader that was elected without them. */
+/** Returns whether all decisions in a table row are servers joining a leader that was elected without them. */
 function isJoin({ decisions }: Move): boolean {
   return decisions.length > 0 && decisions.every(({ sid, leader, via }) => via === "joined" && sid !== leader);
 }
@@ -285,7 +310,8 @@ function lookingCause({ states }: Move, time: Time): FrameCause {
 function decisionCause(move: Move, time: Time): FrameCause {
   const { states, decisions, election } = move;
   const leading = states.find(({ to }) => to === "LEADING");
-  // Without the leader's own log, the decisions of its followers show that it was elected.
+  // Check whether the leader's own log says it was elected. If that log is missing, its followers' decisions are used
+  // below.
   const isElected = leading?.reason === "elected" || leading?.reason === "joined";
   if (leading && (isElected || (election && findElectedLeader(election) === leading.sid)))
     return { kind: "elected", leader: leading.sid };
@@ -299,7 +325,10 @@ function decisionCause(move: Move, time: Time): FrameCause {
   };
 }
 
-/** Makes one chapter per election, so that a long log can be folded like a scenario with many steps. */
+/**
+ * Splits the table rows of a trace from logs by election, so that a long log can be collapsed like a scenario with many
+ * steps.
+ */
 function splitByElection({ segment, elections, frames }: Chapter): Chapter[] {
   return elections.map((election, at) => {
     const { to, start } = election;

@@ -12,11 +12,11 @@ export interface RowContext {
   readonly words: BoardMessages;
   readonly signs: Symbols;
   readonly notation: BoardNotation;
-  /** The timestamps of the logs span several days. */
+  /** True if the logs span several days, so that row labels must include the date. */
   readonly days?: boolean;
 }
 
-/** Turns frames into the rows of a board, with one column per server. */
+/** Builds the election table, with one column per server, from snapshots of the servers' states and votes. */
 export function buildBoard(frames: readonly Frame[], general: RowContext): Board {
   const { words } = general;
   const days = new Set(frames.flatMap(({ cause }) => ("at" in cause ? (dayOf(cause.at) ?? []) : [])));
@@ -33,7 +33,10 @@ export function buildBoard(frames: readonly Frame[], general: RowContext): Board
   };
 }
 
-/** Explains the short forms of cells, with the last candidate and the last leader on the board as examples. */
+/**
+ * Builds the legends that explain abbreviated cells in a narrow table. The examples use the table's last candidate and
+ * leader.
+ */
 function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick<Board, "legends"> {
   const cells = frames.flatMap(({ holdings }) => [...holdings.values()]);
   const candidate = cells.findLast((cell) => cell.kind === "vote")?.vote.leader;
@@ -76,13 +79,16 @@ function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): Bo
   };
 }
 
-/** Returns whether a row is indented below its step. Logs have no steps, so there a row with a time is not indented. */
+/**
+ * Returns whether a table row is indented below its scenario step. Logs have no steps, so their timestamped rows are
+ * not.
+ */
 function isWithin(cause: FrameCause): boolean {
   if (cause.kind === "looking" || cause.kind === "states") return cause.at === undefined;
   return !["first", "step", "left-out", "members"].includes(cause.kind);
 }
 
-/** @param days whether to include the day in timestamps */
+/** Returns the label at the left of a row of the election table. If `days` is true, timestamps include the date. */
 export function formatRowLabel(cause: FrameCause, words: BoardMessages, days = false): string {
   switch (cause.kind) {
     case "first":
@@ -146,7 +152,7 @@ function dayAndTime(timestamp: string | undefined): string | undefined {
   return [dayOf(timestamp) ?? [], timeOfDay(timestamp) ?? []].flat().join(" ") || undefined;
 }
 
-/** Returns whether the step names exactly these servers. */
+/** Returns whether a scenario step, such as `{ restart: [1, 2] }`, lists exactly these servers. */
 function isAbout(action: StepAction, sids: readonly number[]): boolean {
   return Object.values(action).some(
     (value) => Array.isArray(value) && value.length === sids.length && sids.every((sid) => value.includes(sid)),
@@ -185,7 +191,7 @@ function wordedCell(sid: number, holding: CellState, context: CellContext): Boar
   }
   const quiet = same && ({ tone: "same" } as const);
   switch (holding.kind) {
-    // ZooKeeper's state names are the same in every language.
+    // ZooKeeper's state names, such as LOOKING, are not translated.
     case "looking":
       return { text: "LOOKING", shortest: "LOOK", ...quiet };
     case "leads":
@@ -221,7 +227,7 @@ export function countLeaders(holdings: ReadonlyMap<number, CellState>): number {
   return leaders.size;
 }
 
-/** Returns a row without cells for a partition or for steps that are left out, and undefined for other frames. */
+/** Returns a table row with only a label, for a network partition or for omitted steps. Undefined for any other row. */
 function sidesRow({ cause, counts }: Frame, { words }: RowContext): BoardRow | undefined {
   if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
   if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
@@ -237,7 +243,10 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
   };
 }
 
-/** Returns rows with the epochs and zxids of the first votes. They are shown only if the cells have no room for them. */
+/**
+ * Returns extra table rows with the epochs and zxids of the first votes. They appear only if the table is too narrow to
+ * show whole votes.
+ */
 function votedWrites({ cause, holdings, counts }: Frame, { words, notation }: RowContext): BoardRow[] {
   if (counts.length === 0 || (cause.kind === "round" && cause.round > 1)) return [];
   const rowOf = (label: string, textOf: (vote: Vote) => string): BoardRow[] => {

@@ -5,7 +5,10 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import { isEpochStart } from "../../../zxid.ts";
 import type { Chapter, VoteChange } from "./row-types.ts";
 
-/** What the zxids of some votes stand for: writes, no data at all, or the start of an epoch. */
+/**
+ * What the zxids in a set of votes represent: real writes, no data at all (zxid 0), or the start of an epoch (counter
+ * 0).
+ */
 export type ZxidKind = "writes" | "nothing" | "epoch";
 
 function classifyZxids(zxids: readonly bigint[]): ZxidKind {
@@ -13,22 +16,29 @@ function classifyZxids(zxids: readonly bigint[]): ZxidKind {
   return zxids.some(isEpochStart) ? "epoch" : "writes";
 }
 
-/** Servers that changed their votes by the same rule, as the cells of the board show it. */
+/**
+ * One note below the election table: a group of servers that changed their votes because of the same comparison rule.
+ */
 export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
-  /** The new candidate. Undefined if there are several, or if this is a summary. */
+  /**
+   * The candidate that the servers switched to. Undefined if there are several, or if this note summarizes many
+   * changes.
+   */
   readonly to: number | undefined;
-  /** The new and the old vote, if the deciding numbers are the same for all these servers. */
+  /**
+   * The servers' new and old vote, as an example. Undefined unless the deciding numbers are the same for all of them.
+   */
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly held: ZxidKind;
-  /** This is the only reason, and it applies to several elections. */
+  /** Set if this rule caused every vote change in the table, across several elections. */
   readonly always?: true;
   /** The trace lines of the new votes. */
   readonly events: readonly number[];
 }
 
-/** If there are more reasons than this, they are summarized by rule. */
+/** Maximum number of notes that explain vote changes. If there would be more, one note per comparison rule is shown. */
 const most = 4;
 
 /** Returns the reasons why votes changed, or a single reason if it was the same in several elections. */
@@ -43,7 +53,10 @@ export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeR
   return each.length <= most ? each : rules.map((same) => ({ ...reasonOf(same), to: undefined }));
 }
 
-/** Groups equal changes, but never lists a server's later change before its earlier one. */
+/**
+ * Groups vote changes with the same rule, candidate and numbers, but never lists a server's later change before its
+ * earlier one.
+ */
 function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChange[]][] {
   const groups: [VoteChange, ...VoteChange[]][] = [];
   const placeByKey = new Map<string, number>();
@@ -60,13 +73,16 @@ function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChang
   return groups;
 }
 
-/** Returns the field in which the new vote is better. `restart`: it is not better, and a newer election began. */
+/**
+ * Returns the field in which a server's new vote beats its old one, or "restart" if it does not and a newer election
+ * caused the change.
+ */
 export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
   const field = firstDifference(vote, was);
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
-/** Returns a key for the two epochs or zxids that decided. */
+/** Returns the two epochs or zxids that decided a vote change, as a string for grouping. Empty if the sid decided. */
 function numberOf(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);

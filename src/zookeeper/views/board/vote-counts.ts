@@ -9,11 +9,14 @@ import type { CellState } from "./cell-state.ts";
 export interface VoteCount extends Support {
   readonly vote: Vote;
   readonly sids: readonly number[];
-  /** They are a quorum, also among the servers that one of them can reach. False if the quorum is not known. */
+  /**
+   * True if the servers holding this vote form a quorum, and one of them can reach enough of the rest. False if the
+   * quorum size is only a guess.
+   */
   readonly isEnough: boolean;
 }
 
-/** Counts the votes of one row per candidate, the highest count first. */
+/** Counts the votes for each candidate in one row of the election table, and returns the highest count first. */
 export function countVotes(cells: ReadonlyMap<number, CellState>, moment: number, view: ZooKeeperView): VoteCount[] {
   const cluster = view.clusterAt(moment);
   const voters = [...cells].flatMap(([sid, cell]) => (cell.kind === "vote" ? [{ sid, vote: cell.vote }] : []));

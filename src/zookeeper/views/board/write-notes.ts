@@ -106,7 +106,10 @@ function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Conte
   ];
 }
 
-/** Says which server would have won after any write, if a snapshot's zxid decided the last election. */
+/**
+ * If the last election was won by a zxid that only marks the start of an epoch, says which server would have won had
+ * any write followed.
+ */
 function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
   const won = findLastWonElection(timelineOf(view));
   const elected = won && { ...won.event, index: won.index };
@@ -119,7 +122,10 @@ function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
   return [words.afterAnyWrite(epochOf(elected.vote.zxid), wins, wins === elected.sid)];
 }
 
-/** Returns whether kept writes are worth a sentence. They are if the scenario made them and lost none. */
+/**
+ * Returns whether to mention that committed writes survived. That is so only if the scenario wrote data and no other
+ * outcome is reported.
+ */
 function isNews(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);
 }
@@ -133,7 +139,7 @@ function broughtTexts(view: ZooKeeperView, { words, notation }: Context): string
     const { sid, t, phase, detail } = event;
     const received = toValidRanges(detail.received);
     if (phase !== "synchronization" || detail.leader === sid || received.length === 0) return [];
-    // The follower may have crashed before it saved these writes.
+    // Do not report the writes as received if the follower crashed before it saved them.
     const crash = crashes.find((other) => other.sid === sid && other.t >= t);
     if (crash && received.some(([, last]) => last > (crash.zxid ?? 0n))) return [];
     return [{ sid, leader: detail.leader, isSnapshot: detail.mode === "SNAP", received }];
@@ -151,7 +157,10 @@ function broughtTexts(view: ZooKeeperView, { words, notation }: Context): string
   });
 }
 
-/** If followers were missing more different ranges than this, one sentence summarizes them. */
+/**
+ * Maximum number of sentences about the writes that a leader sent to followers. If more are needed, one summarizes
+ * them.
+ */
 const mostLacks = 2;
 
 function countOf(ranges: readonly ZxidRange[]): number {

@@ -7,14 +7,15 @@ import { rangeOf, toValidRanges } from "../../rounds/zxid-set.ts";
 
 /** How votes and zxids are written. Each view uses the shortest form that is unambiguous for what it shows. */
 interface Notation {
-  /** Zxids are written as epoch:counter. */
+  /** True if zxids are written as epoch:counter, such as `1:8`, instead of as one number. */
   readonly split: boolean;
-  /** Every vote shows its peerEpoch, because the votes differ in it. */
+  /** True if every vote is written with its peerEpoch, as in `(2, 8, e1)`, because the votes differ in it. */
   readonly withEpoch: boolean;
 }
 
 /**
- * The notation of a board. It shows the epoch of zxids only if their counters would otherwise suggest the wrong order.
+ * How votes and zxids are written in the default election table. A zxid's epoch is shown only if the counters alone
+ * would suggest the wrong order.
  */
 export type BoardNotation = Notation;
 
@@ -23,7 +24,7 @@ export function formatRoundZxid(zxid: bigint, { split }: Pick<Notation, "split">
   return split ? pairZxid(zxid) : String(zxid);
 }
 
-/** Formats a zxid like `formatRoundZxid`, but drops the epoch if the notation is not split. */
+/** Formats a zxid as epoch:counter (`1:8`) if `notation.split` is set, and otherwise as just its counter (`8`). */
 export function formatBoardZxid(zxid: bigint, notation: BoardNotation): string {
   return formatRoundZxid(notation.split ? zxid : BigInt(counterOf(zxid)), notation);
 }
@@ -32,20 +33,21 @@ export function formatBoardVote(vote: Vote, notation: BoardNotation): string {
   return formatVote(vote, formatBoardZxid(vote.zxid, notation), notation);
 }
 
-/** @param noVote the text for an observer's empty vote */
+/** Formats a vote as `(sid, zxid)` for the round-by-round tables. An observer's empty vote is written as `noVote`. */
 export function formatRoundVote(vote: Vote, notation: RoundNotation, noVote: string): string {
   return vote.leader === null ? noVote : formatVote(vote, formatRoundZxid(vote.zxid, notation), notation);
 }
 
-/** Formats a vote as the articles write it: (sid, zxid). */
+/** Formats a vote as `(sid, zxid)`, the form used in most articles about ZooKeeper, adding the epoch if needed. */
 function formatVote({ leader, peerEpoch }: Vote, zxid: string, { withEpoch }: Notation): string {
   return `(${leader}, ${zxid}${withEpoch ? `, e${peerEpoch}` : ""})`;
 }
 
 /**
- * Chooses the notation for a board and the sentences around it, which also name writes that no cell shows.
+ * Chooses whether the election table and its notes write zxids and votes with their epochs. It also considers writes
+ * that only the notes mention.
  *
- * @param rows the votes in each row of the board
+ * @param rows the votes in each row of the table
  */
 export function chooseBoardNotation(view: ZooKeeperView, rows: readonly (readonly Vote[])[]): BoardNotation {
   return {
@@ -81,7 +83,9 @@ export function needsEpochs(zxids: readonly bigint[]): boolean {
   });
 }
 
-/** The notation of one section of the round tables. It shows the epoch of zxids as soon as any zxid has one. */
+/**
+ * How votes and zxids are written in one election's round-by-round tables. Zxids show their epoch if any zxid has one.
+ */
 export interface RoundNotation extends Notation {
   /** The epoch that all votes share; undefined if they differ. */
   readonly epoch: number | undefined;
@@ -90,7 +94,8 @@ export interface RoundNotation extends Notation {
 }
 
 export function chooseSectionNotation(section: Section): RoundNotation {
-  // Reports of servers that have decided, and votes of older elections, are not compared with the others.
+  // Collect the votes that determine the format. Notifications from servers that have decided, and votes of older
+  // elections, are left out because they are never compared.
   const votes = section.rounds.flatMap((round) =>
     round.rows.flatMap((row) => [
       row.held,
@@ -98,11 +103,15 @@ export function chooseSectionNotation(section: Section): RoundNotation {
       ...row.heard.map(({ event }) => (event.state === "LOOKING" && event.outcome !== "replied" ? event.vote : null)),
     ]),
   );
-  // If the section has no rounds, a sentence names the votes that servers still hold.
+  // If there were no voting rounds, base the format on the votes that LOOKING servers still hold, which a sentence
+  // names.
   return chooseVoteNotation(section.rounds.length > 0 ? votes : section.proposals.map(({ vote }) => vote));
 }
 
-/** Chooses one notation for these votes. `null` and the empty votes of observers are ignored. */
+/**
+ * Chooses how these votes are written: with or without peerEpoch, and with zxids as epoch:counter or as plain numbers.
+ * `null` and the empty votes of observers are ignored.
+ */
 export function chooseVoteNotation(votes: readonly (Vote | null)[]): RoundNotation {
   const known = votes.filter((vote): vote is Vote => vote !== null && vote.leader !== null);
   const epochs = new Set(known.map((vote) => vote.peerEpoch));
@@ -116,7 +125,7 @@ export function chooseVoteNotation(votes: readonly (Vote | null)[]): RoundNotati
   };
 }
 
-/** Builds the legend for a notation, such as "Votes are (sid, zxid); every epoch is 1." */
+/** Builds the legend that explains how votes are written, such as "Votes are (sid, zxid); every epoch is 1." */
 export function describeNotation(notation: RoundNotation, messages: TableMessages): string {
   const parts = [messages.notation.votes(notation.withEpoch)];
   if (notation.epoch !== undefined) parts.push(messages.notation.everyEpoch(notation.epoch));

@@ -4,12 +4,18 @@ import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 
-/** Returns the timeout after which followers noticed a silent leader. Real servers may be configured differently. */
+/**
+ * If a simulated outage was caused by a silent leader, returns the timeout settings after which followers noticed it.
+ * Undefined otherwise, and for real servers, whose settings may differ.
+ */
 export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): SyncTimeout | undefined {
   return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;
 }
 
-/** A wait may exceed finalizeWait by this factor and still need no explanation. */
+/**
+ * A server's wait before deciding is explained as unusually long only if it exceeds finalizeWait by more than this
+ * factor.
+ */
 const waitTolerance = 1.1;
 
 /** Returns whether a wait for a better vote took clearly longer than finalizeWait, because messages restarted it. */

@@ -16,7 +16,10 @@ export interface ReplayReport {
   readonly votes: number;
   readonly decisions: number;
   readonly divergences: readonly Divergence[];
-  /** The number of further places at which the logs do not show whether the server followed the algorithm. */
+  /**
+   * The number of logged votes and decisions that could not be checked, because the logs do not show what the server
+   * knew.
+   */
   readonly unknown: number;
 }
 
@@ -42,17 +45,17 @@ function actText(act: Act, { noVote }: TableMessages): FormattedAction {
   return { kind: "vote", vote, election: act.electionEpoch };
 }
 
-/** The result of a replay, as printed by `--json`. */
+/** The result of checking real logs against the election algorithm, as printed by `--json`. */
 export interface ReplayDocument extends Omit<ReplayReport, "divergences"> {
   readonly type: "replay";
   readonly version: 1;
   /** True if no server deviated from the election algorithm. */
   readonly agrees: boolean;
   readonly divergences: readonly (Pick<Divergence, "sid" | "expected" | "found"> & {
-    /** The location as `file:line`, in the form that traces use. */
+    /** The log line that disagrees with the algorithm, as `file:line`. */
     readonly log: string;
     readonly file: string;
-    /** The 1-based line number. */
+    /** The 1-based number of the log line that disagrees with the algorithm. */
     readonly line: number;
     /** The timestamp as written in the log. */
     readonly at: string;

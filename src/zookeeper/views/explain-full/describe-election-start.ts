@@ -9,7 +9,8 @@ import { spanOf } from "../rounds/decisions.ts";
 import { type ExplainContext, factsOfKind, formatVote } from "./render-context.ts";
 
 /**
- * Describes how a part starts: the step, the crashes, which servers became LOOKING and why, and the size of a quorum.
+ * Describes how a scenario step or election starts: the step, the crashes, which servers became LOOKING and why, and
+ * the size of a quorum.
  */
 export function describePartStart(
   part: Part,
@@ -35,13 +36,14 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
     const count = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // With groups, the number of running servers is not meaningful, so the text may be empty.
+    // The sentence about the quorum size can be empty: for a hierarchical quorum, the number of running servers says
+    // little.
     texts.push(...(count === "" ? [] : [count]), ...epochTexts(part, before, context));
   }
   return texts;
 }
 
-/** Checks whether a step paused the server, and no later step has resumed, failed or restarted it. */
+/** Checks whether a scenario step paused the server, and no later step has resumed, crashed or restarted it. */
 function isPaused(sid: number, parts: readonly Part[]): boolean {
   const names = (value: unknown) => extractNumbers(value).includes(sid);
   const last = parts.findLast(({ step }) => {
@@ -58,9 +60,9 @@ function lookingTexts(
   before: readonly Part[],
   { words, messages, signs, explanation }: ExplainContext,
 ): string[] {
-  // The other names of the election epoch are printed only once.
+  // The synonyms of "election epoch", such as logicalclock, are printed only for the first election.
   let also = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
-  // Log lines rarely have equal timestamps, so events from logs are not grouped by time.
+  // Group servers by the time they became LOOKING only in a simulation. Log lines rarely have equal timestamps.
   const time = (t: number) => (part.at === undefined ? t : "");
   const same = ({ t, reason, lost, electionEpoch, detail }: LookingFact) =>
     `${time(t)} ${reason} ${lost} ${electionEpoch} ${detail}`;
@@ -68,7 +70,7 @@ function lookingTexts(
     const [{ reason, lost, electionEpoch, detail = "" }] = group;
     const epoch = messages.election(electionEpoch, also);
     also = "";
-    // The heading already says that the step starts these servers.
+    // Omit the reason for LOOKING if the heading already says that the scenario step starts these servers.
     const said = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
     if (said) return words.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
@@ -102,20 +104,23 @@ function describeRejectedFollowers(
   });
 }
 
-/** Describes the step, unless its heading or its facts already do. */
+/** Describes the scenario step in a sentence, unless a heading or the sentences about crashes and starts already do. */
 function stepTexts({ step, facts }: Part, { explanation, messages, words }: ExplainContext): string[] {
   if (!step || explanation.parts.length > 1) return [];
   const shown = facts.some(({ kind }) => kind === "crashed") || step.action["start"] !== undefined;
   return shown ? [] : [words.sentence(sanitize(messages.step(1, 1, step.action)))];
 }
 
-/** Returns the time of the first decision in a part, in ms. */
+/** Returns the time in ms at which the first server chose a leader in this scenario step or election, if any did. */
 export function firstDecisionTime({ facts }: Part): number | undefined {
   const times = facts.flatMap((fact) => (fact.kind === "decided" || fact.kind === "joined" ? [fact.t] : []));
   return times.length === 0 ? undefined : minOf(times);
 }
 
-/** Returns the crashes that logs show after a part's first decision. These servers still took part in the election. */
+/**
+ * Returns the crashes that real logs show after an election's first decision. These servers still took part in the
+ * election.
+ */
 export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   const decided = firstDecisionTime(part);
   if (part.at === undefined || decided === undefined) return [];
@@ -147,7 +152,10 @@ function stillLooking(facts: readonly Fact[], context: ExplainContext): string[]
   });
 }
 
-/** States the epoch of the votes, if it is the epoch that the previous leader established. */
+/**
+ * Returns a sentence that gives the peerEpoch of the initial votes, if it is the epoch that the previous leader
+ * established.
+ */
 function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {
     const epochs = new Set(

@@ -10,7 +10,7 @@ import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparis
 /**
  * Describes in one or two sentences which server leads and why, or why none does.
  *
- * @param parts the parts of the explanation; without them, only one of several tied votes is named
+ * @param parts the sections of the explanation; without them, only one of several tied votes is named
  */
 export function describeAnswer(
   answer: Answer,
@@ -83,7 +83,8 @@ export function describeLoss(
   const { answer, servers } = explanation;
   const notation = chooseVoteNotation([own, winner]);
   const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
-  // In a large ensemble, many servers share a line. Its label has their sids, so the text gives only the winner's.
+  // In a large ensemble, many servers that lost on sid share one line. Its label lists their sids, so the text gives
+  // only the winner's.
   const many = servers.length > condenseThreshold && criterion === "sid";
   const numbers = comparison && (many ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
   const sign = (isRule ? numbers : formatComparison(comparison, { notation, messages })) ?? "";

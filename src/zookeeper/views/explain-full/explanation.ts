@@ -16,7 +16,10 @@ import type { ExplanationSelection } from "./render-context.ts";
 import { renderPart } from "./render-section.ts";
 import { describeTransactionFates } from "./transactions.ts";
 
-/** Renders the full explanation: the answer, each part in turn, and why the other servers did not win. */
+/**
+ * Renders the full explanation: who leads and why, each scenario step or election in turn, and why the other servers
+ * lost.
+ */
 export function renderFullExplanation(
   explanation: Explanation,
   selection: ExplanationSelection,
@@ -39,7 +42,7 @@ export function renderFullExplanation(
   ];
 }
 
-/** Keeps each note about Java methods only on the first entry that has it. */
+/** Removes repeated `--source` notes, so that each list of Java methods is shown only the first time it applies. */
 function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   const seen = new Set<string>();
   return blocks.map((block) => {
@@ -51,7 +54,9 @@ function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   });
 }
 
-/** Renders the answer. If the trace ends before any server leads, it says so instead. */
+/**
+ * Renders the explanation's first sentence: who leads and why. If the trace ends before any server leads, it says so.
+ */
 export function renderHeadline(
   { answer, unknown, parts }: Pick<Explanation, "answer" | "unknown"> & Partial<Pick<Explanation, "parts">>,
   messages: TableMessages,

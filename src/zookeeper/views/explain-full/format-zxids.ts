@@ -4,7 +4,8 @@ import type { ZxidListText } from "../../locales/en/explain-phases.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 
 /**
- * Formats a zxid as epoch:counter if the notation is split or the zxid has an epoch, and otherwise as a plain number.
+ * Formats a zxid as epoch:counter, such as `1:8`, if `split` is true or the zxid has an epoch. Otherwise as a plain
+ * number.
  */
 export function formatZxidInContext(zxid: bigint, { split }: { readonly split: boolean }): string {
   return formatRoundZxid(zxid, { split: split || epochOf(zxid) > 0 });

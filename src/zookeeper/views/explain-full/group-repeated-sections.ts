@@ -1,8 +1,8 @@
 import type { Fact, Part } from "../../facts/explanation.ts";
 
 /**
- * Groups consecutive parts of a log that have the same content. A server can find and abandon a leader for hours. Parts
- * of a simulation are never grouped.
+ * Groups consecutive elections in real logs that went the same way, since a server can find and abandon a leader for
+ * hours. A simulation's elections are never grouped.
  */
 export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...Part[]])[] {
   const runs: { readonly key: string; readonly parts: [Part, ...Part[]] }[] = [];
@@ -16,8 +16,8 @@ export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...
 }
 
 /**
- * Returns a key for a part's content that ignores times, counters and the order of facts. It is empty for a part of a
- * simulation.
+ * Returns a string that is equal for elections in real logs that went the same way, ignoring times, counters and the
+ * order of events. It is empty for a simulation.
  */
 function keyOf({ step, at, facts, down }: Part): string {
   if (step || at === undefined) return "";
@@ -27,7 +27,8 @@ function keyOf({ step, at, facts, down }: Part): string {
 const timed: readonly string[] = ["t", "events", "ms", "waits", "waited", "electionEpoch", "round"];
 
 function withoutTimes(fact: Fact): string {
-  // The order of the reports does not affect the result, so ignore which one completed the quorum.
+  // For a notification that names an existing leader, ignore whether it was the one that completed the quorum. That
+  // depends only on the order of arrival.
   if (fact.kind === "reported") return `${fact.sid} hears ${fact.from}: ${fact.state} ${fact.leader}`;
   return JSON.stringify(fact, (key, value) => {
     if (timed.includes(key)) return undefined;

@@ -4,10 +4,10 @@ import { javaReferencesOf } from "../../explain/java-references.ts";
 import type { Fact } from "../../facts/explanation.ts";
 
 /**
- * Formats the Java methods behind a sentence, each once, such as "FastLeaderElection: lookForLeader,
- * totalOrderPredicate".
+ * Formats the ZooKeeper Java methods behind a sentence of the explanation, each once, such as "FastLeaderElection:
+ * lookForLeader, totalOrderPredicate".
  *
- * @param kinds the kinds of fact in `facts` that the sentence describes
+ * @param kinds selects the entries of `facts` that the sentence describes
  */
 export function formatJavaReferences(
   kinds: readonly Fact["kind"][],

@@ -1,6 +1,8 @@
 import type { Fact } from "../../facts/explanation.ts";
 
-/** A paragraph of the explanation, with the kinds of fact that it describes. */
+/**
+ * A paragraph of the explanation. `kinds` names the types of event that it describes, to look up their Java methods.
+ */
 export interface ExplanationEntry {
   readonly text: string;
   readonly kinds: readonly Fact["kind"][];

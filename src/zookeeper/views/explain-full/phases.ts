@@ -71,7 +71,8 @@ function describeLearnerSync(
   const { words, notation } = context;
   const [{ leader, mode, why, from, zxid, discarded, inTree = [], received, written }] = group;
   const sids = sidsOf(group);
-  // With TRUNC, the learner also had the writes that stay in its tree. With SNAP, those come with the snapshot.
+  // List the writes that the learner had and the leader lacks. After a TRUNC, these include the ones that stay in its
+  // data tree. After a SNAP, those came with the snapshot instead.
   const had = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
   const brought: SyncDescription = {
     ...{ sids, leader },
@@ -88,7 +89,8 @@ function describeLearnerSync(
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Logs do not show when the data is written, so this is stated only if the sync reason is known.
+  // Say that the data is not on disk yet only for simulations, which give a sync reason. Real logs do not show when it
+  // is written.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }
@@ -103,7 +105,10 @@ function modeText(
   return mode === "TRUNC" ? zab.truncated(brought) : zab.snapshot(brought, why);
 }
 
-/** Describes a NEWLEADER quorum that is still missing, or that is reached in a later part than the election. */
+/**
+ * Describes a leader that still lacks a quorum of NEWLEADER acknowledgements, or that gets it in a later scenario step
+ * than its election.
+ */
 function describeAcknowledgements(
   part: Part,
   facts: readonly Fact[],

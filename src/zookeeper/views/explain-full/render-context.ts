@@ -12,7 +12,7 @@ export interface ExplanationSelection extends FactFilter {
   readonly source: boolean;
 }
 
-/** The context shared by all sentences of a part. */
+/** The data and translated messages needed to write the sentences about one scenario step or election. */
 export interface ExplainContext {
   readonly explanation: Explanation;
   readonly selection: ExplanationSelection;
@@ -59,7 +59,7 @@ export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "
   return (rule === "peerEpoch" || rule === "zxid") && sid[1] > sid[0] ? "sid" : undefined;
 }
 
-/** Returns the facts of one kind. */
+/** Returns the entries of an explanation that have this `kind`, such as "vote-changed", with their type narrowed. */
 export function factsOfKind<Kind extends Fact["kind"]>(
   facts: readonly Fact[],
   kind: Kind,

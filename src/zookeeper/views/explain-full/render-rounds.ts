@@ -11,17 +11,17 @@ import type { ComparedVote } from "../../locales/en/explain-full.ts";
 import { formatJavaReferences } from "./java-references.ts";
 import { type ExplainContext, factsOfKind, findUncomparedField, formatVote, toComparedVote } from "./render-context.ts";
 
-/** Checks whether every decision in a part is a server joining an existing leader. */
+/** Checks whether no leader was elected in this section of the explanation, and servers only joined an existing one. */
 export function isJoinOnlyRound({ facts }: Part): boolean {
   return factsOfKind(facts, "joined").length > 0 && factsOfKind(facts, "decided").length === 0;
 }
 
 /**
- * Renders what each server did in a round. Servers that did the same share a sentence. Returns nothing if there is
- * nothing to report.
+ * Renders what each server did in a voting round. Servers that did the same share a sentence. Returns nothing if there
+ * is nothing to report.
  *
  * @param rounds the rounds shown together; more than one only if their numbers are not meaningful
- * @param facts the part's facts that belong to these rounds
+ * @param facts the explanation's entries that belong to these rounds
  */
 export function renderRounds(
   rounds: readonly number[],
@@ -42,7 +42,10 @@ export function renderRounds(
   return [heading(maxOf(rounds), facts, part, context), ...blocks];
 }
 
-/** Builds a round's heading. As in the tables, rounds after the last vote are headed as counting or as replies. */
+/**
+ * Builds the heading of a voting round. A round in which servers only count votes, or only get replies about an
+ * existing leader, has a descriptive heading instead of a number.
+ */
 function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
   const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
   if (isJoinOnlyRound(part) && !isOwn) {
@@ -70,7 +73,7 @@ function isForItself({ sid, vote }: InitialVoteFact): boolean {
 
 const castKinds: readonly Fact["kind"][] = ["initial-vote", "vote-changed", "election-joined"];
 
-/** The kinds of fact that describe a vote received from another server. */
+/** The kinds of explanation entry that describe a vote received from another server. */
 const voteKinds: readonly Fact["kind"][] = ["vote-changed", "vote-lost", "election-joined", "agreed", "older-election"];
 
 interface Entry {
@@ -92,7 +95,9 @@ function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
   ];
 }
 
-/** Describes all facts except initial votes, server by server. Servers with the same sentence share it. */
+/**
+ * Describes what each server did in a voting round, except for initial votes. Servers with the same sentence share it.
+ */
 function rows(facts: readonly Fact[], context: ExplainContext): Entry[] {
   const told = facts.filter(({ kind }) => kind !== "initial-vote");
   const bySid = groupBy(told, (fact) => ("sid" in fact ? String(fact.sid) : ""));
@@ -117,7 +122,7 @@ function isShared(key: string): boolean {
 
 /** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
 function rowText(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
-  // Split at each move to a newer election, so that earlier actions are described before the move.
+  // Split the server's actions wherever it switched to a newer election, so that they are described in the right order.
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
@@ -135,7 +140,7 @@ function stretchTexts(sids: readonly number[], facts: readonly Fact[], context: 
       words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
     ),
   ];
-  // Without a filter, the decision already shows which servers agree.
+  // Mention matching votes and quorums only with `--server` or `--round`. Otherwise the decision already shows them.
   if (selection.server === undefined && selection.round === undefined) return texts;
   const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => formatVote(vote, context)).map((group) =>
     words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
@@ -232,7 +237,8 @@ function ignored(sids: readonly number[], facts: readonly Fact[], { words }: Exp
 function reports(sids: readonly number[], facts: readonly Fact[], { words, explanation }: ExplainContext): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // For a large ensemble only the last report is kept, and the sentence about joining covers all of them.
+  // A large ensemble's explanation keeps only the last notification about an existing leader, so it does not list them
+  // if the server joined.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

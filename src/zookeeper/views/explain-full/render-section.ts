@@ -20,7 +20,7 @@ import { type ExplainContext, factsOfKind, formatVote } from "./render-context.t
 import { isJoinOnlyRound, renderRounds } from "./render-rounds.ts";
 import { describeSnapshotVotes, describeTransactions } from "./transactions.ts";
 
-/** Renders one part of the explanation: its cause, its rounds and their result. */
+/** Renders the explanation of one scenario step or election: its cause, its voting rounds and their result. */
 export function renderPart(part: Part, before: readonly Part[], shared: Omit<ExplainContext, "notation">): Block[] {
   const { selection, words, messages } = shared;
   const all = part.facts;
@@ -52,7 +52,8 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
 }
 
 /**
- * Groups the rounds that are shown together. Replies and leftover votes that a joining server receives form one group.
+ * Groups the voting rounds that share a heading. Normally each stands alone, but all replies and leftover votes that a
+ * joining server receives form one group.
  */
 function groupRounds(rounds: readonly number[], part: Part): number[][] {
   if (!isJoinOnlyRound(part)) return rounds.map((round) => [round]);
@@ -78,13 +79,19 @@ function entries(items: readonly ExplanationEntry[], part: Part, { selection, ex
     });
 }
 
-/** Returns the vote legend of the most recent earlier part. A legend is printed again only if it changes. */
+/**
+ * Returns the legend on how votes are written that applied to the previous election. It is printed again only if it
+ * changes.
+ */
 function legendOf(before: readonly Part[], messages: ExplainContext["messages"]): string | undefined {
   const last = before.findLast(({ facts }) => votesOf(facts).length > 0);
   return last && describeNotation(chooseVoteNotation(votesOf(last.facts)), messages);
 }
 
-/** Returns the votes that the text shows, leaving out reports from decided servers and votes from older elections. */
+/**
+ * Returns the votes that the explanation prints, leaving out those from servers that have decided and from older
+ * elections.
+ */
 function votesOf(facts: readonly Fact[]) {
   return facts.flatMap((fact) => {
     if (fact.kind === "older-election" || !("vote" in fact)) return [];
@@ -95,7 +102,8 @@ function votesOf(facts: readonly Fact[]) {
 }
 
 /**
- * Renders the end of a part: timeouts, decisions, joins, the later phases, and servers that remain without a leader.
+ * Renders the result of a scenario step or election: timeouts, decisions, joins, the Zab phases, and servers that
+ * remain without a leader.
  */
 function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Part[], context: ExplainContext): Block[] {
   const { words } = context;
@@ -141,7 +149,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   const { words, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
-    // Waits in logs always differ slightly, so they are not grouped by length.
+    // Group servers by how long they waited only in a simulation. Waits in real logs always differ slightly.
     (fact) => (part.at === undefined ? String(fact.waited) : ""),
   );
   const there = decided.filter(({ leaderState }) => leaderState === "LEADING");
@@ -174,10 +182,13 @@ function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonl
   return before.length === 0 || before.at(-1)?.electionEpoch === decided[0]?.electionEpoch;
 }
 
-/** If servers have more different tallies than this, one sentence summarizes them. */
+/**
+ * Maximum number of different sets of supporters that are listed for one vote. If there are more, one sentence
+ * summarizes them.
+ */
 const maxCounted = 4;
 
-/** Describes which servers counted a quorum for which vote. Servers with the same tally share a sentence. */
+/** Describes which servers reached a quorum for which vote. Servers that saw the same supporters share a sentence. */
 function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
   const { words, explanation } = context;
   const observers = explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid);
@@ -187,7 +198,7 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
-    // Each server stops counting at a quorum, so more servers may have cast this vote.
+    // Check whether more servers cast this vote than any one server counted, since each stops counting at a quorum.
     const isMore = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
     if (isMore && groups.length <= maxCounted && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));

@@ -21,13 +21,15 @@ import type { SentenceContext } from "./render-context.ts";
 export interface ShortExplanationOptions {
   readonly words: ShortExplanationMessages;
   readonly board: BoardMessages;
-  /** Explain only this step. The first is 1. */
+  /** If set, only this scenario step is explained. The first step is 1. */
   readonly step: number | undefined;
   /** Sentences about what the trace does not show. */
   readonly unknown: readonly string[];
 }
 
-/** A long list keeps its first and last items, and the last major items between them. */
+/**
+ * How many items a long "What happened" list keeps: from its start, important ones from the middle, and from its end.
+ */
 const keptItems = { first: 8, major: 12, last: 20 };
 
 /** Renders the short explanation: the answer, what happened, and why the other servers did not win. */
@@ -38,7 +40,7 @@ export function renderShortExplanation(
 ): Block[] {
   const { words, board, step } = options;
   const timeline = timelineOf(view);
-  // Votes are written as on the board, so that the two can be read side by side.
+  // Write votes in the same format as the default election table, so that the two outputs can be read side by side.
   const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
   const context = { words, board, view, notation: chooseBoardNotation(view, rows) };
   const answer = describeAnswer(conclusion.answer, timeline);
@@ -104,7 +106,7 @@ function shortenList(items: readonly StepItem[], { words, view }: SentenceContex
   return [...items.slice(0, first), note, ...kept, ...items.slice(-last)];
 }
 
-/** Names the servers that the logs first show after the trace has begun. */
+/** Returns sentences that name the servers whose state is unknown at first, because the logs show them only later. */
 function renderUnknownStretches({ unknownStretches, view }: Timeline, words: ShortExplanationMessages): string[] {
   const first = view.trace.events[0];
   const late = unknownStretches.flatMap(({ sid, reason, to }) => {

@@ -1,4 +1,4 @@
-/** Renders "What happened" as a list: one item per thing that happened, labelled with its step or its time. */
+/** One item of the short explanation's "What happened" list, labelled with its scenario step or its time. */
 
 import type { StepAction } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
@@ -11,7 +11,7 @@ import { formatFieldComparison, type SentenceContext } from "./render-context.ts
 export interface StepItem {
   readonly label: string;
   readonly text: string;
-  /** It reports a step or a leader, so it is kept when a long list is shortened. */
+  /** True if this list item reports a scenario step or a leader, and so is kept when a long list is shortened. */
   readonly isMajor: boolean;
 }
 
@@ -20,10 +20,10 @@ type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;
 /** First votes are listed for at most this many servers. */
 const maxListedVotes = 5;
 
-/** A first election that takes at least this long is reported as time without service. */
+/** If the first election takes at least this many ms, the explanation says how long clients had no service. */
 const slowStartMs = 1000;
 
-/** In logs, times are relative to the last time of day for at most this long. */
+/** For real logs, list items are labelled "+N ms" for at most this many ms after the last full time of day. */
 const maxRelativeMs = 5000;
 
 const majorKinds: ReadonlySet<string> = new Set(["step", "elected", "two-leaders", "takes-over", "serves"]);
@@ -45,7 +45,10 @@ export function renderStepItems(statements: readonly StepStatement[], context: S
   return items.map(({ sentences, ...item }) => ({ ...item, text: context.words.sentences(sentences) }));
 }
 
-/** Returns whether a statement belongs in the same item as the one before it. */
+/**
+ * Returns whether a sentence is appended to the previous item of the "What happened" list, instead of starting a new
+ * item.
+ */
 function continues(statement: StepStatement, before: StepStatement): boolean {
   if (statement.step !== before.step) return false;
   switch (statement.kind) {
@@ -65,7 +68,7 @@ function continues(statement: StepStatement, before: StepStatement): boolean {
   }
 }
 
-/** Returns whether the step before it already says that exactly these servers start. */
+/** Returns whether these servers became LOOKING only because the scenario step described just before started them. */
 function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
   if (before?.kind !== "step" || from !== "DOWN" || t !== before.t) return false;
   const started = parseSidList(before.action["start"] ?? before.action["restart"]);
@@ -73,8 +76,8 @@ function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepSt
 }
 
 /**
- * Returns a function that labels items in their order. A step has its number, and in logs an event after a quiet time has
- * its time of day. Other items have the time since that label.
+ * Returns a function that labels the items of the "What happened" list, in order. A scenario step gets its number. In
+ * real logs, an event after a pause gets its time of day. Other items get the time since the last such label.
  */
 function createLabeller({ words, view: { steps } }: SentenceContext): (statement: StepStatement) => string {
   let logStart: number | undefined;
@@ -93,7 +96,7 @@ function createLabeller({ words, view: { steps } }: SentenceContext): (statement
 
 class StepRenderer {
   readonly #context: SentenceContext;
-  /** The rules that have been explained. Each is explained once. */
+  /** The election rules that the text has already explained, so that each is explained only once. */
   readonly #explained = new Set<string>();
 
   constructor(context: SentenceContext) {

@@ -4,7 +4,7 @@ import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
 
-/** What is needed to turn statements into sentences. */
+/** The translated messages, zxid format and trace needed to write the sentences of the short explanation. */
 export interface SentenceContext {
   readonly words: ShortExplanationMessages;
   readonly board: BoardMessages;
@@ -12,7 +12,10 @@ export interface SentenceContext {
   readonly view: ZooKeeperView;
 }
 
-/** Formats one field of several votes against another vote, as `7 < 8`. Returns undefined if the votes differ in it. */
+/**
+ * Formats one field of two groups of votes as a comparison, such as `7 < 8`. Returns undefined if the votes within a
+ * group differ in that field.
+ */
 export function formatFieldComparison(
   field: "peerEpoch" | "zxid" | "sid",
   left: readonly Vote[],

@@ -26,8 +26,8 @@ const columns = [
 type Record = Partial<globalThis.Record<string, string | number | boolean | null | undefined>>;
 
 /**
- * Converts a round log to CSV (RFC 4180), with one line per vote cast, vote received, tally and decision. If the
- * selection includes phases, each discovery, synchronization and broadcast event also gets a line.
+ * Converts a trace's voting rounds to CSV (RFC 4180), with one line per vote cast, vote received, vote count and
+ * decision. If the selection includes phases, each discovery, synchronization and broadcast event also gets a line.
  */
 export function roundLogToCsv(story: RoundLog, selection: RoundSelection): string {
   const { rounds, servers, phases } = selection;
@@ -50,7 +50,11 @@ export function roundLogToCsv(story: RoundLog, selection: RoundSelection): strin
   return `${lines.join("\r\n")}\r\n`;
 }
 
-/** @param told the tallies already written; needed because a row without a new tally repeats the previous one */
+/**
+ * Returns the CSV records for what one server did in one round.
+ *
+ * @param told the `tally` events already written; needed because a round without a new one repeats the previous one
+ */
 function rowRecords(round: number, { sid, cast, heard, tally }: Row, told: Set<TallyEvent>): Record[] {
   const records: Record[] = heard.map(({ event }) => {
     const { t, electionEpoch, from, state, outcome, by } = event;

@@ -12,7 +12,7 @@ import { describeSynchronization } from "../phases/write-outcomes.ts";
 import { describeDecidedRoles, electionEpochsOf, observersOf, votersAmong } from "../rounds/decisions.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 
-/** Renders the sentences at the end of a section: which servers decided what and when, and the final result. */
+/** Renders the sentences after an election's vote tables: which servers decided what and when, and the final result. */
 export function renderSectionOutcome(section: Section, header: Header, context: SectionContext): Block[] {
   const elected = section.decisions.filter((decision) => decision.via === "quorum");
   const joined = section.decisions.filter((decision) => decision.via === "joined");
@@ -83,14 +83,14 @@ function joinedTexts(joined: readonly DecideEvent[], say: TableMessages["joins"]
   });
 }
 
-/** Describes the section's commits, and the writes proposed in it that are not committed. */
+/** Describes the writes that a scenario step committed, and those that it proposed but did not commit. */
 function writtenTexts({ step, batches, written, commits }: Section, context: SectionContext): string[] {
   const { cluster, messages, zab } = context;
   const open = batches.filter(({ proposed, committed }) => proposed && !committed && written.includes(proposed));
   const texts = [
     ...commits.map((commit) => {
       const zxid = formatRoundZxid(commit.zxid, batchNotation(batches));
-      // More servers may have logged the write after the commit.
+      // List all servers that have logged the write by now, which may be more than had acknowledged it at the commit.
       const on = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
       return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, on));
     }),
@@ -122,7 +122,10 @@ function leadsText(decision: DecideEvent, section: Section, { cluster, messages 
   return epoch === undefined ? leads : messages.sentences([leads, messages.established(epoch)]);
 }
 
-/** Returns the servers that voted for a leader: those that the leader counted, and those that decided on it. */
+/**
+ * Returns the servers that voted for an elected leader: those whose votes it counted, and those that decided to follow
+ * it.
+ */
 function votersFor({ leader, electionEpoch, supporters }: DecideEvent, { decisions }: Section): number[] {
   const same = decisions.filter(
     (other) => other.via === "quorum" && other.leader === leader && other.electionEpoch === electionEpoch,

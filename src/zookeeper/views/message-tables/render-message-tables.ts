@@ -30,7 +30,7 @@ import {
 } from "../rounds/round-tables.ts";
 import { renderSectionOutcome } from "./outcome.ts";
 
-/** Selects which parts of a round log to show. */
+/** The `--rounds`, `--server` and `--phases` options, which select what the round-by-round vote tables show. */
 export interface RoundSelection {
   /** The first and last round to show, inclusive. */
   readonly rounds?: { readonly from: number; readonly to: number } | undefined;
@@ -40,7 +40,9 @@ export interface RoundSelection {
   readonly phases?: boolean | undefined;
 }
 
-/** Renders a round log as blocks: the title, the tables of each section, and the final result. */
+/**
+ * Renders the `--messages` output: the title, the vote tables of each scenario step or election, and the final result.
+ */
 export function renderMessageTables(
   story: RoundLog,
   selection: RoundSelection,
@@ -92,7 +94,7 @@ export function renderMessageTables(
   if (sections.length > 1) {
     const last = sections.at(-1);
     const states = groupByState(last?.states ?? new Map());
-    // Logs may show a leader without showing that a quorum follows it.
+    // For real logs, also accept a LEADING server as the final leader if the logs do not show that a quorum follows it.
     const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
     blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
   }
@@ -119,23 +121,23 @@ function initiallyRunning({ cluster }: Header): number[] {
   return [...initialServerStates(cluster)].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
 }
 
-/** Returns the servers that ran during a section, including those that crashed in it. */
+/** Returns the servers that ran during a scenario step or election, including those that crashed in it. */
 function startedIn({ states, looking, crashed }: Section): number[] {
   const up = [...states].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
   return [...up, ...sidsOf(looking), ...sidsOf(crashed)];
 }
 
-/** Checks whether any vote in the section is marked as changed. */
+/** Checks whether any server changed its vote in this election. The tables mark such votes with an asterisk. */
 function hasMarks({ rounds }: Section): boolean {
   return rounds.some(({ rows }) => rows.some(hasChangedVote));
 }
 
 /**
- * Builds the status line of a section, such as "Election epoch 2 · LOOKING: S1, S2 and S4 (leader lost) · down: S3 and
- * S5 · quorum: 3 of 5".
+ * Builds the status line above an election's vote tables, such as "Election epoch 2 · LOOKING: S1, S2 and S4 (leader
+ * lost) · down: S3 and S5 · quorum: 3 of 5".
  *
  * @param unstarted the servers that have not run yet
- * @param isNamed whether the other names of the election epoch have already been printed
+ * @param isNamed whether the synonyms of "election epoch" have already been printed
  */
 function lookingText(
   section: Section,
@@ -154,7 +156,7 @@ function lookingText(
   // A single election epoch is printed first. If there are several, each is printed after its group of servers.
   const own = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
-  // Log lines rarely have equal timestamps, so events from logs are not grouped by time.
+  // Group servers by the time they became LOOKING only in a simulation. Log lines rarely have equal timestamps.
   const time = (t: number) => (section.at === undefined ? t : "");
   const said = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(
@@ -189,13 +191,14 @@ function isSelected(round: number, { rounds }: RoundSelection): boolean {
   return !rounds || (round >= rounds.from && round <= rounds.to);
 }
 
-/** Checks whether every decision in the section is a server joining an existing leader. */
+/** Checks whether no leader was elected in this scenario step or election, and servers only joined an existing one. */
 function joinsOnly({ decisions }: Section): boolean {
   return decisions.length > 0 && decisions.every(({ via }) => via === "joined");
 }
 
 /**
- * Merges everything that a late server receives into one table. Replies and leftover votes do not belong to any round.
+ * For a server that joins an existing leader, merges everything it receives into one table, since replies and leftover
+ * votes belong to no voting round.
  */
 function mergeReplyRounds([first, ...rest]: readonly Round[]): Round[] {
   if (!first) return [];
@@ -213,7 +216,7 @@ function hasReceivedVotes({ heard, heardCount }: Row): boolean {
  * Returns a function that detects stale votes, whose senders have found a leader since. Such votes arrive because each
  * connection keeps its last unsent message.
  *
- * @param before each server's state at the start of the section
+ * @param before each server's state before this scenario step or election
  */
 function createStaleVoteCheck(
   { looking, decisions }: Section,
@@ -238,7 +241,7 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
   const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
-  // If a server's log is missing, its first known vote may be for another server.
+  // Check that all first votes are for the voter itself. If a server's log is missing, its first known vote may not be.
   const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
   const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
   const note = answers

@@ -38,7 +38,8 @@ export function renderServingTable({ leader, members }: LeaderAttempt, context: 
 }
 
 /**
- * Renders the table of a section's writes: which servers have logged them by its end, and whether they are committed.
+ * Renders the table of a scenario step's writes: which servers have logged them by its end, and whether they are
+ * committed.
  */
 export function renderWritesTable(section: Section, context: ZabContext): Block[] {
   const written = mergeSimilarBatches(
@@ -98,8 +99,8 @@ function loggedCell(batch: Batch, { cluster, messages, zab, signs }: ZabContext)
 }
 
 /**
- * Checks whether a batch was proposed, logged or committed by a quorum in this section. A batch that a new leader
- * merely inherits, or that is discarded or lost, does not count.
+ * Checks whether these transactions were proposed, logged or committed by a quorum during this scenario step. It does
+ * not count if a new leader merely inherits them, or if they are discarded or lost.
  */
 function isWrittenIn({ written, commits }: Section, { range: [first, last], proposed, committed }: Batch): boolean {
   if (committed?.type === "commit" && commits.includes(committed)) return true;
@@ -114,7 +115,7 @@ function leaderOf({ proposed, committed }: Batch): number | undefined {
   return proposed?.sid ?? committed?.sid;
 }
 
-/** Merges consecutive batches that have the same leader, outcome and voters. */
+/** Merges adjacent zxid ranges that have the same leader, outcome and voters, so that they share a table row. */
 function mergeSimilarBatches(batches: readonly Batch[], { cluster }: ZabContext): Batch[] {
   const keyOf = (batch: Batch) => `${leaderOf(batch)} ${batchOutcomeOf(batch)} ${votersAmong(cluster, batch.servers)}`;
   const found: Batch[] = [];

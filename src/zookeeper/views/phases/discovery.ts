@@ -28,7 +28,8 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // A leader never serves in epoch 0, so with an initial leader, 0 means that the scenario gave no epoch.
+      // Hide a highest epoch of 0 if there was an initial leader. No leader serves in epoch 0, so the scenario just
+      // gave no epoch.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -40,7 +41,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
   if (!simulated) return zab.under(leader, told[0]);
   if (own) return zab.noEpoch(leader);
   if (told[0] === undefined && section.states.get(leader) !== "LEADING") return zab.notReached(leader);
-  // The leader may have been elected before this section and only start serving in it.
+  // Check whether the leader starts serving only now, although it was elected in an earlier scenario step.
   const begins = section.serving.some(({ sid }) => sid === leader);
   return begins ? zab.under(leader, told[0]) : zab.inOffice(leader, told[0]);
 }
@@ -76,7 +77,10 @@ function columnsOf(attempt: LeaderAttempt, context: ZabContext): Column[] {
   ];
 }
 
-/** Builds the column with each row's time since the start of the section. It is filled only for traces from logs. */
+/**
+ * Builds the table column with the ms since the election began, for each server. It is filled only for traces from
+ * logs.
+ */
 export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | undefined, context: ZabContext): Column {
   const { zab, simulated, section } = context;
   return {
@@ -89,7 +93,8 @@ export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | un
 }
 
 /**
- * Builds the cell that shows whether a server was counted when the new epoch was chosen, arrived later, or was refused.
+ * Builds the table cell that shows whether a server was in the quorum from which the leader chose its new epoch,
+ * connected later, or was rejected.
  */
 function countedCell(
   { sid, accepted, refused }: AttemptMember,

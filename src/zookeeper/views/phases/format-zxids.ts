@@ -3,7 +3,7 @@ import { compareZxids } from "../../../zxid.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 
-/** The maximum number of zxid ranges that are listed. */
+/** Maximum number of zxid ranges listed in one sentence or table cell. */
 const maxRanges = 3;
 
 /** Counts the transactions in these zxid ranges. */

@@ -11,8 +11,8 @@ export interface Column {
   /** Whether the column's text may wrap. */
   readonly flexible?: true;
   /**
-   * If the table is too wide, this column is stacked above the column headed `into`, and the two get the heading
-   * `head`.
+   * How to save width in a narrow terminal: this column's text is stacked above that of the column headed `into`, and
+   * the merged column gets the heading `head`.
    */
   readonly joins?: { readonly into: string; readonly head: string };
 }

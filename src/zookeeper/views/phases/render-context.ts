@@ -5,7 +5,7 @@ import type { Batch } from "../../rounds/transaction-batch.ts";
 import type { RoundNotation } from "../common/notation.ts";
 import type { SectionContext } from "../rounds/round-tables.ts";
 
-/** The context shared by a section's discovery, synchronization and broadcast tables. */
+/** The data needed to render the discovery, synchronization and broadcast tables of one scenario step or election. */
 export interface ZabContext extends SectionContext {
   readonly section: Section;
   /** True for a simulation, in which every server's state is known. For logs, only what the events state is shown. */
@@ -14,7 +14,7 @@ export interface ZabContext extends SectionContext {
   readonly servers: readonly number[] | undefined;
 }
 
-/** @param context the context of the section's election tables */
+/** Extends the rendering context of an election's vote tables with what its Zab phase tables need. */
 export function createZabContext(
   section: Section,
   { source }: Header,
@@ -26,7 +26,10 @@ export function createZabContext(
   return { ...context, notation: { ...context.notation, split }, section, simulated, servers };
 }
 
-/** Returns the zxids that a section's phase tables show. The zxid at the start of broadcast is shown only for logs. */
+/**
+ * Returns all zxids that appear in an election's Zab phase tables. The zxid at the start of broadcast appears only for
+ * logs.
+ */
 function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bigint[] {
   const shown = phases.filter(({ phase }) => !simulated || phase !== "broadcast");
   return [
@@ -39,7 +42,10 @@ function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bi
   ];
 }
 
-/** Chooses one notation for the zxids of these batches. */
+/**
+ * Chooses how the zxids of these transactions are written: as epoch:counter if any has an epoch, or else as plain
+ * numbers.
+ */
 export function batchNotation(batches: readonly Batch[]): RoundNotation {
   return {
     withEpoch: false,

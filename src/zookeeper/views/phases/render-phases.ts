@@ -6,7 +6,7 @@ import type { ZabContext } from "./render-context.ts";
 import { renderSynchronization } from "./synchronization.ts";
 import { describeSettledWrites } from "./write-outcomes.ts";
 
-/** Renders the discovery, synchronization and broadcast tables that follow a section's election. */
+/** Renders the discovery, synchronization and broadcast tables that follow an election's vote tables. */
 export function renderPhases(context: ZabContext): Block[] {
   const { section } = context;
   const blocks = findLeaderAttempts(section).flatMap((attempt) => [

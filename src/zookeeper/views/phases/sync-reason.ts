@@ -41,7 +41,8 @@ function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }:
     case "other-epoch":
       return zab.otherEpoch(more);
     case "too-far":
-      // A learner that lacks no transactions can only be "too far" behind if the leader keeps no recent transactions.
+      // If the learner got a snapshot although it lacks no transactions, the real reason is that the leader keeps no
+      // recent ones.
       return lacks || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;

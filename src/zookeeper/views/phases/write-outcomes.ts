@@ -39,16 +39,16 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
   ];
 
   /**
-   * Checks whether a batch is known to have been uncommitted. Writes from before the start of the logs may have been
-   * committed long ago.
+   * Checks whether these transactions are known to have been uncommitted. Writes from before the start of real logs may
+   * have been committed long ago.
    */
   function wasOpen({ proposed }: Batch): boolean {
     return context.simulated || proposed !== undefined;
   }
 
   /**
-   * Checks whether a batch's commit state is known. For writes from before the first event, the trace header must give
-   * it.
+   * Checks whether it is known if these transactions were committed. For writes from before the first event, the trace
+   * header must give a leader or a committed zxid.
    */
   function isKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;

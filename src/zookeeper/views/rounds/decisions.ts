@@ -43,7 +43,9 @@ export function spanOf(numbers: readonly number[]): Span {
   return [minOf(numbers), maxOf(numbers)];
 }
 
-/** Returns the election epochs in which a section's servers started LOOKING, in ascending order. */
+/**
+ * Returns the electionEpochs of the servers that were LOOKING during a scenario step or election, in ascending order.
+ */
 export function electionEpochsOf({ looking, stillLooking }: Section): number[] {
   const still = stillLooking.filter(({ sid }) => !looking.some((event) => event.sid === sid));
   return sortUnique([...looking, ...still].map(({ electionEpoch }) => electionEpoch));

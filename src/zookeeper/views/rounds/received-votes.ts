@@ -46,15 +46,16 @@ export function describeReceivedVote(
 }
 
 /**
- * Checks whether a matching vote arrived too late to be counted. A server with a quorum waits only for a better vote.
+ * Checks whether a vote equal to the receiver's own was left out of its count. That happens if the receiver already had
+ * a quorum, and was only waiting for a better vote.
  */
 export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | undefined): boolean {
   return by === "equal" && tally?.quorum === true && !tally.supporters.includes(from);
 }
 
 /**
- * Describes a notification from a server that has decided. Its epoch is shown only if it differs from that of the other
- * votes.
+ * Describes a notification from a server that already has a leader. Its epoch is shown only if it differs from the
+ * epoch of the election's votes.
  */
 function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: TableMessages): ReceivedVoteText {
   const { leader, peerEpoch } = event.vote;
@@ -62,7 +63,7 @@ function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: 
   const reported = (epoch?: number) => `S${event.from} ${messages.reports(event.state, leader, epoch)}`;
   const text = reported(otherEpoch);
   const tone = event.outcome === "joined" ? "won" : event.outcome === "ignored" ? "lost" : "agreed";
-  // Wrap before the epoch. It follows a one-character separator, which differs between languages.
+  // Let the text wrap before the epoch. The + 1 skips a one-character separator, which differs between languages.
   return otherEpoch === undefined ? { text, tone } : { text, tone, breakAt: reported().length + 1 };
 }
 

@@ -9,7 +9,7 @@ import type { ReceivedVote, Round, Row } from "../../rounds/round-log-types.ts";
 import { formatRoundVote, type RoundNotation } from "../common/notation.ts";
 import { describeReceivedVote, type ReceivedVoteContext } from "./received-votes.ts";
 
-/** The context shared by all tables of a section. */
+/** The data and translated messages needed to render the tables of one scenario step or election. */
 export interface SectionContext {
   readonly cluster: TraceCluster;
   readonly notation: RoundNotation;
@@ -109,7 +109,10 @@ function holdsCell(row: Row, context: SectionContext): Cell {
   return hasChangedVote(row) ? [{ text: `*${text}`, tone: "changed" }] : line(text && ` ${text}`);
 }
 
-/** Checks whether a server's tally is empty because replies from servers that have a leader replaced their votes. */
+/**
+ * Checks whether a server's vote has no supporters left because the replies it received came from servers that already
+ * have a leader.
+ */
 function isAnswered({ tally, heard }: Row): boolean {
   return tally?.supporters.length === 0 && heard.some(({ event }) => event.state !== "LOOKING");
 }

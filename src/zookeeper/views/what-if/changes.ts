@@ -3,13 +3,16 @@ import type { ChangeText } from "../../locales/en/what-if.ts";
 import type { ChangeFact, StartOrder } from "../../what-if/facts.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 
-/** Formats the values of a change. `sid` is the server that the sentence is about, which need not be named again. */
+/**
+ * Formats the old and new value of a `--what-if` change. `sid` is the server that the sentence is about, so it is not
+ * named again.
+ */
 export function describeChange(change: ChangeFact, sid: number | undefined): ChangeText {
   const other = change.field === "start" || change.sid === sid ? undefined : change.sid;
   return { field: change.field, other, value: formatChangedValue(change), was: wasText(change) };
 }
 
-/** Formats the new value that a change sets. */
+/** Formats the new value that a `--what-if` change sets, such as a zxid or a start order. */
 export function formatChangedValue(change: ChangeFact): string {
   switch (change.field) {
     case "start":
@@ -24,7 +27,7 @@ export function formatChangedValue(change: ChangeFact): string {
   }
 }
 
-/** Formats the value before a change. Returns null if there was none. */
+/** Formats the value that a `--what-if` change replaces. Returns null if there was none. */
 function wasText(change: ChangeFact): string | null {
   switch (change.field) {
     case "start":

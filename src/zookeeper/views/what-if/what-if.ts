@@ -37,7 +37,10 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   ];
 }
 
-/** Describes the other differences between two runs that have the same leader, or both have none. */
+/**
+ * If a `--what-if` change leaves the leader the same, describes what else differs, such as the votes, rounds or
+ * duration.
+ */
 function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNotMessages): string[] {
   if (finalLeaderOf(before.explanation) !== finalLeaderOf(after.explanation)) return [];
   const { differences } = words.whatIf;
@@ -83,7 +86,9 @@ function stateChanges({ result: before }: ExplainedRun, { result: after }: Expla
 }
 
 const none = "-";
-/** The maximum length of the changes in a column heading. A longer one would make the table wider than 80 columns. */
+/**
+ * Maximum length of the `--what-if` text in a column heading. A longer one would make the table wider than 80 columns.
+ */
 const maxHeadingLength = 30;
 
 function rowOf(name: string, here: string, there: string): Cell[] {
@@ -176,7 +181,10 @@ function placeOf(
   return { step, afterMs: part && !part.step ? part.start : undefined, round: round ?? undefined };
 }
 
-/** @param other what the same server did in the other run */
+/**
+ * Describes what a server did in one of two compared runs, at their first difference. `other` is what it did in the
+ * other run.
+ */
 function actionText(
   deed: ServerAction,
   other: ServerAction,
