@@ -1,4 +1,7 @@
-/** Detects the kind of an archive. Separate from sniff.ts, which the library imports and which must not need node:zlib. */
+/**
+ * Detects the kind of an archive. This is separate from detect-format.ts, which the library imports and which must not
+ * need node:zlib.
+ */
 
 import { BrokenArchiveError } from "./byte-source.ts";
 import { decompress } from "./decompress.ts";
@@ -7,7 +10,7 @@ import { looksLikeTar } from "./tar-headers.ts";
 
 /** Detects a supported archive format from a file's first bytes. Returns undefined for any other file. */
 export async function archiveKindOf(head: Uint8Array): Promise<ArchiveKind | undefined> {
-  // An empty zip archive consists only of its end record.
+  // A zip archive starts with a file header or, if it is empty, with its end record (504b0506).
   if (hex(head).startsWith("504b0506") || detectCompression(head)?.[0] === "zip")
     return documentOf(head) === undefined ? "zip" : undefined;
   if (looksLikeTar(head)) return "tar";
@@ -22,7 +25,7 @@ async function unpackedHead(head: Uint8Array): Promise<Uint8Array> {
   try {
     for await (const part of decompress(all())) parts.push(part);
   } catch (error) {
-    // `head` is only the start of the file, so an unexpected end is normal.
+    // Ignore the error for truncated data, because `head` is only the start of the file.
     if (!(error instanceof BrokenArchiveError)) throw error;
   }
   return Buffer.concat(parts);

@@ -14,11 +14,13 @@ export interface ArchiveEntry {
   readonly name: Uint8Array;
   /** The unpacked size in bytes. */
   readonly length: number;
-  /** Returns the first bytes of the file, or all of a short file. */
+  /** Returns the first bytes of the archived file, or all of a short file. */
   head(): Uint8Array;
-  /** Streams the bytes after the head. `from` is the length of the head. */
+  /**
+   * Streams the rest of the archived file, after the bytes that `head` returned. `from` is the number of those bytes.
+   */
   rest(from: number): AsyncIterable<Uint8Array>;
-  /** The reason why the file cannot be read, if any. */
+  /** The reason why the archived file cannot be read, such as encryption. Absent if it is readable. */
   readonly fault?: ErrorCode;
   /** True if the archive is truncated in the middle of this file. */
   readonly isCut?: boolean;
@@ -77,7 +79,7 @@ export class Archive {
     }
   }
 
-  /** The paths of all files. */
+  /** The paths of all files in the archive. */
   get paths(): string[] {
     return [...this.#files.keys()];
   }
@@ -91,7 +93,7 @@ export class Archive {
     return this.#files.get(path)?.length ?? 0;
   }
 
-  /** Removes these files from the listing. */
+  /** Removes the files with the given paths from the archive's listing. */
   remove(paths: Iterable<string>): void {
     for (const path of paths) {
       const at = path.lastIndexOf("/");
@@ -152,7 +154,8 @@ export class Archive {
 }
 
 /**
- * Streams the head, then the rest. The rest is opened lazily, because many files may be inspected before one is read.
+ * Streams an archived file: its buffered first bytes, then the rest. The rest is opened lazily, because many files may
+ * be inspected before one is read.
  */
 async function* bytesOf(file: ArchiveEntry): AsyncGenerator<Uint8Array> {
   const head = file.head();
@@ -167,7 +170,8 @@ function splitPath(name: string): string[] {
 }
 
 /**
- * Decodes file names. They all use the encoding of one system, and detection is more reliable on all of them together.
+ * Decodes the file names of an archive. They all use one system's encoding, so it is detected from all names together,
+ * which is more reliable.
  */
 function decodeNames(names: readonly Uint8Array[]): string[] {
   const others = names.filter((name) => !isUtf8(name));

@@ -106,13 +106,21 @@ async function* readInBlocks(raw: ByteSource): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < length; at += blockBytes) yield await readByteRange(raw, at, Math.min(length, at + blockBytes));
 }
 
-/** The maximum number of suspended readers to keep. Each one holds a decompressor's memory. */
+/**
+ * The maximum number of half-finished decompressions kept so that a later read can resume one. Each holds a
+ * decompressor's memory.
+ */
 const maxSuspendedReaders = 8;
 
-/** Reads ranges of a stream that can only be decompressed from its start. Each read resumes the nearest earlier one. */
+/**
+ * Reads byte ranges of a stream that can only be decompressed from its start. To avoid starting over, each read resumes
+ * the earlier read that stopped closest before its range.
+ */
 export class RestartableReader {
   readonly #begin: () => AsyncIterable<Uint8Array>;
-  /** The suspended readers, sorted by offset. */
+  /**
+   * The readers left over from earlier reads, sorted by the offset at which they stopped. A later read can resume one.
+   */
   #suspended: SequentialReader[] = [];
 
   /** @param unpack decompresses the source's bytes */

@@ -1,6 +1,6 @@
 /** A source of raw bytes, which may be compressed. */
 export interface ByteSource {
-  /** The size in bytes. Undefined for a pipe or a device, which can be read only once. */
+  /** The size of the source in bytes. Undefined for a pipe or a device, which can be read only once. */
   readonly length: number | undefined;
   /** Streams the bytes from `from` up to `to` or the end. Each chunk is valid only until the next one is requested. */
   part(from: number, to?: number): AsyncIterable<Uint8Array>;

@@ -3,7 +3,7 @@ import { withMinFirstChunk } from "../text/encoding.ts";
 import { BrokenArchiveError } from "./byte-source.ts";
 import { looksLikeGzip } from "./detect-format.ts";
 
-/** Decompresses a stream if it starts with the gzip signature, and otherwise passes it through. */
+/** Decompresses a stream if it starts with gzip's magic bytes, and otherwise passes it through. */
 export async function* decompress(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let gunzip: Gunzip | undefined;
   let isFirst = true;
@@ -38,9 +38,15 @@ interface Gunzip {
   stop(): void;
 }
 
-/** The input size per write. Deflate expands at most about 1,000 times, so the output still fits in memory. */
+/**
+ * How many compressed bytes are written to zlib at a time. Deflate expands at most about 1,000 times, so the output
+ * still fits in memory.
+ */
 const inputChunkBytes = 16 << 10;
-/** The output chunk size for node:zlib, in bytes. Each chunk has the overhead of decompressing about 10,000 bytes. */
+/**
+ * The output chunk size for node:zlib, in bytes. It is large because each chunk costs as much time as decompressing
+ * about 10,000 bytes.
+ */
 const chunkSize = 128 << 10;
 
 async function startGunzip(): Promise<Gunzip> {
@@ -54,7 +60,8 @@ async function startGunzip(): Promise<Gunzip> {
 function wrapZlibStream(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   let out: Buffer[] = [];
   let broken = false;
-  // A failed write never calls its callback, so the error handler must resume the writer.
+  // Resolves the promise of the pending write to zlib. The error handler calls it too, because a failed write never
+  // calls its callback.
   let goOn = () => {};
   gunzip.on("data", (bytes: Buffer) => out.push(bytes));
   gunzip.on("error", () => {

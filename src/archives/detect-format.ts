@@ -7,14 +7,16 @@ import { shellQuote } from "../text/shell-quote.ts";
 import { unpackCommandForName } from "./file-names.ts";
 import { looksLikeTar } from "./tar-headers.ts";
 
-/** The signatures of compression formats other than gzip, each with the command that unpacks it. */
+/**
+ * The magic bytes of compression formats other than gzip, each with the format's name and the command that unpacks it.
+ */
 const packed: readonly (readonly [magic: string, kind: string, command: string])[] = [
   ["fd377a585a00", "xz", "xz -dk"],
   ["425a68", "bzip2", "bzip2 -dk"],
   ["28b52ffd", "zstd", "zstd -d"],
   ["04224d18", "lz4", "lz4 -dk"],
   ["504b0304", "zip", "unzip"],
-  // `zip -s` writes one of these markers first, even if the archive fits in one segment.
+  // A zip archive written by `zip -s` starts with one of two extra 4-byte markers, even if it fits in one segment.
   ["504b0708504b0304", "zip", "unzip"],
   ["504b3030504b0304", "zip", "unzip"],
   ["526172211a07", "rar", "unrar x"],
@@ -22,7 +24,10 @@ const packed: readonly (readonly [magic: string, kind: string, command: string])
   ["1f9d", "compress", "uncompress -k"],
 ];
 
-/** The signatures of document formats. Zip-based ones are recognized by the name of their first entry. */
+/**
+ * The magic bytes of document formats such as PDF and Office. Zip-based formats are recognized by the name of their
+ * first entry.
+ */
 const documents: readonly (readonly [begin: RegExp, program: string])[] = [
   [/^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|word\/)/s, "Office"],
   [/^PK.{28}mimetypeapplication\/vnd\.oasis/s, "LibreOffice"],
@@ -31,7 +36,7 @@ const documents: readonly (readonly [begin: RegExp, program: string])[] = [
   [/^\{\\rtf/, "RTF"],
 ];
 
-/** The signatures of image formats, such as screenshots. */
+/** The magic bytes of image formats, used to recognize screenshots. */
 const images: readonly (readonly [begin: RegExp, kind: string])[] = [
   [/^\x89PNG/, "PNG"],
   [/^\xff\xd8\xff/, "JPEG"],
@@ -39,13 +44,16 @@ const images: readonly (readonly [begin: RegExp, kind: string])[] = [
   [/^RIFF.{4}WEBP/s, "WebP"],
 ];
 
-/** ZooKeeper's data files: FileTxnLog.TXNLOG_MAGIC, FileSnap.SNAP_MAGIC, and Snappy-compressed snapshots. */
+/**
+ * The magic bytes of ZooKeeper's data files: FileTxnLog.TXNLOG_MAGIC, FileSnap.SNAP_MAGIC, and Snappy-compressed
+ * snapshots.
+ */
 const data: readonly (readonly [begin: RegExp, which: "log" | "snapshot"])[] = [
   [/^ZKLG/, "log"],
   [/^ZKSN|^\x82SNAPPY\0/, "snapshot"],
 ];
 
-/** The number of leading bytes needed to recognize any of these formats. */
+/** The number of leading bytes needed to recognize a file's format. */
 const headLength = 512;
 
 export type ArchiveKind = "tar" | "tar.gz" | "zip";
@@ -54,7 +62,7 @@ export function looksLikeGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
-/** Checks for a gzip or zip signature. */
+/** Checks whether a file starts with the magic bytes of gzip or zip. */
 export function isCompressed(head: Uint8Array): boolean {
   return /^(?:1f8b|504b)/.test(hex(head));
 }

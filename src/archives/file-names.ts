@@ -3,7 +3,10 @@ import { shellQuote } from "../text/shell-quote.ts";
 
 /** Matches the archive types that can be read without extracting them. */
 const supportedArchive = /\.(?:tar(?:\.gz)?|t[ag]z|zip)(?:\.(?:\d+|a[a-z]))?$/i;
-/** The commands that unpack unsupported archives, by extension. Their first bytes would reveal only the compression. */
+/**
+ * The commands that unpack unsupported archives, by file extension. The extension is needed because the first bytes
+ * show only the compression (xz), not the tar inside.
+ */
 const unpackCommands: readonly (readonly [ending: RegExp, command: string])[] = [
   [/\.(?:tar\.xz|txz)$/i, "tar xJf"],
   [/\.(?:tar\.bz2|tbz2?)$/i, "tar xjf"],
@@ -27,7 +30,8 @@ export function isArchiveName(path: string): boolean {
 
 /** For one part of a split archive, returns the name of the whole archive and the command that joins the parts. */
 export function parseSplitArchiveName(part: string): { readonly whole: string; readonly command: string } | undefined {
-  // The part names used by split and 7-Zip. Those of zip are handled below.
+  // Match the part names that `split` and 7-Zip produce, such as logs.tgz.aa and logs.7z.001. The parts of `zip -s` are
+  // handled below.
   const [, whole] = /^(.*\.(?:tar(?:\.\w+)?|t[a-z]z2?|zip|7z|rar))\.(?:\d{3}|a[a-z])$/i.exec(part) ?? [];
   if (whole !== undefined) return { whole, command: `cat ${shellQuote(whole)}.* > ${shellQuote(whole)}` };
   const [, zip] = /^(.*)\.z\d\d$/i.exec(part) ?? [];

@@ -2,7 +2,7 @@
 import { InputError } from "../errors/input-error.ts";
 import type { ByteSource } from "./byte-source.ts";
 
-/** The maximum amount of compressed data in memory, in MB. For logs, this is several GB uncompressed. */
+/** The maximum amount of compressed archive data kept in memory, in MB. For logs, this is several GB uncompressed. */
 export const maxMegabytes = 256;
 const maxBytes = maxMegabytes * 1e6;
 
@@ -15,13 +15,17 @@ export class MemoryBudget {
     this.#limit = most;
   }
 
-  /** True while there is room for whole files. The last quarter of the budget is reserved for first bytes. */
+  /**
+   * True while the memory budget has room for whole files. Its last quarter is reserved for the first bytes of the
+   * remaining files.
+   */
   get isWide(): boolean {
     return this.#bytes < this.#limit * 0.75;
   }
 
   /**
-   * Returns a copy of the bytes, or an empty array if the budget is used up. A view would keep a larger buffer alive.
+   * Charges the bytes to the memory budget and returns a copy of them, or an empty array if the budget is used up. It
+   * copies because a view would keep a larger buffer alive.
    */
   keep(packed: Uint8Array): Uint8Array {
     if (this.#bytes >= this.#limit) return new Uint8Array(0);

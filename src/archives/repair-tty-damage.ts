@@ -8,13 +8,16 @@ import { looksLikeTar } from "./tar-headers.ts";
 
 const [lineFeed, carriageReturn] = [10, 13];
 const messages = /^(?:tar: [^\n]{1,300}\n)+/;
-/** If this many line feeds all follow a carriage return, a terminal must have added the returns. */
+/**
+ * An archive counts as damaged by a terminal only if it has at least this many line feeds, and a carriage return
+ * precedes them all.
+ */
 const fewLines = 4;
 /** The length of a tar archive is always a multiple of this. */
 const blockBytes = 512;
 
 interface Changes {
-  /** The length of tar's messages before the data, in bytes. */
+  /** The length in bytes of the messages ("tar: Removing leading …") that tar printed before the archive's data. */
   readonly said: number;
   readonly hasReturns: boolean;
 }
@@ -32,7 +35,8 @@ export function detectTtyChanges(head: Uint8Array, length: number): Changes | un
   const isTar = looksLikeTar(bytes);
   if (!isTar && !isCompressed(bytes)) return undefined;
   const lines = text.slice(said).split("\n");
-  // Text files in an uncompressed tar may have CRLF line ends of their own, so also require a wrong length.
+  // Text files inside an uncompressed tar may have their own CRLF line ends. So assume that a terminal added them only
+  // if the length is not a multiple of the tar block size.
   const isOdd = !isTar || (length - said) % blockBytes !== 0;
   const hasReturns = isOdd && lines.length > fewLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));
   return said > 0 || hasReturns ? { said, hasReturns } : undefined;

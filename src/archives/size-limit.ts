@@ -6,12 +6,21 @@ import { decompress } from "./decompress.ts";
 import { formatUnpackCommand, looksLikeGzip } from "./detect-format.ts";
 import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./unpack-limit.ts";
 
-/** The first bytes are never held back, because many callers need only the start of a file. */
+/**
+ * This many decompressed bytes are always delivered at once, whatever the compression ratio, because many callers need
+ * only the start of a file.
+ */
 const passedAtOnce = 256 << 10;
 const stepBytes = 16 << 10;
-/** If more output than this would be held back, it is discarded and later unpacked again. */
+/**
+ * The maximum decompressed output that is buffered while a file looks like a decompression bomb. More is discarded, and
+ * decompressed again if the file proves harmless.
+ */
 const maxHeldBytes = 16 << 20;
-/** After this many packed bytes, too high a ratio exceeds the limit at once, so no output needs to be held back. */
+/**
+ * The number of compressed bytes after which no output needs to be buffered: from then on, a suspicious compression
+ * ratio exceeds the size limit immediately.
+ */
 const decidingBytes = alwaysAllowedBytes / maxRatio;
 
 /**
@@ -32,7 +41,8 @@ export async function* decompressWithLimit(
     made += piece.length;
     if (exceedsSizeLimit(made, input.taken)) throw new InputError([{ file, fault }]);
   };
-  // While the ratio is too high, output is held back: parsing it could take much longer than reaching the limit.
+  // Decompressed output that is buffered while the compression ratio is suspiciously high. Parsing it could take much
+  // longer than finding out that the size limit is exceeded.
   const held: Uint8Array[] = [];
   let delivered = 0;
   let isDiscarding = false;
@@ -47,7 +57,8 @@ export async function* decompressWithLimit(
         held.push(piece);
         const isDecided = input.isPacked === false || input.taken > decidingBytes;
         if (isDecided) input.forget();
-        // The last step may not be unpacked yet, so it does not count.
+        // Deliver the buffered output if the compression ratio is acceptable. The last block of input is left out of
+        // the ratio, because it may not be decompressed yet.
         if (isDecided || made <= passedAtOnce || made <= (input.taken - stepBytes) * maxRatio) {
           delivered = made;
           yield* held.splice(0);
@@ -59,12 +70,14 @@ export async function* decompressWithLimit(
     } catch (error) {
       if (!(error instanceof BrokenArchiveError)) throw error;
       yield* held;
-      // The second pass delivers what precedes the damage, and then fails in the same way.
+      // If output was discarded, do not throw yet. The second pass delivers the data before the damage, and then throws
+      // the same error.
       if (!isDiscarding) throw error;
     }
     yield* held;
     if (!isDiscarding) return;
-    // The file is within the limit so far, so the discarded output is unpacked again.
+    // Second pass: the file is within the size limit so far, so decompress it again and deliver the output that was
+    // discarded.
     made = 0;
     for await (const piece of unpack(input.steps())) {
       input.forget();
@@ -76,15 +89,18 @@ export async function* decompressWithLimit(
   }
 }
 
-/** Delivers packed bytes in small steps, so that the ratio is known early. Keeps the first of them for a second pass. */
+/**
+ * Feeds compressed bytes to a decompressor in small blocks, so that the compression ratio is known early. It keeps the
+ * first blocks so that decompression can be restarted.
+ */
 class PackedInput {
-  /** Number of bytes delivered in the current pass. */
+  /** The number of compressed bytes fed to the decompressor since decompression last started. */
   taken = 0;
-  /** Undefined until the first bytes have arrived. */
+  /** Whether the input is compressed. Undefined until its first bytes have arrived. */
   isPacked: boolean | undefined;
   readonly #pieces: AsyncIterator<Uint8Array>;
   readonly #kept: Uint8Array[] = [];
-  /** The part of the current piece that has not been delivered. */
+  /** The part of the current input chunk that has not been fed to the decompressor yet. */
   #rest: Uint8Array = new Uint8Array(0);
   #isKeeping = true;
   #failure: unknown;
@@ -94,7 +110,10 @@ class PackedInput {
     this.isPacked = isKnownPacked || undefined;
   }
 
-  /** Starts a pass from the first byte. This is possible until `forget` is called. */
+  /**
+   * Yields the input in small blocks, starting from its first byte. It can be called again to restart, until `forget`
+   * is called.
+   */
   async *steps(): AsyncGenerator<Uint8Array> {
     this.taken = 0;
     for (const step of [...this.#kept]) {
@@ -103,7 +122,7 @@ class PackedInput {
     }
     if (this.#failure) throw this.#failure;
     while (this.#rest.length > 0 || (await this.#fill())) {
-      // An empty piece marks a pause, and is passed on.
+      // Cut compressed input into small blocks. An empty chunk signals idle input and is passed on.
       const step = this.isPacked ? this.#rest.subarray(0, stepBytes) : this.#rest;
       this.#rest = this.#rest.subarray(step.length);
       if (this.isPacked !== false && this.#isKeeping) this.#kept.push(new Uint8Array(step));
@@ -112,7 +131,7 @@ class PackedInput {
     }
   }
 
-  /** Stops keeping steps, because no second pass will start. */
+  /** Discards the input blocks kept for restarting decompression, and stops keeping new ones. */
   forget(): void {
     this.#isKeeping = false;
     this.#kept.length = 0;

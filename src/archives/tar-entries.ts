@@ -11,10 +11,10 @@ import { readTarMembers } from "./tar-headers.ts";
 import { exceedsSizeLimit } from "./unpack-limit.ts";
 
 /**
- * Lists the files of a tar archive, each with a way to read it.
+ * Lists the files of a tar archive, with functions that read each file's contents.
  *
- * @param room the budget for buffering a compressed or piped archive, as logs are read in parallel and not in archive
- * order
+ * @param room the memory budget for buffering a compressed or piped archive, which is needed because logs are read in
+ * parallel and not in archive order
  */
 export async function readTarEntries(
   file: string,
@@ -39,14 +39,15 @@ export async function readTarEntries(
   for (;;) {
     const next = await members.next();
     if (next.done) {
-      // If no valid header follows, the last file may be incomplete too.
+      // If the archive is truncated or damaged, mark its last file as possibly incomplete.
       const last = next.value ? undefined : files.pop();
       return { files: last ? [...files, { ...last, isCut: true }] : files, isBroken: !next.value };
     }
     if ("target" in next.value) {
       const target = byName.get(keyOf(next.value.target));
       if (!target) continue;
-      // Each link is read like a copy, so many links to one file can multiply the work without limit.
+      // Count each hard link towards the size limit. A link is read like a copy, so many links to one file could
+      // multiply the work without limit.
       linkedBytes += target.length;
       if (exceedsSizeLimit(linkedBytes, isPipe ? bytes.at : (source.length ?? 0))) {
         await members.return(false);
@@ -75,7 +76,10 @@ function keyOf(name: Uint8Array): string {
   return Buffer.from(name).toString("latin1");
 }
 
-/** The buffered part of a file. Each chunk is compressed separately. */
+/**
+ * The part of an archived file that is kept in memory: its first bytes (`head`) and further chunks (`more`), each
+ * compressed separately.
+ */
 interface BufferedFile {
   readonly head: Uint8Array;
   readonly more: readonly Uint8Array[];
@@ -87,9 +91,9 @@ const nothing = deflateRawSync(new Uint8Array(0));
 const partBytes = 1 << 20;
 
 /**
- * Buffers the start of a file.
+ * Reads the start of an archived file and keeps it in memory, compressed.
  *
- * @param isAll if true, also buffers the rest of a file that may be a log, as far as the budget allows
+ * @param isAll if true, also keeps the rest of a file that may be a log, as far as the memory budget allows
  */
 async function bufferFile(
   name: Uint8Array,

@@ -3,12 +3,17 @@ import type { SequentialReader } from "./byte-reader.ts";
 
 /** A regular file in a tar archive. */
 export interface TarMember<Taken> {
-  /** The raw name, in the encoding of the system that created the archive. */
+  /** The file's name as raw bytes, in the encoding of the system that created the archive. */
   readonly name: Uint8Array;
-  /** The offset of the file's data in the uncompressed archive. The holes of a sparse file are not included. */
+  /**
+   * The offset of the file's data in the uncompressed archive. For a sparse file, the data does not include the holes.
+   */
   readonly from: number;
   readonly length: number;
-  /** The value that the `take` callback returned for this file. */
+  /**
+   * The data that the caller read from this file while the archive was being listed: the result of the `take` callback
+   * of `readTarMembers`.
+   */
   readonly taken: Taken;
   /** True if the archive is truncated in the middle of this file. */
   readonly isCut: boolean;
@@ -41,7 +46,10 @@ export async function* readTarMembers<Taken>(
 ): AsyncGenerator<TarMember<Taken> | TarLink, boolean> {
   try {
     let said: ExtendedHeader = {};
-    /** The size declared by the previous link or directory, whose data may or may not follow. */
+    /**
+     * The size that the previous tar header declared for a link or directory. That much data may or may not follow the
+     * header.
+     */
     let unsure = 0;
     for (;;) {
       const header = await bytes.take(blockBytes);
@@ -68,7 +76,7 @@ export async function* readTarMembers<Taken>(
         await bytes.skip(stored + padding(stored));
         continue;
       }
-      // GNU tar continues the map of a sparse file in blocks after the header.
+      // Skip the extra blocks after the header in which GNU tar continues the list of a sparse file's data regions.
       let hasMore = type === "S" && header[482] === 1;
       while (hasMore) hasMore = (await bytes.take(blockBytes))[504] === 1;
       const length = said.length ?? stored;
@@ -96,13 +104,15 @@ export async function* readTarMembers<Taken>(
   }
 }
 
-/** Values from extended headers, which hold what does not fit in the regular header that follows. */
+/**
+ * Values from tar's extended headers (pax or GNU), such as a long name. They override the regular header that follows.
+ */
 interface ExtendedHeader {
   readonly name?: Uint8Array;
   /** The name that a link points to. */
   readonly target?: Uint8Array;
   readonly length?: number;
-  /** True if the data starts with the map of a sparse file. */
+  /** True if the file is sparse, and its data starts with a list of its data regions. */
   readonly isMapped?: boolean;
 }
 

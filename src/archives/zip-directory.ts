@@ -5,12 +5,12 @@ import type { ByteSource } from "./byte-source.ts";
 /** A regular file in a zip archive. */
 export interface ZipMember {
   readonly name: Uint8Array;
-  /** The offset of the member's local header. */
+  /** The offset of the file's local header in the zip archive. */
   readonly at: number;
-  /** The compressed and uncompressed sizes, in bytes. */
+  /** The file's compressed size in bytes. `length` is its uncompressed size. */
   readonly packed: number;
   readonly length: number;
-  /** The compression method: 0 is stored, and 8 is deflate. */
+  /** The file's zip compression method: 0 is stored, and 8 is deflate. */
   readonly method: number;
   readonly isEncrypted: boolean;
   /** True if the archive is truncated in the middle of this file. */
@@ -19,10 +19,11 @@ export interface ZipMember {
 
 const signature = { member: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, end64: 0x06064b50, locator: 0x07064b50 };
 /**
- * The sizes of the end record, the Zip64 end record and its locator. Some programs use Zip64 for small archives too.
+ * The sizes in bytes of a zip archive's end record, its Zip64 end record and the Zip64 locator. Some programs use Zip64
+ * for small archives too.
  */
 const [endBytes, end64Bytes, locatorBytes] = [22, 56, 20];
-/** The maximum length of the comment after the end record. */
+/** The maximum length of the comment after a zip archive's end record. */
 const longestComment = 0xffff;
 const zip64Marker = 0xffffffff;
 
@@ -50,7 +51,8 @@ async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number,
   let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
-    // The recorded offset is wrong if other data precedes the archive, so also look just before the locator.
+    // Look for the Zip64 end record at its recorded offset, and also just before the locator, because the offset is
+    // wrong if other data precedes the archive.
     for (const place of [long(tail, locator + 8), from + locator - end64Bytes]) {
       const longer = await readByteRange(raw, place, place + end64Bytes);
       if (longer.length < end64Bytes || longer.readUInt32LE(0) !== signature.end64) continue;
@@ -89,7 +91,10 @@ function parseCentralDirectory(list: Buffer, shift: number): ZipMember[] {
 
 type Sizes = Pick<ZipMember, "length" | "packed" | "at">;
 
-/** Parses the extra fields: Zip64 sizes and offsets, and the UTF-8 version of a name in another encoding. */
+/**
+ * Parses the extra fields of a zip header: Zip64 sizes and offsets, and the UTF-8 version of a name in another
+ * encoding.
+ */
 function parseExtraFields(more: Buffer, said: Sizes): Partial<Sizes> & { name?: Buffer } {
   const found: { -readonly [Key in keyof Sizes]?: number } & { name?: Buffer } = {};
   for (let at = 0; at + 4 <= more.length; ) {
@@ -127,7 +132,10 @@ async function scanLocalHeaders(near: BufferedReader, end: number): Promise<ZipM
   return members;
 }
 
-/** The possible lengths of a data descriptor: with 32-bit or 64-bit sizes, and with or without a signature. */
+/**
+ * The possible lengths of a zip data descriptor, the record after a file's data that holds its sizes: 32-bit or 64-bit
+ * sizes, with or without magic bytes.
+ */
 const descriptorLengths = [16, 24, 12, 20];
 
 /** Returns the offset of the next header after a member's data, skipping any data descriptor. */
@@ -137,7 +145,8 @@ async function nextHeaderOffset(near: BufferedReader, end: number): Promise<numb
 }
 
 /**
- * Finds a member's sizes by searching for a header that follows a data descriptor with the matching compressed size.
+ * Finds the sizes of a zip file entry that records them after its data. Searches for the next header that follows a
+ * data descriptor with the matching compressed size.
  */
 async function findDataDescriptor(
   near: BufferedReader,

@@ -1,4 +1,4 @@
-/** Lists the files of a zip archive, each with a way to read it. */
+/** Lists the files of a zip archive, with functions that read each file's contents. */
 import { constants, inflateRawSync } from "node:zlib";
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError } from "../errors/input-error.ts";
@@ -11,13 +11,20 @@ import { decompressWithLimit } from "./size-limit.ts";
 import { exceedsSizeLimit } from "./unpack-limit.ts";
 import { findDataOffset, readZipDirectory, type ZipMember } from "./zip-directory.ts";
 
-/** The names of unsupported compression methods. Windows uses Deflate64 for files over 2 GB. */
+/** The names of unsupported zip compression methods, by number. Windows uses Deflate64 for files over 2 GB. */
 const methods: Readonly<Record<number, string>> = { 9: "Deflate64", 12: "bzip2", 14: "LZMA", 93: "zstd", 95: "xz" };
 
-/** The methods that `unzip` reads: stored, deflate, Deflate64 and bzip2. The others, and AES encryption, need 7-Zip. */
+/**
+ * The zip compression methods that `unzip` can extract: stored, deflate, Deflate64 and bzip2. Any other method, and AES
+ * encryption, needs 7-Zip.
+ */
 const unzipMethods = [0, 8, 9, 12];
 
-/** @param commandWith returns the command that unpacks the archive with the given tool */
+/**
+ * Lists the files of a zip archive, with functions that read each file's contents.
+ *
+ * @param commandWith returns the command that unpacks the archive with the given tool
+ */
 export async function readZipEntries(
   file: string,
   raw: ByteSource,
@@ -68,12 +75,15 @@ function faultOf({ method, isEncrypted }: ZipMember, command: string): ErrorCode
   return method === 0 || method === 8 ? undefined : ["packed", methods[method] ?? String(method), command];
 }
 
-/** Maximum unpacked size of a head. 64 KiB of packed empty lines would unpack to 64 MiB. */
+/**
+ * The maximum number of bytes decompressed to inspect the start of a zipped file. Without a limit, 64 KiB of compressed
+ * empty lines would expand to 64 MiB.
+ */
 const maxHeadBytes = 2 << 20;
 
 /**
- * Unpacks the start of a member, and returns how many packed bytes it used. Damaged data gives no bytes; the damage is reported
- * when the member is read.
+ * Decompresses the start of a zipped file, and also returns how many compressed bytes that took. Damaged data gives no
+ * bytes; the damage is reported when the file is read.
  */
 function inflateHead(packed: Uint8Array): { readonly bytes: Uint8Array; readonly used: number } {
   try {
