@@ -6,14 +6,17 @@ import type { Variable } from "./variables.ts";
 
 /** A client setting that uses the host's port for a container, instead of the container's own port. */
 export interface HostPortConnection {
-  /** For example "zoo2:2182". */
+  /** The address that the client setting uses, for example "zoo2:2182". */
   readonly address: string;
   /** The port on which the container listens. */
   readonly port: number;
   readonly line: number;
 }
 
-/** Three numbered containers suggest an ensemble. Two may belong to separate systems. */
+/**
+ * This many containers with numbered names (zk1, zk2, zk3) are assumed to be one ensemble. Two may belong to separate
+ * systems.
+ */
 const minNumbered = 3;
 
 /** Returns whether containers are meant as one ensemble: a client lists several of them, or their names are numbered. */
@@ -64,13 +67,18 @@ function hostNamesOf({ name, fields: { container_name, hostname, networks } }: C
   return [name, container_name, hostname, ...aliases].flatMap((one) => (one === undefined ? [] : [String(one)]));
 }
 
-/** Returns the names that `extra_hosts` and links add for one service. */
+/**
+ * Returns the host names that a Compose service's `extra_hosts`, `links` and `external_links` make resolvable for it.
+ */
 function addedHostNamesOf({ fields: { extra_hosts, links, external_links } }: ComposeService): string[] {
   const linked = [...namesIn(links), ...namesIn(external_links)].map((link) => link.replace(/^.*:/, ""));
   return [...namesIn(extra_hosts).map((host) => host.replace(/[:=].*$/, "")), ...linked];
 }
 
-/** Returns the names of all containers of a project, and the names that one service adds for itself. */
+/**
+ * Returns the host names of all containers in a Compose project, plus those that the service `own` adds with
+ * `extra_hosts` or links.
+ */
 export function findHostNames({ services }: ComposeProject, own: ComposeService): string[] {
   return [...new Set([...services.flatMap(hostNamesOf), ...addedHostNamesOf(own)])];
 }
@@ -93,6 +101,7 @@ function networksOf({ fields }: ComposeService, project: ComposeProject): string
     const { name, external } = fieldsOf(project.networks[key]);
     return String(name ?? fieldsOf(external)["name"] ?? key);
   });
-  // An external network whose name ends like this may be the default network of this very project.
+  // Treat the networks as unknown if a name has a variable or ends in `_default`, because it may then be this project's
+  // own default network.
   return names.some((name) => name.includes("$") || name.endsWith("_default")) ? undefined : names;
 }

@@ -11,7 +11,7 @@ type Fields = Record<string, unknown>;
 
 export interface ComposeService {
   readonly name: string;
-  /** The number of the task, if Swarm gives each replica its own variables. */
+  /** The replica's number (`{{.Task.Slot}}`), if Docker Swarm gives each replica of the service its own variables. */
   readonly task: number | undefined;
   readonly fields: Fields;
   /** The variables from `environment` and from the env files that were read. */
@@ -22,23 +22,28 @@ export interface ComposeService {
 
 export interface ComposeProject {
   readonly services: readonly ComposeService[];
-  /** The top-level `networks`. */
+  /** The top-level `networks` section of the Compose file. */
   readonly networks: Fields;
-  /** Whether `include` adds services that were not read. */
+  /** Whether the Compose file has an `include` section, whose services are not read. */
   readonly hasIncludes: boolean;
 }
 
-/** A service as one file defines it. */
+/** A Compose service as one file defines it, before it is merged with an override file. */
 interface Definition {
   readonly fields: Fields;
   readonly environment: ReadonlyMap<string, Variable>;
   readonly line: number;
   readonly imageLine: number | undefined;
-  /** Returns whether a field has the tag `!reset` or `!override`, so that it is not merged. */
+  /** Returns "reset" or "override" if the service's field at `path` has that YAML tag, which turns off merging. */
   readonly tagOf: (...path: readonly string[]) => string | undefined;
 }
 
-/** @param override the text of the override file; its lines are numbered as if it followed `text` */
+/**
+ * Parses a Compose file, merges its override file, applies the env files, and returns the services of the active
+ * profiles.
+ *
+ * @param override the text of the override file; its lines are numbered as if it followed `text`
+ */
 export async function loadComposeProject(text: string, files: EnvFiles, override?: string): Promise<ComposeProject> {
   const known = parseEnvFile(files.get(".env") ?? "");
   const base = await readComposeFile(text, known, 0);
@@ -79,7 +84,7 @@ async function readComposeFile(written: string, known: ReadonlyMap<string, strin
       const [, variable = key, value = null] = isList
         ? (/^([^=]*)(?:=(.*))?$/s.exec(String(entry)) ?? [])
         : ["", key, entry];
-      // A variable without a value is passed on from the environment of Compose.
+      // A variable without a value gets its value from the shell or `.env` file that Compose runs with.
       return [variable, { value: String(value ?? interpolate(`\${${variable}}`, known)), line }] as const;
     });
     const tagOf = (...path: readonly string[]) => {
@@ -100,7 +105,10 @@ function mapStrings(value: unknown, change: (text: string) => string): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapStrings(item, change)]));
 }
 
-/** Follows "Merge and override" of the Compose Specification. */
+/**
+ * Merges a service's definition in an override file into its base definition (Compose Specification, "Merge and
+ * override").
+ */
 function mergeDefinitions(base: Definition, override: Definition): Definition {
   const { tagOf } = override;
   const fields = { ...base.fields };
@@ -117,7 +125,7 @@ function mergeDefinitions(base: Definition, override: Definition): Definition {
   return { ...base, fields, environment, imageLine: override.imageLine ?? base.imageLine };
 }
 
-/** Converts the short form of a field to the long one, so that both forms can be merged. */
+/** Converts the short syntax of a service's `networks` or `env_file` to the long one, so that both can be merged. */
 function normalizeField(key: string, value: unknown): unknown {
   if (key === "networks" && Array.isArray(value)) return Object.fromEntries(value.map((name) => [name, null]));
   return key === "env_file" && typeof value === "string" ? [value] : value;

@@ -27,29 +27,41 @@ import { mayHoldConfig, suppliesConfig } from "./mounts.ts";
 import { parsePortMappings, parsePublishedPorts } from "./ports.ts";
 import { hasPlaceholder } from "./variables.ts";
 
-/** The names that resolve in a container, or "untold" if its network has members that are not known. */
+/**
+ * The host names that a container can resolve, or "untold" if its network may have containers that the input does not
+ * show.
+ */
 export type Neighbours = readonly string[] | "untold";
 
 export interface ComposeServer extends ContainerServer {
-  /** Undefined if the container may use the network of its host. */
+  /** The host names that the container can resolve. Undefined if it may use its host's network. */
   readonly neighbours: Neighbours | undefined;
   /** The names of containers in the same file that share no network with this one. */
   readonly onOtherNetworks?: readonly string[];
-  /** The ports that other hosts can reach. Undefined if they are not known, or the container has its own address. */
+  /**
+   * The container's ports that other hosts can reach. Undefined if they are not known, or the container has its own
+   * address.
+   */
   readonly published: readonly number[] | undefined;
   /** The container port for each host port. */
   readonly forwarded?: ReadonlyMap<number, number>;
-  /** Present if a file or a command that was not given may add settings. */
+  /**
+   * Set if something outside the input, such as a mounted file or a start command, may add to the container's settings.
+   */
   readonly isOpen?: true;
-  /** The number of containers with these variables. A global service counts as 2. */
+  /**
+   * The number of containers that run with this server's variables (its replicas). A Swarm global service counts as 2.
+   */
   readonly copies: number;
   /** The ZooKeeper version in the tag of the image. */
   readonly version: ImageVersion | undefined;
-  /** The line that defines the container, if it is meant for an ensemble but has no server list. */
+  /** The number of the line that defines the container, if it seems meant for an ensemble but has no server list. */
   readonly unlisted?: number;
-  /** Present if one definition starts several containers, which then have the same id. */
+  /**
+   * Set if one service or workload starts several replicas of the container, which then all have the same server id.
+   */
   readonly scaled?: Scaled;
-  /** Client settings that use a port of the host for this container. */
+  /** Client settings that connect to this container by name, but wrongly use the port published on the host. */
   readonly miscalled?: readonly HostPortConnection[];
   /** The Compose profiles that start the container. It always starts if there are none. */
   readonly profiles?: readonly string[];
@@ -67,7 +79,7 @@ export function looksLikeCompose(text: string): boolean {
 }
 
 /**
- * Returns no servers if the text is not valid YAML or does not start ZooKeeper.
+ * Returns the ZooKeeper servers that a Compose file starts. Returns none if the text is not valid YAML.
  *
  * @param override the text of the override file; its lines are numbered as if it followed `text`
  */
@@ -128,7 +140,8 @@ function buildServer(service: ComposeService): ContainerServer {
   const label = task === undefined ? name : `${name}.${task}`;
   const server = buildContainerServer(label, imageOf(service), variables, findOutsideSources(service));
   const hasList = server.settings.some(({ key }) => key.startsWith("server."));
-  // Nothing can be said about a server whose list comes from the shell.
+  // If the id or server list comes from an unknown shell variable, the server's settings are unknown, so none are
+  // returned.
   const isHidden = !hasList && hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
   if (isHidden) return { ...server, settings: [], myid: undefined, ignored: [] };
   return mountsMyid(service) ? { ...server, myid: undefined } : server;
@@ -144,7 +157,10 @@ function mountsMyid({ fields }: ComposeService): boolean {
   return /\bmyid\b/.test(JSON.stringify(fields["volumes"] ?? ""));
 }
 
-/** Returns what may configure a service besides its variables. */
+/**
+ * Returns the things that may configure a Compose service but were not evaluated: unread env files, mounted files and
+ * start commands.
+ */
 function findOutsideSources(service: ComposeService): Unevaluated[] {
   const { name, fields, unreadEnvFiles } = service;
   const sources: Unevaluated[] = unreadEnvFiles.map((file) => ({ kind: "file", name: file }));

@@ -17,8 +17,8 @@ const flags = /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publ
 const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
 
 /**
- * Returns the servers whose commands set an id or a server list. Servers with neither are returned, without settings, if
- * they are meant as an ensemble.
+ * Returns the ZooKeeper servers that the `docker run` commands in a text start with an id or a server list. A server
+ * with neither is returned, without settings, only if it seems meant for an ensemble.
  */
 export function parseDockerRunCommands(text: string): ComposeServer[] {
   const lines = splitLines(text);
@@ -50,9 +50,9 @@ function markUnlisted(servers: readonly Started[]): Started[] {
 }
 
 interface Started extends ComposeServer {
-  /** Whether a volume or env file may configure the server. */
+  /** Whether the `docker run` command has a volume or env file that may configure the server. */
   readonly isMounted: boolean;
-  /** Whether an id or a server list is set. */
+  /** Whether the `docker run` command sets a variable with the server id or the server list. */
   readonly isSet: boolean;
   readonly top: number;
 }
@@ -63,6 +63,8 @@ interface Word {
 }
 
 /**
+ * Parses one `docker run` command. Returns undefined unless it starts a ZooKeeper server whose variables are known.
+ *
  * @param first the number of the first line
  * @param isJoined whether `docker network connect` adds containers to a network later
  */
@@ -95,7 +97,7 @@ function parseCommand(lines: readonly string[], first: number, isJoined: boolean
     if (option === "-p" || option === "--publish") ports.push(value);
     isOpen ||= /^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/.test(option);
     const [, key, content] = /^(\w+)(?:=(.*))?$/s.exec(value) ?? [];
-    // A variable without a value is passed on from the shell.
+    // With `-e NAME` and no value, the value comes from the shell, so store a placeholder.
     if ((option === "-e" || option === "--env") && key !== undefined)
       variables.set(key, { value: content ?? `\${${key}}`, line });
   }

@@ -8,7 +8,10 @@ import { Variables } from "./variables.ts";
 /** Matches `ZOO_MY_ID=1` in a shell script, a list, a Dockerfile or JSON. */
 const variable = /^[\s>]*(?:[-*] +|export +|ENV +|declare -x +)?["']?((?:ZOO|ZOOKEEPER)_\w+)["']?(?: *[=:] *| +)(.*)$/;
 
-/** Returns the servers that have a server list. */
+/**
+ * Builds servers from pasted environment variables, such as the output of `env`. Returns only those that have a server
+ * list.
+ */
 export function parseEnvDumps(text: string): ComposeServer[] {
   const servers: ComposeServer[] = [];
   let own = new Map<string, { value: string; line: number }>();
@@ -21,7 +24,7 @@ export function parseEnvDumps(text: string): ComposeServer[] {
   };
   for (const [at, line] of splitLines(text).entries()) {
     const [, name, rest = ""] = variable.exec(line) ?? [];
-    // The output of a command is not known.
+    // Skip lines without a ZooKeeper variable, and values such as `$(hostname)`, whose output is not known.
     if (name === undefined || /^["']?(?:\$\(|`)/.test(rest)) continue;
     // A repeated variable starts the environment of the next server.
     if (own.has(name)) end();

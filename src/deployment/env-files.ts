@@ -2,7 +2,7 @@
 
 import { interpolate } from "./interpolation.ts";
 
-/** File contents, by the name that the Compose file uses. */
+/** The contents of a Compose project's env files, keyed by the file name that the Compose file uses. */
 export type EnvFiles = ReadonlyMap<string, string>;
 
 /** Returns `.env` and the names of env files that a Compose file mentions. */

@@ -14,14 +14,21 @@ export const serverListVariables: readonly string[] = [
   ...new Set(configurableImages.map(({ variables }) => variables.list)),
 ];
 
-/** Something that a deployment depends on, and that was not evaluated. */
+/**
+ * Something outside the input that may affect a container's ZooKeeper settings, and that was not evaluated, such as a
+ * mounted file.
+ */
 export interface Unevaluated {
   /**
-   * "variable": its value comes from outside the file. "file": a file with variables or an id. "config": a mounted
-   * configuration. "image": an image whose entry point is not known. "script": a start command of a container.
+   * What was not evaluated. "variable": a variable whose value comes from outside the file. "file": a file with
+   * variables or an id. "config": a mounted configuration. "image": an image whose entry point is not known. "script":
+   * a container's start command.
    */
   readonly kind: "variable" | "file" | "config" | "image" | "script";
-  /** The name of the variable, file or image. For "config" and "script", the name of the container. */
+  /**
+   * The name of the variable, file or image that was not evaluated. For a mounted configuration or a start command, the
+   * name of the container.
+   */
   readonly name: string;
 }
 
@@ -30,7 +37,10 @@ export interface IgnoredVariable {
   readonly name: string;
   readonly wanted: string;
   readonly line: number;
-  /** Present if the variable holds one entry of the list: its address, and the image's id variable. */
+  /**
+   * Set if the ignored variable describes a single server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`. `place` is that
+   * address, and `id` is the name of the image's server id variable.
+   */
   readonly server?: { readonly place: string; readonly id: string };
 }
 
@@ -44,28 +54,33 @@ export interface BadVariable {
 }
 
 interface ContainerSetting extends Property {
-  /** Whether something unevaluated may give the setting another value. */
+  /** True if the setting's value is only assumed, because an unknown variable, file or image may change it. */
   readonly isAssumed?: boolean;
 }
 
-/** A server as its container configures it. */
+/** A ZooKeeper server's settings and id, as its container image derives them from the container's variables. */
 export interface ContainerServer {
   /** The name of the service, container or Kubernetes object. */
   readonly name: string;
-  /** The lines of zoo.cfg, each with the line of the variable that it comes from. */
+  /** The zoo.cfg settings that the image writes, each with the input line of the variable that it comes from. */
   readonly settings: readonly ContainerSetting[];
-  /** The content of myid. Undefined if it is not known, or if a standalone server has no id. */
+  /** The content of the server's myid file. Undefined if it is not known, or if a standalone server has no id. */
   readonly myid: { readonly text: string; readonly line: number } | undefined;
   readonly ignored: readonly IgnoredVariable[];
   readonly badVariables: readonly BadVariable[];
-  /** Undefined if the image is not known. */
+  /**
+   * The image's variables for the server id and server list, and whether the container sets them. Undefined if the
+   * image is not known.
+   */
   readonly setup: Setup | undefined;
   readonly unevaluated: readonly Unevaluated[];
 }
 
 /**
+ * Works out the zoo.cfg settings and myid that a container's image writes from its environment variables.
+ *
  * @param image undefined if only the variables were given; their names then identify the image
- * @param outside what may add to the variables or replace the configuration
+ * @param outside files and commands that may add to the variables or replace the configuration
  */
 export function buildContainerServer(
   name: string,
@@ -81,11 +96,12 @@ export function buildContainerServer(
   const list = variables.get(...(known ? [listVariable] : serverListVariables));
   const format = isForeign && profile !== confluentImage ? undefined : profile.listFormat;
   const { entries, problem } = parseServerList(list?.value ?? "", format);
-  // If an unknown image cannot use the list in the usual way, it may have a format of its own.
+  // Ignore a server list that looks malformed if the image is unknown, because that image may have its own format.
   const isReadable = !isForeign || !entries.some(isMalformed);
   const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
 
-  // Only a known image without outside influence proves that a variable is missing or has no effect.
+  // Report missing or ignored variables only if the image is known and no mounted file or start command could change
+  // its settings.
   const isClosed = known !== undefined && outside.length === 0;
   const isAsWritten = known !== undefined && outside.every(({ kind }) => kind === "file");
   const ignored = isClosed && idVariable ? findIgnoredVariables(profile, variables) : [];
@@ -117,7 +133,9 @@ export function buildContainerServer(
   };
 }
 
-/** Returns the profile that the variable names suggest. */
+/**
+ * Guesses which known image (Bitnami, Confluent or the official one) a container runs from the names of its variables.
+ */
 function guessProfile(variables: Variables): ImageProfile {
   if (variables.has(bitnamiImage.variables.id)) return bitnamiImage;
   const isZoo = variables.get(officialImage.variables.id, officialImage.variables.list) !== undefined;
@@ -152,7 +170,10 @@ function findUnknownValues(profile: ImageProfile, variables: Variables): Unevalu
   return names.map((name) => ({ kind: "variable", name }));
 }
 
-/** Returns the settings other than the server list. A value with a placeholder is assumed to be the default. */
+/**
+ * Returns the zoo.cfg settings that an image writes from its variables, except the server list. If a variable's value
+ * is an unresolved `$NAME`, the image's default is assumed.
+ */
 function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: boolean): ContainerSetting[] {
   const { settings, defaults, yesNoSettings = [] } = profile;
   const extra = readExtraSettings(profile, variables);
@@ -171,7 +192,10 @@ function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: 
   return [...mapped, ...extra.filter(({ key, value }) => !hasPlaceholder(key + value))];
 }
 
-/** Returns the settings that have no variable of their own. They take precedence over the others. */
+/**
+ * Returns the zoo.cfg settings that come from an image's general-purpose variables, such as `ZOO_CFG_EXTRA`. They
+ * override settings from dedicated variables.
+ */
 function readExtraSettings({ extraLines, extraPrefix, numberedSettings = {} }: ImageProfile, variables: Variables) {
   return variables.all.flatMap(({ name, value, line }): Property[] => {
     const setting = (key: string, text: string) => ({ key, value: text, line, column: 1 });
@@ -217,7 +241,10 @@ function findMissingVariables(
   return missing;
 }
 
-/** Returns the settings that are known to be in effect. An image writes none if a configuration is mounted. */
+/**
+ * Returns the zoo.cfg settings of a container that are certain to be in effect. If a configuration is mounted, the
+ * image writes none, so only `dataDir` is returned.
+ */
 export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
   const isMounted = unevaluated.some(({ kind }) => kind === "config");
   return settings.filter(({ key, isAssumed }) => (isMounted ? key === "dataDir" : !isAssumed));

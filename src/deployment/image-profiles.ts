@@ -1,12 +1,17 @@
 /** How each known container image turns environment variables into zoo.cfg and myid. */
 
-/** The names of the main variables of an image. They are "" if the image can only run a standalone server. */
+/**
+ * The names of the main environment variables of a ZooKeeper image. They are "" if the image can only run a standalone
+ * server.
+ */
 export interface ImageVariables {
-  /** The variable with the server id. */
+  /** The name of the image's variable for the server id, such as ZOO_MY_ID. */
   readonly id: string;
-  /** The variable with the server list. */
+  /** The name of the image's variable for the server list, such as ZOO_SERVERS. */
   readonly list: string;
-  /** The variable that allows four-letter commands, or the one with the JVM options if the image has no other. */
+  /**
+   * The name of the image's variable that allows four-letter commands. If it has none, the variable for JVM options.
+   */
   readonly commands: string;
 }
 
@@ -14,26 +19,36 @@ export interface ImageProfile {
   /** Matches the names of the image. A renamed copy does not match, because it may have another entry point. */
   readonly image: RegExp;
   readonly variables: ImageVariables;
-  /** The format of the server list. See `server-lists.ts`. */
+  /** The format in which the image expects its server list variable. `server-lists.ts` parses each format. */
   readonly listFormat?: "lines" | "lines-without-client-port" | "addresses" | "semicolons";
   readonly dataDir: string;
-  /** The variable for each setting of zoo.cfg. */
+  /** For each zoo.cfg setting, the name of the image's environment variable that sets it. */
   readonly settings: Readonly<Record<string, string>>;
   /** The settings that the image writes if their variables are not set. */
   readonly defaults: Readonly<Record<string, string>>;
   /** Boolean settings whose variables also accept "yes" and "1". Any other value means false. */
   readonly yesNoSettings?: readonly string[];
-  /** A variable with further lines of zoo.cfg, separated by whitespace. */
+  /**
+   * The name of the image's variable that holds extra zoo.cfg lines, separated by whitespace, such as ZOO_CFG_EXTRA.
+   */
   readonly extraLines?: string;
-  /** The prefix of variables that each set one setting. An underscore in the rest of the name stands for a dot. */
+  /**
+   * The prefix of variables that set any zoo.cfg setting, such as `ZOO_CFG_`. An underscore in the rest of the name
+   * stands for a dot.
+   */
   readonly extraPrefix?: string;
-  /** Variables with values separated by semicolons, which become `group.1`, `group.2` and so on. */
+  /**
+   * For settings such as `group`, the variable whose semicolon-separated values become `group.1`, `group.2` and so on.
+   */
   readonly numberedSettings?: Readonly<Record<string, string>>;
-  /** Whether `NAME_FILE` names a file with the value of `NAME`. */
+  /** Whether the image reads the value of a variable `NAME` from the file that `NAME_FILE` points to. */
   readonly readsValuesFromFiles?: true;
-  /** Whether the container exits without a client port, or with a server list but no id. Otherwise the default id is 1. */
+  /**
+   * Whether the container exits if it has no client port, or has a server list but no id. In other images, the id
+   * defaults to 1.
+   */
   readonly requiresIdAndPort?: true;
-  /** The variable with the heap size, if the variables of zkServer.sh have no effect. */
+  /** The name of the image's variable for the JVM heap size, if zkServer.sh's own variables have no effect in it. */
   readonly heapVariable?: string;
 }
 
@@ -50,7 +65,10 @@ const officialSettings = {
   "autopurge.snapRetainCount": "ZOO_AUTOPURGE_SNAPRETAINCOUNT",
 };
 
-/** Follows 3.9.4/docker-entrypoint.sh and 3.9.4/Dockerfile of 31z4/zookeeper-docker. It writes no `clientPort`. */
+/**
+ * How the official `zookeeper` image is configured. It writes no `clientPort`. Based on 3.9.4/docker-entrypoint.sh and
+ * 3.9.4/Dockerfile of 31z4/zookeeper-docker.
+ */
 export const officialImage: ImageProfile = {
   image: /^(?:docker\.io\/)?(?:library\/)?zookeeper(?:[:@]|$)/,
   variables: { id: "ZOO_MY_ID", list: "ZOO_SERVERS", commands: "ZOO_4LW_COMMANDS_WHITELIST" },
@@ -61,7 +79,10 @@ export const officialImage: ImageProfile = {
   extraLines: "ZOO_CFG_EXTRA",
 };
 
-/** Follows 3.4.14/docker-entrypoint.sh of 31z4/zookeeper-docker. Only images built before June 2019 read `ZOO_PORT`. */
+/**
+ * How the official image for ZooKeeper 3.3 and 3.4 is configured. Only images built before June 2019 read `ZOO_PORT`.
+ * Based on 3.4.14/docker-entrypoint.sh of 31z4/zookeeper-docker.
+ */
 const official34Image: ImageProfile = {
   ...officialImage,
   image: /^(?:docker\.io\/)?(?:library\/)?zookeeper:3\.[34](?!\d)/,
@@ -70,7 +91,10 @@ const official34Image: ImageProfile = {
   defaults: { ...officialImage.defaults, clientPort: "2181" },
 };
 
-/** Follows libzookeeper.sh and zookeeper-env.sh of bitnami/containers, in bitnami/zookeeper/3.9/debian-12. */
+/**
+ * How Bitnami's image is configured. Based on libzookeeper.sh and zookeeper-env.sh of bitnami/containers, in
+ * bitnami/zookeeper/3.9/debian-12.
+ */
 export const bitnamiImage: ImageProfile = {
   image: /(?:^|\/)bitnami(?:legacy)?\/zookeeper(?:[:@]|$)/,
   variables: { id: "ZOO_SERVER_ID", list: "ZOO_SERVERS", commands: "ZOO_4LW_COMMANDS_WHITELIST" },
@@ -92,7 +116,10 @@ export const bitnamiImage: ImageProfile = {
   heapVariable: "ZOO_HEAP_SIZE",
 };
 
-/** Follows `configure` and zookeeper.properties.template of confluentinc/kafka-images v7.6.0. */
+/**
+ * How Confluent's cp-zookeeper image is configured. Based on `configure` and zookeeper.properties.template of
+ * confluentinc/kafka-images v7.6.0.
+ */
 export const confluentImage: ImageProfile = {
   image: /(?:^|\/)cp-zookeeper(?:[:@]|$)/,
   variables: { id: "ZOOKEEPER_SERVER_ID", list: "ZOOKEEPER_SERVERS", commands: "KAFKA_OPTS" },
@@ -126,5 +153,7 @@ const standaloneImages: ImageProfile = {
   defaults: { tickTime: "2000", initLimit: "10", syncLimit: "5", clientPort: "2181" },
 };
 
-/** The first matching profile applies. */
+/**
+ * All known ZooKeeper images. The first one whose pattern matches an image's name is used, so specific ones come first.
+ */
 export const imageProfiles = [bitnamiImage, confluentImage, official34Image, officialImage, standaloneImages];

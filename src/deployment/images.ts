@@ -12,14 +12,20 @@ export function variablesOfImage(image: string): ImageVariables | undefined {
   return findImageProfile(image)?.variables;
 }
 
-/** Returns the profile of the image that reads the server id from this variable. Findings identify an image that way. */
+/**
+ * Returns the known image that reads its server id from the variable `id`, such as ZOO_MY_ID. The findings of
+ * `diagnose` identify an image by that variable.
+ */
 export function findProfileByIdVariable(id: string | undefined): ImageProfile | undefined {
   return id ? imageProfiles.find(({ variables }) => variables.id === id) : undefined;
 }
 
 const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];
 
-/** Returns the variable to use for each setting that a fix may name, in the image with this id variable. */
+/**
+ * Maps the zoo.cfg settings that `diagnose` may suggest changing to the environment variables that set them. `id`
+ * selects the image by its server id variable.
+ */
 export function imageSettingsFor(id: string): Readonly<Record<string, string>> | undefined {
   const profile = findProfileByIdVariable(id);
   return (
@@ -28,7 +34,7 @@ export function imageSettingsFor(id: string): Readonly<Record<string, string>> |
   );
 }
 
-/** The main variables of a container's image, and which of them are set. */
+/** The names of an image's variables for the server id and server list, and whether a container sets them. */
 export interface Setup extends ImageVariables {
   readonly isIdSet: boolean;
   readonly isListSet: boolean;
@@ -43,7 +49,7 @@ export function describeSetup({ variables }: ImageProfile, read: (name: string) 
 }
 
 export interface ImageVersion {
-  /** For example "3.5.6", or "3.5" if the tag has no patch number. */
+  /** The ZooKeeper version in an image's tag: "3.5.6", or "3.5" if the tag has no patch number. */
   readonly text: string;
   readonly line: number;
 }

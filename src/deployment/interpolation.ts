@@ -3,7 +3,10 @@
 /** Matches `$$`, `$NAME`, `${NAME}` and `${NAME:-default}`, whose default may contain one more level of braces. */
 const expression = /\$(?:(\$)|([A-Za-z_]\w*)|\{(\w+)(?:(:?)([-+?])((?:[^{}]|\{[^{}]*\})*))?\})/g;
 
-/** Longer results are left unexpanded, because variables that refer to each other can double in size with each line. */
+/**
+ * The maximum length of a value after its variables are expanded. Beyond it they are left unexpanded, because variables
+ * that refer to each other can double in size with each line.
+ */
 const maxLength = 100_000;
 
 /**
@@ -12,7 +15,8 @@ const maxLength = 100_000;
  */
 export function interpolate(text: string, known: ReadonlyMap<string, string>): string {
   let length = text.length;
-  // A value that is only `${NAME:-}` has no useful default, so it must come from the shell.
+  // Treat a value that is only `${NAME:-}` as `${NAME}`: an empty default is useless, so the value must come from the
+  // shell.
   const required = text.replace(/^(\$\{\w+):?-\}$/, "$1}");
   return required.replace(expression, (_, dollar, bare, braced, colon, operator, argument = "") => {
     if (dollar) return "$";

@@ -47,14 +47,18 @@ export interface Container {
   readonly variables: Variables;
   /** Whether `command` or `args` changes how the image starts. */
   readonly isScripted: boolean;
-  /** Whether variables, a configuration or a myid file may come from elsewhere. */
+  /**
+   * Whether the container may get variables, a configuration or a myid file from somewhere else: `envFrom`, an init
+   * container, a lifecycle hook or a volume.
+   */
   readonly isOpen: boolean;
 }
 
 /**
- * Returns the containers of an object with their variables. A ConfigMap counts as one container with an unknown image.
+ * Returns the containers of a Kubernetes object with their variables. A ConfigMap counts as one container with an
+ * unknown image.
  *
- * @param part the key of a variable whose line is recorded
+ * @param part whether to record the line of each variable's `name` or of its `value`
  */
 export function extractContainers(
   { fields: { kind, data, spec }, lineOf }: KubernetesObject,
@@ -74,7 +78,7 @@ export function extractContainers(
     const own = [...path, "containers", index];
     const list = (Array.isArray(env) ? env : []).map(fieldsOf);
     const all = list.map(
-      // A value from `valueFrom` becomes a placeholder.
+      // The value of a `valueFrom` variable is not known, so store the placeholder `$(NAME)`.
       ({ name, valueFrom, value = valueFrom === undefined ? "" : `$(${name})` }, at) =>
         [String(name), { value: String(value), line: lineOf([...own, "env", at], part) }] as const,
     );
@@ -87,7 +91,10 @@ export function extractContainers(
   });
 }
 
-/** Returns what may configure a container besides its variables. */
+/**
+ * Returns one "script" item if a start command or another outside source may change a Kubernetes container's settings,
+ * and otherwise an empty list.
+ */
 export function findOutsideSources(name: string, { isScripted, isOpen }: Container): Unevaluated[] {
   return isScripted || isOpen ? [{ kind: "script", name }] : [];
 }

@@ -12,13 +12,18 @@ import {
   parseKubernetesObjects,
 } from "./kubernetes-objects.ts";
 
-/** Returns the servers with a known id, and those that cannot get a server list. */
+/**
+ * Returns the ZooKeeper servers in Kubernetes manifests whose id is known, or that have no way to get a server list.
+ */
 export async function readManifest(text: string): Promise<ComposeServer[]> {
   const objects = await parseKubernetesObjects(text);
   return objects.flatMap((object) => serversOf(object, (one) => hasKnownId(one) || cannotGetServerList(one)));
 }
 
-/** Returns the servers with a known id. Most manifests have none, because a script sets the id. */
+/**
+ * Returns the ZooKeeper servers in Kubernetes objects whose id is known. Most manifests have none, because a script
+ * sets the id.
+ */
 export function findKubernetesServers(objects: readonly KubernetesObject[]): ComposeServer[] {
   return objects.flatMap((object) => serversOf(object, hasKnownId));
 }

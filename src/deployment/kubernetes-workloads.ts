@@ -14,7 +14,7 @@ import { variablesOfImage } from "./images.ts";
 import { extractContainers, type KubernetesObject, parseKubernetesObjects } from "./kubernetes-objects.ts";
 import { hasPlaceholder } from "./variables.ts";
 
-/** Labels or a selector, with the line of the first entry. */
+/** The labels or the selector of a Kubernetes object, with the input line of the first one. */
 interface Labels {
   readonly all: Readonly<Record<string, string>>;
   readonly line: number;
@@ -30,14 +30,17 @@ export interface StatefulSet {
   /** The zoo.cfg settings that come from the containers' variables. */
   readonly settings: readonly Property[];
   readonly unevaluated: readonly Unevaluated[];
-  /** The variable with the server id, if one is set. */
+  /** The name of the environment variable with the server id, if the StatefulSet sets one. */
   readonly idVariable: string | undefined;
-  /** Present if the id variable refers to a field that is not a number, such as the pod name. */
+  /** Set if the server id variable takes its value from a pod field that is not a number, such as the pod name. */
   readonly wrongId: { readonly field: string; readonly text: string; readonly line: number } | undefined;
   readonly line: number;
   /** The number of pods, the ordinal of the first one, and the line of `replicas`. */
   readonly pods: { readonly count: number; readonly start: number; readonly line: number };
-  /** The number that a script adds to a pod's ordinal to get its id. Undefined if no such script is recognized. */
+  /**
+   * The number (`from`) that a start script adds to a pod's ordinal to get its server id. Undefined if no such script
+   * is recognized.
+   */
   readonly numbered: { readonly from: number; readonly line: number } | undefined;
 }
 
@@ -45,7 +48,7 @@ export interface Service {
   readonly name: string;
   readonly namespace: string | undefined;
   readonly isHeadless: boolean;
-  /** Undefined if the Service has no selector. */
+  /** The labels by which the Service selects its pods. Undefined if it has no selector. */
   readonly selector: Labels | undefined;
   readonly line: number;
 }
@@ -56,15 +59,19 @@ export interface KubernetesWorkloads {
 }
 
 const kinds = /^[ \t{"-]*kind"?\s*:\s*"?(?:StatefulSet|Service|List)\b/m;
-/** Matches the command that printed the objects. */
+/** Matches a shell command, such as `$ kubectl get sts -o yaml`, that was pasted along with the manifests. */
 const commandLine = /^(?:[$#%>] ?(?:kubectl|helm|oc|cat)\b|\[?[\w.-]+@[\w.-]+).*$/gm;
 
-/** Returns empty lists if the text has no such objects or is not YAML. */
+/**
+ * Returns the ZooKeeper StatefulSets and the Services in Kubernetes manifests. Both lists are empty if there are none,
+ * or if the text is not YAML.
+ */
 export async function readWorkloads(text: string): Promise<KubernetesWorkloads> {
   if (!kinds.test(text)) return { sets: [], services: [] };
   const found = (await parseKubernetesObjects(text.replace(commandLine, ""))).map(readWorkload);
   const sets = found.flatMap((one) => one.sets);
-  // With several StatefulSets, it is not clear which one a script belongs to.
+  // Look for the script that sets the server id only if there is one StatefulSet. With several, it is unclear which one
+  // it belongs to.
   const numbered = sets.length === 1 ? findIdOffset(text) : undefined;
   return { sets: sets.map((set) => ({ ...set, numbered })), services: found.flatMap(({ services }) => services) };
 }
@@ -109,7 +116,7 @@ function readWorkload(object: KubernetesObject): KubernetesWorkloads {
   const { name } = nameOf(metadata);
   const { start } = fieldsOf(ordinals);
   const containers = extractContainers(object, "value");
-  // Sidecars often mention ZooKeeper too, but set none of its variables.
+  // Skip sidecar containers. They often mention ZooKeeper too, but set none of its variables.
   const servers = containers
     .filter(({ variables }) => containers.length === 1 || variables.all.some((one) => one.name.startsWith("ZOO")))
     .map(({ image, variables }) => buildContainerServer(name, image, variables, [{ kind: "script", name }]));
@@ -170,7 +177,10 @@ function nameOf(metadata: unknown): { readonly name: string; readonly namespace:
   return { name: String(name), namespace: namespace === undefined ? undefined : String(namespace) };
 }
 
-/** Returns the settings that a container's variables set. The defaults of its image are left out, because a script may differ. */
+/**
+ * Returns the zoo.cfg settings that a container's variables set. The image's defaults are left out, because a start
+ * script may use others.
+ */
 function settingsOf(server: ContainerServer): Property[] {
   const settings = selectCertainSettings(server);
   return settings.filter(({ key, value }) => key !== "dataDir" && !hasPlaceholder(value));

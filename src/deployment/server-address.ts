@@ -1,6 +1,6 @@
 /** Parses the value of a `server.N` line of zoo.cfg (QuorumPeer.QuorumServer, initializeWithAddressString). */
 
-/** The syntax of the value, for error messages. */
+/** The syntax of a `server.N` line's value, as shown in error messages. */
 export const serverAddressForm = "host:port:port[:participant|observer][;[address:]clientPort]";
 
 /** One of the addresses of a server; an IPv6 host is in brackets. */
@@ -12,16 +12,16 @@ export interface Endpoint {
 
 export interface ServerAddress {
   readonly role: "participant" | "observer";
-  /** At least one. */
+  /** The server's addresses. There is at least one. */
   readonly endpoints: readonly Endpoint[];
-  /** Null if the line has no client port. */
+  /** The client port after the `;` in a `server.N` line, or null if there is none. */
   readonly clientPort: number | null;
-  /** The address before the client port, if there is one. */
+  /** The address before the client port in a `server.N` line (`;0.0.0.0:2181`), if there is one. */
   readonly clientHost?: string;
 }
 
 const maxPort = 65535;
-/** Host (an IPv6 address in brackets), quorum port, election port, role. */
+/** Matches `host:quorumPort:electionPort[:role]`. The host may be an IPv6 address in brackets. */
 const address = /^(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):(\d+):(\d+)(?::(\w+))?$/;
 const client = /^(?:(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):)?(\d+)$/;
 
@@ -30,7 +30,7 @@ const client = /^(?:(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):)?(\d+)$/;
  * Several addresses of one server are separated by `|`, and must not name different roles.
  */
 export function parseServerAddress(value: string): ServerAddress | undefined {
-  // Java's `split` drops empty parts at the end.
+  // Split the value at ";". Trailing semicolons are removed first, because Java's `split` drops empty parts at the end.
   const [quorum = "", ...clients] = value
     .replace(/(?<!;);+$/, "")
     .split(";")

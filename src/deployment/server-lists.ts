@@ -1,31 +1,39 @@
-/** Parses the variable with the server list, whose format differs between images. */
+/** Parses a container's server list variable, such as ZOO_SERVERS. Its format differs between images. */
 
 import type { ImageProfile } from "./image-profiles.ts";
 import { parseServerAddress } from "./server-address.ts";
 import { hasPlaceholder } from "./variables.ts";
 
 interface ListEntry {
-  /** "server.N" */
+  /** The zoo.cfg key that this item of the list becomes, normally "server.N". */
   readonly key: string;
   readonly value: string;
 }
 
-/** Why an image cannot use a list. */
+/** The reason why an image cannot use the value of its server list variable. */
 export type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix" | "empty-entry";
 
 interface ServerList {
-  /** The servers that the author meant, even if the image cannot use the list. Empty if a placeholder hides them. */
+  /**
+   * The `server.N` settings that the user meant, even if the image cannot use the list. Empty if an unresolved variable
+   * hides them.
+   */
   readonly entries: readonly ListEntry[];
   readonly problem: ListProblem | undefined;
 }
 
-/** @param format undefined accepts the formats of all images */
+/**
+ * Parses the value of a server list variable such as ZOO_SERVERS into zoo.cfg settings, and checks that the image can
+ * use it.
+ *
+ * @param format the image's list format; undefined accepts the formats of all images
+ */
 export function parseServerList(list: string, format: ImageProfile["listFormat"]): ServerList {
   const entries = splitList(list, format).map(dropUnknownClientPort);
   const isHidden = entries.some(({ key, value }) => hasPlaceholder(key + value) && !isComplete({ key, value }));
   if (isHidden || list.includes("{{")) return { entries: [], problem: undefined };
   const problem = findListProblem(list, entries, format);
-  // Bitnami's image writes no server line for a list of one.
+  // Bitnami's image runs standalone, and writes no `server.N` line, if its list has only one server.
   const isStandalone = format === "addresses" && entries.length === 1 && isComplete(entries[0]) && !problem;
   return { entries: isStandalone ? [] : entries, problem };
 }
@@ -77,7 +85,10 @@ function findListProblem(
   return format === "lines-without-client-port" && hasClientPort ? "client-port-suffix" : undefined;
 }
 
-/** Follows `zookeeper_validate` of Bitnami's image: either all entries end with `::ID`, or none does. */
+/**
+ * Checks a server list as `zookeeper_validate` in Bitnami's image does: all entries are `host:port:port`, and either
+ * all or none end with `::ID`.
+ */
 function isAddressList(list: string): boolean {
   const entry = list.includes("::")
     ? /^[^=]+:\d+:\d+(?::observer|:participant)?::\d+$/

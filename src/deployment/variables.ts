@@ -6,7 +6,7 @@ export interface Variable {
 }
 
 export class Variables {
-  /** The line that defines the container. It is quoted for a variable that is not set. */
+  /** The number of the input line that defines the container. Messages about a variable that is not set point to it. */
   readonly top: number;
   readonly #all: ReadonlyMap<string, Variable>;
 
