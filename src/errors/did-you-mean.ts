@@ -18,7 +18,10 @@ export function findClosestWord(word: string, known: readonly string[]): string 
   return best;
 }
 
-/** For each name, the words that other programs and articles use for the same thing. */
+/**
+ * For each of zk-elect's command, option, field and protocol names, the words that other programs and articles use for
+ * it. They are used for "did you mean" suggestions.
+ */
 const synonyms: Readonly<Record<string, string>> = {
   fail: "crash crashes kill stop down die dead shutdown terminate failure fault",
   start: "up boot launch begin",
@@ -79,7 +82,7 @@ function isSynonym(word: string, name: string): boolean {
   return Object.hasOwn(synonyms, name) && synonyms[name]?.split(" ").includes(word.toLowerCase()) === true;
 }
 
-/** The minimum length of a partial word that gets suggestions. */
+/** The minimum length of an incomplete name for which completions are suggested. */
 const minPartialLength = 2;
 /** The maximum number of suggestions. If more words match, none is suggested. */
 const maxSuggestions = 3;
@@ -94,7 +97,10 @@ function findPartialMatches(word: string, known: readonly string[]): string[] {
   return found.length > maxSuggestions ? [] : found;
 }
 
-/** Computes the optimal string alignment distance row by row. A swap needs the row before the previous one. */
+/**
+ * Returns the edit distance between two words: the number of insertions, deletions, substitutions and swaps of
+ * neighbours (optimal string alignment).
+ */
 function distance(a: string, b: string): number {
   let before: number[] = [];
   let above = Array.from({ length: b.length + 1 }, (_, column) => column);

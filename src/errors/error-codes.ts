@@ -22,7 +22,7 @@ export type SidSummary = { from: number; to: number } | { first: readonly number
  * are in each language's `errors.ts`. Parameters taken from the user's input are already quoted.
  */
 export type ErrorCode = Readonly<
-  // Errors about a whole file.
+  // The following error codes are about a whole file.
   | ["empty"]
   | ["ownMessage"]
   | ["notUtf8"]
@@ -30,21 +30,27 @@ export type ErrorCode = Readonly<
   | ["notLog"]
   | ["emptyFile"]
   | ["isLog"]
-  /** The input is a server's reply to srvr, stat or mntr. */
+  /** Error: the input is a server's reply to srvr, stat or mntr, which this command cannot use. */
   | ["isStatus"]
-  /** The input configures Kafka without ZooKeeper (KRaft). `command` shows how Raft elects. */
+  /**
+   * Error: the input configures Kafka without ZooKeeper (KRaft). `command` is a suggested command that simulates Raft
+   * instead.
+   */
   | ["isKraft", command: string]
   /** A docker-compose file takes its server list from a variable that has no value. */
   | ["unfilledVariable", name: string]
   /** The input is a zoo.cfg template. `place` is its first unfilled placeholder. */
   | ["isTemplate", place: string]
-  /** The input configures ClickHouse Keeper, a ZooKeeper replacement. `command` shows how it elects. */
+  /**
+   * Error: the input configures ClickHouse Keeper, a ZooKeeper replacement. `command` is a suggested command that
+   * simulates its election.
+   */
   | ["isKeeper", command: string]
   | ["isDescription"]
   | ["isMarkup"]
   /** The input is in none of the scenario formats. `line` is its first line. */
   | ["noDescription", line: string]
-  /** The input is the election board that this program prints. */
+  /** Error: the input is the table of votes that zk-elect itself prints, not a scenario. */
   | ["isBoard"]
   /** The input is a document such as a PDF or an Office file. */
   | ["isDocument", kind: string]
@@ -59,18 +65,21 @@ export type ErrorCode = Readonly<
   | ["notWritten", reason: MessagePart]
   | ["cannotWrite", reason: MessagePart]
 
-  // JSON and YAML.
+  // The following error codes are about JSON and YAML syntax.
   | ["badJson", expected: MessagePart, found: MessagePart]
   | ["badJsonText"]
   | ["deepJson", max: number]
-  /** `count` further problems are not listed. */
+  /** Ends a long list of errors by saying that `count` further problems are not listed. */
   | ["moreProblems", count: string]
   | ["yamlUnexpected", found: MessagePart]
-  /** A line has several fields, which YAML allows only inside braces. */
+  /** Error: a YAML line has several fields, which is allowed only inside braces. */
   | ["severalFields"]
-  /** A comma is missing between two fields or list items. */
+  /** Error: a comma is missing between two YAML fields or list items. */
   | ["yamlComma"]
-  /** A full-width character from a Chinese input method. `plain` is the ASCII character that YAML needs. */
+  /**
+   * Error: the input has a full-width character, as Chinese input methods produce. `plain` is the ASCII character to
+   * use instead.
+   */
   | ["fullWidthSign", found: string, plain: string]
   | ["noBlankBehindColon", field: string]
   | ["noBlankBehindDash"]
@@ -93,13 +102,16 @@ export type ErrorCode = Readonly<
   /** A table has no zxid column, but has an unknown column of numbers. */
   | ["maybeZxids", column: string]
 
-  // Fields and values.
+  // The following error codes are about a scenario's fields and values.
   | ["unknown", kind: UnknownNameKind, word: string]
   | ["unknownOf", kind: UnknownNameKind, word: string, known: readonly string[]]
   | ["unknownNear", kind: UnknownNameKind, word: string, words: readonly string[]]
-  /** The system is not simulated, but it elects with `protocol`. */
+  /**
+   * Error: the user named a system that is not simulated, such as etcd. `protocol` is the simulated protocol that it
+   * elects with.
+   */
   | ["electsBy", system: string, protocol: string]
-  /** The field belongs inside the field `owner`. */
+  /** Error: a scenario field is at the top level, but belongs inside the field `owner`. */
   | ["fieldOf", field: string, owner: string]
   | ["missing"]
   | ["missingField", expected: MessagePart]
@@ -118,7 +130,7 @@ export type ErrorCode = Readonly<
   | ["slowHeartbeat", heartbeat: number, least: number]
   | ["intervalsReversed", min: number, max: number]
 
-  // Servers.
+  // The following error codes are about a scenario's servers.
   | ["noRound", round: number, last: number]
   | ["noStep", step: number, of: number]
   | ["noServer", sid: number, known: SidSummary]
@@ -140,20 +152,20 @@ export type ErrorCode = Readonly<
   | ["committedShort", zxid: string, have: number, of: number, need: number]
   | ["committedAhead", zxid: string, leader: number]
 
-  // Kafka's partitions.
+  // The following error codes are about Kafka partitions.
   | ["partitionTaken", name: string, index: number]
   | ["notReplica", sid: number, replicas: SidSummary]
   | ["noInSync", replicas: SidSummary]
   | ["tooFewBrokers", factor: number, brokers: number]
 
-  // Elasticsearch's master.
+  // The following error code is about Elasticsearch's master election.
   | ["tooFewEligible", need: number, have: number]
 
-  // zoo.cfg.
+  // The following error codes are about zoo.cfg files.
   | ["noServerLine"]
   /** A scenario field appears in a zoo.cfg. */
   | ["notInZooCfg"]
-  /** A comment follows a value, so ZooKeeper reads it as part of the value. */
+  /** Error: a zoo.cfg line has a comment after its value, which ZooKeeper reads as part of the value. */
   | ["commentBehind"]
   | ["serversElsewhere", file: string]
   | ["sidAfterDot", max: number]
@@ -164,15 +176,15 @@ export type ErrorCode = Readonly<
   | ["inOtherGroup", sid: number, group: number]
   | ["weightAgain", sid: number]
 
-  // Containers.
-  /** Several containers have the same id. `isUnset` is true if one of them has it only by default. */
+  // The following error codes are about containers in Compose files and Kubernetes manifests.
+  /** Error: several containers have the same server id. `isUnset` is true if one of them has it only by default. */
   | ["sameId", id: string, containers: readonly string[], variable: string, isUnset: boolean]
   | ["idNotListed", container: string, id: string, sids: readonly number[]]
-  /** The containers' server lists differ in these sids. */
+  /** Error: two containers' server lists disagree about the servers in `sids`. */
   | ["listsDiffer", containers: readonly string[], sids: readonly number[]]
   | ["podsUnlisted", replicas: number, listed: number]
 
-  // Steps and the initial leader.
+  // The following error codes are about a scenario's steps and its initial leader.
   | ["listedTwice", sid: number]
   /** A `start` step gives its sids as a string, which could mean together or one after another. */
   | ["startUnclear", found: MessagePart]
@@ -183,11 +195,17 @@ export type ErrorCode = Readonly<
   | ["isDown", sid: number]
   | ["isUp", sid: number]
   | ["isNotPaused", sid: number]
-  /** `word` is the flag to use instead, if the step came from a flag. */
+  /**
+   * Error: a step restarts a server that has never started. `word` is the flag to suggest instead, if the step came
+   * from a flag.
+   */
   | ["startInstead", sid: number, word?: string]
   | ["resumeInstead", sid: number, word?: string]
   | ["restartCrashed", sid: number, word?: string]
-  /** The servers must be stopped first. `flags` shows how. */
+  /**
+   * Error: a flag such as `--restart` names servers that are still running. `flags` is a corrected command line that
+   * stops them first.
+   */
   | ["failFirst", sids: readonly number[], flags: string]
   | ["pauseFirst", sids: readonly number[], flags: string]
   | ["reachObserver", sid: number, participants: SidSummary]
@@ -198,21 +216,21 @@ export type ErrorCode = Readonly<
   | ["leaderStarts", sid: number, by: MessagePart]
   | ["leaderDown", sid: number]
   | ["allDown"]
-  /** A step refers to the leader, but the input does not say which server that is. */
+  /** Error: a sentence refers to "the leader", but the input does not say which server that is. */
   | ["leaderUnsaid"]
-  /** A sentence says that something happens to a number of servers, without naming them. */
+  /** Error: a sentence such as "two servers crash" does not say which servers. */
   | ["whichUnsaid", found: string]
-  /** The sentences state more than `max` facts about the servers. */
+  /** Error: a scenario written in sentences makes more than `max` statements about the servers. */
   | ["tooMuchSaid", max: number]
   | ["tooWordy", max: number]
-  /** A sentence, or a part of one, that is not understood. */
+  /** Error: a sentence in the input, or a part of one, is not understood. */
   | ["unclearSentence", found: string]
   | ["unsettled", events: number, ms: number]
   | ["electionTooLarge", servers: number, maxEvents: number]
   | ["waitTooLong", step: number, ms: number, maxEvents: number]
   | ["waitTraceTooLong", step: number, ms: number, maxLines: number]
 
-  // Arguments.
+  // The following error codes are about command-line arguments.
   | ["noServers"]
   | ["flagTwice", first: string, second: string]
   | ["valueCount", values: number, servers: number, sids: SidSummary]
@@ -220,15 +238,18 @@ export type ErrorCode = Readonly<
   /** An option was given that exists only as a field in scenario files. */
   | ["fieldAsOption", option: string, field: string, example: string]
   | ["noScenarioTerm", name: string, command: string]
-  /** The scenario name looks like a server count or a list of zxids. `option` is the option that takes it. */
+  /**
+   * Error: the argument given as a scenario name looks like a server count or a list of zxids. `option` is the option
+   * that takes such a value.
+   */
   | ["noScenarioNumber", name: string, option: string]
   | ["noScenarioNear", name: string, meant: readonly string[]]
   | ["noBuiltin", name: string]
   | ["noBuiltinNear", name: string, meant: string]
   | ["noTrace"]
-  /** A built-in scenario was given instead of a trace. `command` runs it. */
+  /** Error: a built-in scenario was given instead of a trace. `command` is a suggested command that runs it. */
   | ["scenarioAsTrace", name: string, command: string]
-  /** A scenario or a log was given instead of a trace. `command` reads it. */
+  /** Error: a scenario or a log was given instead of a trace. `command` is a suggested command that reads it. */
   | ["otherThanTrace", kind: "description" | "log", command: string]
   | ["wholeTrace", format: string]
   | ["onlyScenario"]
@@ -238,7 +259,7 @@ export type ErrorCode = Readonly<
   | ["nobodyStarts", leader: number]
   | ["nobodyToStart"]
   | ["noLogFiles"]
-  /** The logs come from several ensembles. There is one command for each. */
+  /** Error: the logs come from several ensembles. `commands` has one suggested command per ensemble. */
   | ["severalEnsembles", commands: readonly string[]]
   | ["packed", kind: string, command: string]
   /** An archive is inside another archive. `command` unpacks the outer one. */
@@ -252,7 +273,7 @@ export type ErrorCode = Readonly<
   /** A piped archive is too large to buffer in memory. */
   | ["longPipe", megabytes: number]
   | ["notServerLog"]
-  /** `count` more files have the same problem as the previous one. */
+  /** Follows an error about a file, to say that `count` more files have the same problem. */
   | ["moreFiles", count: string]
   | ["noLogs"]
   /** The file does not exist, but `meant` has a similar name. */
@@ -266,14 +287,20 @@ export type ErrorCode = Readonly<
   | ["goesOnlyWith", option: string]
   /** The output file's extension does not match the output format. */
   | ["otherFormat", ending: string, format: string]
-  /** The output file has a bitmap extension, which the command cannot write. */
+  /** Error: the output file has the extension of a bitmap format, such as .png, which the command cannot write. */
   | ["pixels", ending: string]
   /** The output file is also an input file. */
   | ["outputIsInput"]
   | ["noCommand", name: string]
-  /** A file or scenario name was given as the command. `command` runs it. */
+  /**
+   * Error: a file or scenario name was given in place of a command name. `command` is a suggested command line that
+   * runs it.
+   */
   | ["inputAsCommand", name: string, command: string]
-  /** A question or a glossary term was given as the command. `command` answers it. */
+  /**
+   * Error: a question or a glossary term was given in place of a command name. `command` is a suggested command line
+   * that answers it.
+   */
   | ["questionAsCommand", text: string, command: string]
   /** A file was given as the value of an option. `command` is the corrected command line. */
   | ["fileBehindOption", command: string]
@@ -286,18 +313,18 @@ export type ErrorCode = Readonly<
   /** An option's values were separated by spaces. `option` is the corrected form. */
   | ["valuesApart", option: string]
   | ["optionOf", option: string, commands: readonly string[]]
-  /** The output file's name is the name of a format. */
+  /** Error: the name given for the output file is the name of a format, so the user probably meant `--format`. */
   | ["formatAsFile", name: string, format: string]
   | ["noArgument", name: string]
   | ["noOptionArgument", option: string]
   | ["tooManyArguments", command: string, expected: number, found: number]
   | ["wrongUsage", text: string]
 
-  // Traces.
+  // The following error codes are about traces.
   | ["notTrace", header: string]
   /** The trace starts with an event instead of its header. */
   | ["headless", header: string]
-  /** The input is another JSON document of this program, with this `type`. */
+  /** Error: the input is not a trace, but another JSON document that zk-elect writes. `type` is its type. */
   | ["otherDocument", type: string]
   | ["emptyTrace"]
   | ["cutTrace"]

@@ -1,7 +1,9 @@
 import type { InputLocation } from "./input-error.ts";
 import { quote } from "./quote-value.ts";
 
-/** Field names and list indexes from the root, as `["servers", 2, "zxid"]`. */
+/**
+ * The position of a value in parsed data: field names and list indexes from the root, such as `["servers", 2, "zxid"]`.
+ */
 export type Path = readonly (string | number)[];
 
 /** Formats a path as `servers[2].zxid`. */
@@ -25,7 +27,10 @@ function index(part: string): string | number {
   return /^\d{1,9}$/.test(part) ? Number(part) : part;
 }
 
-/** Returns the `path` field of an error location. The root has none. */
+/**
+ * Converts a path such as `["servers", 2]` to an error location, `{ path: "servers[2]" }`. An empty path gives an empty
+ * location.
+ */
 export function pathToLocation(path: Path): InputLocation {
   return path.length > 0 ? { path: formatPath(path) } : {};
 }

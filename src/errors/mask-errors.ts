@@ -8,8 +8,8 @@ export function maskFault<T>(fault: T): T {
 }
 
 /**
- * Masks quoted text that is part of a secret in the source. A parser quotes a single token or line, often without the key that
- * marks it as a secret.
+ * Masks the text that errors quote if it is part of a secret in the input `source`. This is needed because a parser
+ * quotes a single token or line, often without the name that marks it as a secret.
  */
 export function maskFaultsBySource<T extends { readonly line?: number; readonly column?: number }>(
   faults: readonly T[],
@@ -25,7 +25,10 @@ export function maskFaultsBySource<T extends { readonly line?: number; readonly 
   });
 }
 
-/** Applies a change to the content of a string that `quote` made. Returns undefined for any other string. */
+/**
+ * Applies `change` to the text inside a JSON-quoted string, as `quote` produces, and quotes it again. Returns undefined
+ * if `text` is not such a string.
+ */
 function withinQuotes(text: string, change: (content: string) => string): string | undefined {
   if (!text.startsWith('"')) return undefined;
   let content: string;

@@ -1,23 +1,28 @@
 /** Language-neutral phrases used inside error messages: the expected value, the value found, or a system error. */
 export type MessagePart = Readonly<
-  /** Literal text from the user, a parser or the operating system. */
+  /**
+   * A part of an error message that is not translated: literal text from the user, a parser or the operating system.
+   */
   | ["written", text: string]
-  /** A 1-based line number. */
+  /** A part of an error message that refers to a line by its 1-based number. */
   | ["line", number: number]
   | ["nothing"]
   | ["emptyList"]
   | ["list"]
   | ["object"]
-  /** An object, described by its first field names. `more` is true if it has others. */
+  /**
+   * A part of an error message that describes an object by its first field names. `more` is true if it has further
+   * fields.
+   */
   | ["objectWith", fields: readonly string[], more: boolean]
-  /** A type or a value of JSON by its name, such as `number` or `null`. */
+  /** A part of an error message that names a JSON type or value, such as `number` or `null`. */
   | ["json", name: string]
   | ["value"]
   | ["fieldName"]
   | ["commaOr", close: string]
   | ["end"]
   | ["clusterDescription"]
-  /** A YAML field with its value. */
+  /** A part of an error message that asks for a YAML field with its value, such as `leader: 3`. */
   | ["field", example: string]
   | ["columnNames", example: string]
   | ["tableRow"]
@@ -71,7 +76,7 @@ export type MessagePart = Readonly<
   | ["hexZxid"]
   | ["fromZero"]
 
-  /** A system error that has no code of its own in this list. */
+  /** The operating system's own text for an error whose code (ENOENT and so on) has no translation here. */
   | ["system", text: string]
   | ["ENOENT"]
   | ["EISDIR"]

@@ -54,7 +54,9 @@ export function summarizeSids(sids: readonly number[]): SidSummary {
   return { first: sids.slice(0, maxShown), more: sids.length > maxShown };
 }
 
-/** Removes `type` and `version` from a document, giving the form that `--json` printed before they were added. */
+/**
+ * Removes the `type` and `version` fields from a JSON document. `--json` prints this form, which predates those fields.
+ */
 export function omitTypeAndVersion<T extends { readonly type: string; readonly version: number }>({
   type,
   version,

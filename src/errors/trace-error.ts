@@ -4,13 +4,13 @@ import { InputError } from "./input-error.ts";
 
 /** An error in a trace, with its location. */
 export class TraceError extends Error {
-  /** The 1-based line number. */
+  /** The 1-based number of the trace line that has the error. */
   readonly line: number;
   /** The path of the field, such as `vote.zxid`. Empty if the error concerns the whole line. */
   readonly path: string;
   /** The error as a language-neutral code. */
   readonly fault: ErrorCode;
-  /** True if the trace is only truncated after its header. The lines before the error are valid. */
+  /** True if the only problem is that the trace ends early, after its header. The lines before the error are valid. */
   readonly cut: boolean;
 
   constructor(line: number, path: string, fault: ErrorCode, cut = false) {

@@ -9,16 +9,19 @@ import type { MessagePart } from "../errors/message-parts.ts";
 import { quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/json-depth.ts";
 
-/** The offsets of all values, in text order. Parallel arrays use much less memory than one object per value. */
+/**
+ * Records the offset of every value in a JSON text, for error locations. It uses parallel arrays, which take much less
+ * memory than one object per value.
+ */
 class Places {
-  /** The field name or array index of each value within its parent. */
+  /** For each JSON value, in text order: its field name or array index within its parent. */
   readonly #names: (string | number)[] = [];
   readonly #offsets: number[] = [];
   readonly #keyOffsets: (number | undefined)[] = [];
-  /** For each value, the index of the first value that is not inside it. */
+  /** For each JSON value, in text order: the index of the first later value that is not nested inside it. */
   readonly #ends: number[] = [];
 
-  /** Records the start of a value, and returns the index to pass to `close` at its end. */
+  /** Records where a JSON value starts, and returns the index to pass to `close` when the value ends. */
   open(offset: number, name: string | number = "", keyOffset?: number): number {
     this.#names.push(name);
     this.#offsets.push(offset);
@@ -54,7 +57,8 @@ class Places {
 
 export interface ParsedJson {
   /**
-   * The parsed value. Integers beyond 2^53 are bigints. Objects have no prototype, so `__proto__` is an ordinary key.
+   * The parsed JSON value. Integers beyond 2^53 are bigints. Objects have no prototype, so `__proto__` is an ordinary
+   * key.
    */
   data: unknown;
   /**
@@ -182,7 +186,7 @@ class Reader {
   private array(): unknown[] {
     const array: unknown[] = [];
     this.items("]", () => array.push(this.child(array.length)));
-    // The copy has no spare capacity.
+    // Return a copy to save memory: an array grown with `push` has spare capacity, and its copy does not.
     return array.slice();
   }
 

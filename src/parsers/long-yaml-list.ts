@@ -1,22 +1,25 @@
-/** Counts the items of a long YAML list without the parser, which needs several seconds for a megabyte of them. */
+/**
+ * Counts the items of a very long YAML list without the YAML parser, which needs several seconds for a megabyte of
+ * them.
+ */
 
 interface LongList {
   readonly count: number;
-  /** The document with the list's items blanked out. All offsets stay the same. */
+  /** The YAML text with the long list's items replaced by spaces. All offsets stay the same. */
   readonly text: string;
 }
 
 interface Extent {
   readonly count: number;
-  /** Offset after the list. */
+  /** The offset just after the end of the YAML list. */
   readonly end: number;
 }
 
 /**
- * Blanks out the list under a top-level field if it has more than `maxItems` items. Returns undefined if it is shorter, or if
- * only the parser can tell.
+ * Replaces the items of the YAML list under a top-level field with spaces if there are more than `maxItems`, so that
+ * parsing is fast. Returns undefined if the list is shorter, or cannot be measured without the parser.
  *
- * @param field letters only
+ * @param field the field's name, which must consist of letters only
  */
 export function blankLongList(text: string, field: string, maxItems: number): LongList | undefined {
   if (text.length < 2 * maxItems) return undefined;
@@ -25,7 +28,7 @@ export function blankLongList(text: string, field: string, maxItems: number): Lo
   const start = head.index + head[0].length;
   const isFlow = text[start] === "[";
   const list = isFlow ? measureFlowList(text, start) : measureBlockList(text, start);
-  // The rest of the document may refer to an anchor in the list.
+  // Leave the list alone if it is short, or if it may define an anchor (`&`) that the rest of the document refers to.
   if (!list || list.count <= maxItems || text.slice(start, list.end).includes("&")) return undefined;
   const placeholder = `${isFlow ? "[]" : "- 0"} `.padEnd(list.end - start - 1);
   return { count: list.count, text: `${text.slice(0, start)}${placeholder}\n${text.slice(list.end)}` };
@@ -51,7 +54,7 @@ function measureFlowList(text: string, start: number): Extent | undefined {
   token.lastIndex = start;
   let [count, depth] = [1, 0];
   for (let found = token.exec(text)?.[0]; found !== undefined; found = token.exec(text)?.[0]) {
-    // Comments and other kinds of strings can contain commas and brackets.
+    // Give up at a comment or a string that the token pattern cannot skip, because it may contain commas and brackets.
     if (found === '"' || found === "'" || found === "#") return undefined;
     if (found === "[" || found === "{") depth++;
     else if (found === "," && depth === 1) count++;

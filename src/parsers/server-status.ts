@@ -2,7 +2,10 @@
 
 export type ServerRole = "leader" | "follower" | "observer" | "standalone" | "read-only";
 
-/** "refused": the command is not whitelisted. "alive": the server runs, but its role is not shown. */
+/**
+ * What a server's response to a status command shows: its role, or "not-serving", "refused" (the command is not
+ * whitelisted), or "alive" (it runs, but its role is not shown).
+ */
 export type ServerMode = ServerRole | "not-serving" | "refused" | "alive";
 
 const roles = "(leader|follower|observer|standalone|read-only)";
@@ -18,7 +21,10 @@ const modes: readonly (readonly [ServerMode | "role", RegExp])[] = [
   ["alive", /^\s*imok\s*$|"command" ?: ?"ruok"/],
 ];
 
-/** Returns the mode that a line of a response shows, or undefined if it shows none. */
+/**
+ * Returns the server's role or status from one line of its response to a status command, or undefined if the line shows
+ * neither.
+ */
 export function parseServerMode(line: string): ServerMode | undefined {
   for (const [mode, pattern] of modes) {
     const match = pattern.exec(line);
@@ -27,7 +33,10 @@ export function parseServerMode(line: string): ServerMode | undefined {
   return undefined;
 }
 
-/** The values in a response. A value that the response does not contain is absent. */
+/**
+ * The values in a server's response to a status command such as `srvr` or `mntr`. A value that the response does not
+ * contain is absent.
+ */
 export interface StatusFields {
   /** The last zxid that the server has processed. It may have logged later ones. */
   zxid?: bigint;
@@ -53,7 +62,7 @@ const counts = [
   ["outstanding", /^Outstanding: (\d+)|"outstanding_requests" ?: ?(\d+)/],
 ] as const;
 
-/** Returns the values in one line of a response. */
+/** Returns the values, such as the zxid, in one line of a server's response to a status command. */
 export function parseStatusFields(line: string): StatusFields {
   const fields: StatusFields = {};
   const zxid = /^Zxid: (0x[0-9a-f]+)|"last_processed_zxid" ?: ?(\d{1,20})/.exec(line);

@@ -6,7 +6,10 @@ const maxItems = 100;
 const assignment = /^\s*(?:export +|local +|readonly +)?(\w+)=(?:"([^"$`]*)"|'([^']*)'|([^\s"'$`;]+))\s*(?:#.*)?$/;
 const loop = /\bfor (\w+) in ([^;]+?) *(?:; *do\b.*)?$/;
 
-/** Returns the lines `from` to `to` once per iteration of the loop around them, with the variables assigned above expanded. */
+/**
+ * Expands the shell command in lines `from` to `to`: returns one copy per iteration of the `for` loop around it, with
+ * the variables assigned above filled in.
+ */
 export function unrollLoop(lines: readonly string[], from: number, to: number): string[][] {
   const own = lines.slice(from, to + 1);
   if (!own.some((line) => line.includes("$"))) return [own];
@@ -24,7 +27,7 @@ export function unrollLoop(lines: readonly string[], from: number, to: number): 
 }
 
 function expandLine(line: string, values: readonly (readonly [string, string])[]): string {
-  // The last assignment wins.
+  // Collect the shell variables. If one is assigned several times, the last value wins.
   const known = new Map(values);
   const named = expandVariables(line, known);
   return named.replace(/\$\(\( *(\w+) *([+-]) *(\w+) *\)\)/g, (written, one: string, sign: string, other: string) => {

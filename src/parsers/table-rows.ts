@@ -27,11 +27,11 @@ export interface Cell {
 }
 
 export interface Row {
-  /** The cells, without trailing empty ones. A border line has no cells. */
+  /** The row's cells, without trailing empty ones. A table border such as `|---|` has no cells. */
   readonly cells: readonly Cell[];
   /** The line number, counted from 1. */
   readonly line: number;
-  /** True if the line contains at least one separator. */
+  /** True if the row's line contains at least one cell separator. */
   readonly isSeparated: boolean;
 }
 
@@ -57,7 +57,7 @@ export function parseRow(written: string, number: number, { pattern, isFrame }: 
     const indent = cell.length - cell.trimStart().length;
     cells.push({ text: stripCellMarkup(cell.trim()), line: number, column: begin + indent + 1 });
   };
-  // A quoted cell may hold the separator.
+  // Find the separators, skipping quoted cells, which may contain the separator.
   for (const { 0: part, index } of line.matchAll(new RegExp(`"(?:[^"]|"")*"|${pattern.source}`, "gu"))) {
     if (part.startsWith('"')) continue;
     add(index);

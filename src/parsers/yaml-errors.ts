@@ -43,7 +43,7 @@ function findTypoInLine(line: string, fields: ReadonlySet<string>): YamlProblem 
   const [head = "", name = "", colon = ""] = /^[\s-]*["']?([\p{L}\w$-]+)["']?\s*([:：]?)/u.exec(line) ?? [];
   if (colon === "：") return { offset: head.length - 1, fault: ["fullWidthSign", "：", ": "] };
   const value = line.slice(head.length);
-  // `key=value`, as in TOML or a properties file.
+  // Detect `key=value`, as in TOML or a properties file, where YAML needs `key: value`.
   if (colon === "" && value.startsWith("=") && fields.has(name))
     return { offset: head.length, fault: ["equalsSign", name] };
   if (colon === ":" && /^\S/.test(value) && fields.has(name)) {
@@ -70,7 +70,7 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
   switch (error.code) {
     case "MULTIPLE_DOCS":
       return { offset, fault: ["secondDocument"] };
-    // The parser ran out of stack.
+    // The YAML parser ran out of stack, so the input is nested too deeply.
     case "RESOURCE_EXHAUSTION":
       return { offset, fault: ["deepYaml", maxDepth] };
     case "TAB_AS_INDENT":

@@ -30,7 +30,8 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
     intAsBigInt: true,
     merge: true,
     stringKeys: true,
-    // The parser's duplicate check is quadratic and takes seconds for a few thousand keys, so we do our own.
+    // Turn off the parser's check for duplicate keys, which is quadratic and takes seconds for a few thousand.
+    // `repeatedFields` checks them instead.
     uniqueKeys: false,
     prettyErrors: false,
     logLevel: "error",
@@ -40,7 +41,8 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
   if (syntaxErrors.length > 0) return { ...failed(...syntaxErrors), isBroken: true };
   try {
     const data = toPlainData(document.toJS({ maxAliasCount: maxAliases }));
-    // Aliases, and brackets in quotes, can hide levels from the check of the text.
+    // Check the depth of the parsed value too, because aliases and quoted brackets can hide nesting from the check of
+    // the text.
     if (isValueTooDeep(data)) return failed({ offset: 0, fault: ["deepYaml", maxDepth] });
     return { data, errors: [], offset: (path, key) => nearestOffset(yaml, document, path, key) };
   } catch (error) {

@@ -56,7 +56,8 @@ export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefi
   const zeros = [0, 0];
   for (const [at, byte] of head.entries()) if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
   const [even = 0, odd = 0] = zeros;
-  // Even Chinese text has spaces, digits and line breaks, which contain zero bytes in UTF-16.
+  // Require only one zero byte in 20. Even Chinese text has that many, because spaces, digits and line breaks contain a
+  // zero byte in UTF-16.
   const many = Math.max(1, head.length / 20);
   if (odd >= many && odd > 4 * even) return "utf-16le";
   return even >= many && even > 4 * odd ? "utf-16be" : undefined;
@@ -72,8 +73,8 @@ export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | u
     if (lead < 0x81) continue;
     at++;
     pairs++;
-    // Lead bytes: GB 2312 has punctuation from 0xa1 and 3755 common characters in 0xb0-0xd7. Big5 has 5401 in
-    // 0xa4-0xc6.
+    // Count the pairs that are common characters, by their first byte. GB 2312 has punctuation from 0xa1 and 3755
+    // common characters in 0xb0-0xd7. Big5 has 5401 in 0xa4-0xc6.
     if (trail >= 0xa1 && ((lead >= 0xb0 && lead <= 0xd7) || (lead >= 0xa1 && lead <= 0xa3))) gbk++;
     if ((trail >= 0xa1 || (trail >= 0x40 && trail < 0x7f)) && lead >= 0xa1 && lead <= 0xc6) big5++;
   }
@@ -127,6 +128,6 @@ export function looksLikeText(piece: Uint8Array): boolean {
   if (!piece.includes(10)) return false;
   const some = piece.subarray(-4096);
   const others = some.filter((byte) => byte < 32 && byte !== 27 && (byte < 9 || byte > 13));
-  // In UTF-16 text, every other byte may be zero.
+  // Also accept a chunk whose only control bytes are zeros, as in UTF-16 text.
   return others.length * 20 < some.length || others.every((byte) => byte === 0);
 }

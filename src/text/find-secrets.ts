@@ -9,10 +9,13 @@ export interface Span {
   readonly to: number;
 }
 
-/** Matches every text that can contain a secret. Most texts do not, and are not scanned. */
+/** A quick test for whether a text may contain a secret. Most texts do not match, and are not scanned further. */
 const hint = /pass|pwd|secret|token|credential|digest|key|auth|user|:\/\/|-u |密码/i;
 
-/** `ssl.keyStore.password`, `ZOO_SERVER_PASSWORDS`, `DB_PASSWORD_2`, `-storepass`, but not `PASSWORD_FILE` or `passwordPath`. */
+/**
+ * Matches the names of password settings: `ssl.keyStore.password`, `ZOO_SERVER_PASSWORDS`, `DB_PASSWORD_2`,
+ * `-storepass`, but not `PASSWORD_FILE` or `passwordPath`.
+ */
 const passwordKey =
   /(?:pass(?:word|wd|phrase)s?(?:_(?!file|path|dir)[a-z\d]+)?|pwd|(?:^|[_.-]|store|key)pass|密码)\d*$/i;
 const otherKey =
@@ -20,17 +23,28 @@ const otherKey =
 /** In a JAAS file, `user_NAME="…"` sets the password of NAME. */
 const jaasKey = /^user_./;
 
-/** Maximum number of characters that are examined before a key, and at the end of a key. */
+/**
+ * The maximum number of characters examined before a setting's name, and at the end of a long name, when looking for
+ * secrets.
+ */
 const lookBehind = 80;
 
 const separator = /(?:\\?["'])?[ \t]*[=:：][ \t]*/y;
 const spaces = /[ \t]+(?![ \t-])/y;
-/** Leads from the name to the value of a pair in Kubernetes YAML, JSON or Hadoop-style XML. */
+/**
+ * Matches the text between a name and its value in a name/value pair, such as `, value: ` in Kubernetes YAML or JSON.
+ */
 const pairedValue = /(?:\\?["'])?[\s,]+(?:\\?["'])?value(?:\\?["'])?[ \t]*:[ \t]*/y;
 const xmlValue = /(?:<\/name>\s*<value)?>/y;
-/** The rest of a pair that has its value before its name. */
+/**
+ * Matches the rest of a name/value pair that is written value first, as in `value: x, name: DB_PASSWORD`. Captures the
+ * value and the name.
+ */
 const valueThenName = /["']?: ?([^\r\n]{1,200}?)(?:,|\r?\n)\s{0,80}["']?name["']?: ?["']?([\w.-]{1,80})/dy;
-/** Patterns for credentials that have no key, indexed by the preceding word. The capture group is the secret. */
+/**
+ * Patterns for credentials written as `user:password` after a word such as `digest` or `-u`, keyed by that word. The
+ * capture group is the password.
+ */
 const credentials: ReadonlyMap<string, RegExp> = new Map([
   ["digest", /[ :]["']?[^\s:]{1,80}:(\S+)/dy],
   ["-u", / ["']?[^\s:]{1,80}:(?!\d+\s)(\S+)/dy],
@@ -45,10 +59,13 @@ const openingQuote = /\\?["']|“/y;
 const lineEnd = /[\r\n]/g;
 const wordEnd = /(?<!\\)[ \t]|[\r\n]/g;
 const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
-/** Between braces, as in `{ password: a, sid: 1 }`, a comma ends an unquoted value. Elsewhere it can be part of the value. */
+/**
+ * Matches the end of an unquoted value between braces, as in `{ password: a, sid: 1 }`: the next field or a line break.
+ * Outside braces, a comma can be part of the value.
+ */
 const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
 const closingQuotes: Readonly<Record<string, RegExp>> = {
-  // A quote followed directly by more text does not end the value: 'it''s', "a"b.
+  // Matches the closing quote of a value. A quote followed directly by more text does not end the value: 'it''s', "a"b.
   '"': /(?<!\\)"(?![^\s,;)\]}\\"])|[\r\n]/g,
   "'": /(?<![\\'])'(?![^\s,;)\]}"])|[\r\n]/g,
   '\\"': /(?<!\\)\\"|[\r\n]/g,
@@ -84,11 +101,15 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const [from, to] = found?.indices?.[1] ?? [];
   if (from === undefined || to === undefined) return undefined;
   if (word !== "value") return { from, to };
-  // Unless the value opens its list item, the name that follows belongs to the next pair.
+  // Treat `value` as a secret only if it is the first field of its list item and the `name` after it is a secret's.
+  // Otherwise that name belongs to the next item.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
 }
 
-/** Returns the value of the secret key at `start`, or undefined if the word is not used as a key there. */
+/**
+ * Returns the position of the value that follows a secret's name, such as `password`, at `start`. Returns undefined if
+ * the word is not used as a setting's name there.
+ */
 function valueOfKey(text: string, key: string, start: number): Span | undefined {
   const end = start + key.length;
   const before = textBefore(text, start);
@@ -109,7 +130,7 @@ function valueOfKey(text: string, key: string, start: number): Span | undefined 
   const isOption = key.startsWith("-");
   const prefix = /(?:^|[\r\n])([ \t\ufeff]*(?:[-#] *|export )?)["']?$/.exec(before)?.[1];
   const beginsLine = prefix !== undefined && !isOption;
-  // Options and Java properties can have a space in place of the equals sign.
+  // Find where the value starts: after `=` or `:`, or after a space for command-line options and Java properties.
   const from = after(separator) ?? (isOption || (beginsLine && /\w[._]\w/.test(key)) ? after(spaces) : undefined);
   if (from === undefined || matchAt(javaException, text, from)) return undefined;
   const sign = text.slice(end, from);

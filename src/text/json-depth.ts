@@ -5,7 +5,8 @@ export const maxDepth = 64;
 
 /** Returns whether the brackets of a JSON text nest deeper than `maxDepth`. Brackets in strings do not count. */
 export function isJsonTooDeep(text: string): boolean {
-  // This runs for every line of a trace. Most have few brackets, and counting them is much faster than the scan.
+  // Return early if the text has too few brackets to be too deep. This runs for every line of a trace, and counting is
+  // much faster than the full scan.
   if (countBrackets(text, "{") + countBrackets(text, "[") <= maxDepth) return false;
   let depth = 0;
   let isInString = false;

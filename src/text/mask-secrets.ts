@@ -4,7 +4,7 @@
  */
 import { findSecrets, type Span } from "./find-secrets.ts";
 
-/** The replacement has a fixed length, so that it does not reveal the length of the secret. */
+/** The text that replaces a secret. Its length is fixed, so that it does not reveal the secret's length. */
 const mask = "***";
 
 /** Returns the text with each secret replaced by `***`. Line numbers stay the same. */
@@ -25,8 +25,9 @@ export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = m
 }
 
 /**
- * Returns a function that masks an excerpt of the source, even if the key of the secret is outside the excerpt. The function takes
- * the offset from which to look for the excerpt. Returns undefined if the source has no secrets.
+ * Returns a function that masks the secrets in an excerpt of `source`, even if the name that marks a value as secret is
+ * outside the excerpt. The function also takes the offset near which the excerpt is. Returns undefined if `source` has
+ * no secrets.
  */
 export function createExcerptMasker(source: string): ((excerpt: string, offset: number) => string) | undefined {
   const secrets = findSecrets(source);

@@ -59,7 +59,8 @@ function stripLinePrefixes(coloured: string): string {
   if (lines.length > 0 && lines.every((line) => line.startsWith("+")))
     return mapLinesKeepingLength(text, (line) => line.slice(1));
   const begin = Number(numbered.exec(first)?.[1] ?? Number.NaN);
-  // A single line may just be a sentence that begins with a number.
+  // Look for line numbers only if there are several lines or a clear separator. A single line may just be a sentence
+  // that begins with a number.
   const isSure = lines.length > 1 || /^\s*\d+[:\t|│]/.test(first);
   const isNumbered = isSure && lines.every((line, at) => Number(numbered.exec(line)?.[1]) >= begin + at);
   const isText = /^[^\S\n]*[\p{L}{["'#<-]/u.test(first.replace(numbered, ""));

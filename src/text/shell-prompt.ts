@@ -3,7 +3,9 @@
  * `containsTypedCommand` accepts zsh's `%`, for example. Replacing one with another changes what is read.
  */
 
-/** `[root@zk1 bin]# ls`, `ops@zk1:~$ ls`, `zk1 $ ls`, `$ ls` */
+/**
+ * Matches a shell prompt and captures the command after it: `[root@zk1 bin]# ls`, `ops@zk1:~$ ls`, `zk1 $ ls`, `$ ls`.
+ */
 const prompt = /^(?:\[?[\w.-]+@[\w.-]+[^#$]{0,80}|[\w.~/-]{1,60} ?(?=\$ ))?[#$](?: |(?=\S)|$)(.*)$/;
 
 /** Returns the command in a line: "" if nothing follows the prompt, and undefined if there is no prompt. */
@@ -26,10 +28,16 @@ export function containsTypedCommand(line: string): boolean {
   return /(?:[^\s#][#$%]|^\s*[$%]) \S/.test(line);
 }
 
-/** Commands that inspect files. A file that the user may not read says nothing about a server. */
+/**
+ * Matches commands with which a user inspects files. Their errors, such as "Permission denied", say nothing about the
+ * server.
+ */
 const fileCommand = /^(?:sudo )?(cat|cd|du|find|grep|head|less|ls|more|tail)\b/;
 
-/** Returns whether a line is the error message of such a command in the line before. */
+/**
+ * Returns true if `line` is the error message of a file command, such as `cat` or `ls`, that the user typed in the line
+ * before.
+ */
 export function isShellErrorReply(before: string | undefined, line: string): boolean {
   const [, command] = fileCommand.exec(parsePromptCommand(before ?? "") ?? "") ?? [];
   return command !== undefined && new RegExp(`^(?:-?\\w*sh: )?${command}: `).test(line);
