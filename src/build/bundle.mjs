@@ -33,7 +33,8 @@ function licences(folders) {
   });
 }
 
-// Old code caches do not fit the new program, and the names of the library's chunks change with their content.
+// Delete the previous build: its V8 code caches do not fit the new program, and the library's chunks get new file
+// names.
 for (const folder of ["dist/cli", "dist/lib"]) rmSync(folder, { recursive: true, force: true });
 
 const [program, library] = await Promise.all([
@@ -47,16 +48,18 @@ const [program, library] = await Promise.all([
     entryPoints: ["src/index.ts"],
     outdir: "dist",
     chunkNames: "lib/[name]-[hash]",
-    // cli-table3 uses this package only to colour cells, which the program never asks for.
+    // Replace @colors/colors with an empty module. cli-table3 uses it only to colour cells, which zk-elect never asks
+    // for.
     alias: { ...common.alias, "@colors/colors/safe": "./src/build/no-colors.cjs" },
   }),
 ]);
-// For test/build/bundles.test.ts.
+// Record which source files are in each bundle, for test/build/bundles.test.ts.
 writeFileSync("dist/.contents.json", JSON.stringify(program.contents));
 const texts = licences([program, library].flatMap(({ metafile }) => bundled(metafile)));
 writeFileSync("dist/THIRD_PARTY_LICENSES.txt", texts.join(`\n${"-".repeat(80)}\n\n`));
 
-// Code caches for the most common commands. The first group runs alone, to keep the cache of quick.cjs small.
+// Run the most common commands to create V8 code caches, which speed up start-up. The first group runs in its own
+// process, to keep the cache of quick.cjs small.
 const recording = "fixtures/logs/leader-crash";
 for (const commands of [
   ["en", "zh"].flatMap((lang) => ["simulate", "explain"].map((name) => `${name} five-server-restart --lang ${lang}`)),

@@ -9,7 +9,9 @@ import { join } from "node:path";
 /** The files and folders from which dist/ is made. */
 const buildInputs = ["src", "bin", "fixtures/scenarios", "package.json", "package-lock.json", "tsconfig.json"];
 
-/** Holds the fingerprint of the inputs of the last complete build. */
+/**
+ * The file that stores a hash of the source files from the last complete build, to detect whether a rebuild is needed.
+ */
 const stampFile = "dist/.built-from";
 
 /**
@@ -59,7 +61,8 @@ export function isBuilt(root) {
  * @param {string[]} args
  */
 function runNpm(root, args) {
-  // During `npm install --global GIT_URL`, these variables would make the inner install global too.
+  // Drop npm's global-install variables. During `npm install --global GIT_URL`, they would make the inner install
+  // global too.
   const inherited = Object.entries(process.env).filter(
     ([name]) => !/^npm_config_(global|prefix|location)$/i.test(name),
   );
@@ -67,7 +70,7 @@ function runNpm(root, args) {
     cwd: root,
     env: Object.fromEntries(inherited),
     stdio: ["ignore", 2, 2],
-    shell: process.platform === "win32", // npm is a batch file there.
+    shell: process.platform === "win32", // On Windows, npm is a batch file and needs a shell.
   });
   if (status !== 0) throw new Error(`\`npm ${args.join(" ")}\` failed`);
 }
@@ -81,7 +84,7 @@ function runNpm(root, args) {
 export function setUp(root, npm = runNpm) {
   if (!isInstalled(root)) npm(root, ["ci", "--ignore-scripts", "--include=dev", "--global=false"]);
   if (isBuilt(root)) return;
-  // Taken first, so that an edit during the build causes another build.
+  // Hash the source files before building, so that an edit during the build causes another build.
   const inputs = fingerprint(root);
   npm(root, ["run", "--silent", "build"]);
   writeFileSync(join(root, stampFile), inputs);

@@ -8,11 +8,12 @@ function runNext() {
   if (command === undefined) return;
   process.argv.splice(2, process.argv.length, ...command.split(" "));
   run();
-  // Node emits "beforeExit" again only if the event loop had work, and a built-in scenario needs no I/O.
+  // Give the event loop some work, because Node emits "beforeExit" again only if it had any, and a built-in scenario
+  // needs no I/O.
   setImmediate(() => {});
 }
 
-// A command has finished when the event loop is empty.
+// Run the next command whenever the event loop is empty, which means that the previous one has finished.
 process.on("beforeExit", runNext);
 process.on("exit", saveCodeCaches);
 runNext();

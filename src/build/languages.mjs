@@ -1,14 +1,18 @@
-// A run uses one language and a few of its message files. This plugin makes the program load only those.
+// An esbuild plugin that makes message files load on first use. One run of the program needs only one language, and
+// only a few of its files.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { traditionalModule } from "./traditional.mjs";
 
-/** The languages that have a folder, except English. */
+/** The languages that have a folder in src/locales, except English. */
 export const otherLanguages = readdirSync("src/locales").filter(
   (name) => name !== "en" && existsSync(`src/locales/${name}/index.ts`),
 );
 
-/** Catalogues that are loaded file by file. Each of their `<language>/index.ts` only lists the files in its folder. */
+/**
+ * The message folders whose files are loaded one by one. In each, `<language>/index.ts` only lists the files next to
+ * it.
+ */
 const foldersByTopic = ["src/locales", "src/zookeeper/locales"];
 
 /** The folders that have a `<language>/index.ts` for each language. */
@@ -61,7 +65,8 @@ export const lazyMessagesPlugin = {
     onLoad({ filter: /[\\/]index\.ts$/ }, ({ path, suffix }) => {
       const file = fromRoot(path);
       if (!topicLists.includes(file) && !translations.includes(file)) return undefined;
-      // The getter of `withLazyTranslations` takes the place of this export.
+      // Remove the `traditional` export from the language's index file. `withLazyTranslations` provides it as a lazy
+      // getter instead.
       const source = readFileSync(path, "utf8").replace(/^export \{ texts as traditional \}.*$/m, "");
       const contents = topicLists.includes(file) ? withLazyTopics(source, suffix) : source;
       return { contents: suffix ? traditionalModule(contents, path) : contents, loader: "ts" };

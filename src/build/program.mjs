@@ -32,10 +32,16 @@ function bundleOf(file) {
   return file.endsWith("/page-files.ts") ? "page-files" : "commands";
 }
 
-/** A chunk that several bundles need goes into the first of them. */
+/**
+ * The names of the program's bundles. A chunk of code that several bundles need goes into the first of them in this
+ * list.
+ */
 const bundles = ["quick", "importers", "protocols", "commands", "page-files", ...otherLanguages, "zh-TW"];
 
-/** commander imports node:child_process for a feature that the program does not use. */
+/**
+ * An esbuild plugin that gives commander an empty node:child_process. The real module is slow to load, and only needed
+ * for a feature that zk-elect does not use.
+ */
 const noChildProcess = {
   name: "no-child-process",
   setup({ onResolve }) {
@@ -92,7 +98,10 @@ function toFunction(code, loaders) {
   return `function(require,loadChunk){${body}\n}`;
 }
 
-/** Throws if a CommonJS file imports a source file: esbuild would initialize that one after its exports were copied. */
+/**
+ * Throws if a CommonJS file imports one of the TypeScript source files. esbuild would initialize that source file
+ * lazily, after its exports have already been copied.
+ */
 function rejectCommonJsImporters(inputs) {
   for (const [file, { format, imports }] of Object.entries(inputs)) {
     const source = format === "cjs" && imports.find(({ path }) => /^src\/.*\.ts/.test(path));
@@ -100,7 +109,10 @@ function rejectCommonJsImporters(inputs) {
   }
 }
 
-/** A single character outside ASCII would make V8 store the whole source with two bytes per character. */
+/**
+ * Escapes all non-ASCII characters in JavaScript source. A single one would make V8 store the whole source with two
+ * bytes per character.
+ */
 function toAscii(source) {
   return source.replace(/[^\0-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
@@ -144,7 +156,7 @@ export async function buildProgram(common) {
     const filename = `dist/cli/${bundle}.cjs`;
     const functions = chunks.map((chunk) => toFunction(code.get(chunk), new Map(outputs[chunk].imports.map(loaderOf))));
     const source = toAscii(`"use strict";[${functions.join(",")}]`);
-    // Throws a syntax error if an import or export statement was not rewritten.
+    // Compile the bundle as a check: this throws a syntax error if an import or export statement was not rewritten.
     new Script(source, { filename });
     writeFileSync(filename, source);
     contents[filename] = chunks.flatMap(filesOf);

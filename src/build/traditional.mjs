@@ -8,7 +8,10 @@ import { parse } from "yaml";
 const { ConverterFactory, Locale } = OpenCC;
 const terms = Object.entries(parse(readFileSync(new URL("../locales/zh-TW.yaml", import.meta.url), "utf8")));
 
-/** Returns a private-use placeholder that protects a glossary term from being converted again by OpenCC. */
+/**
+ * Returns a private-use character that stands in for a glossary term during conversion to traditional Chinese, so that
+ * OpenCC does not change the term.
+ */
 const mark = (at) => String.fromCharCode(0xe000 + at);
 const convert = ConverterFactory(
   [terms.map(([simplified], at) => [simplified, mark(at)])],

@@ -42,7 +42,8 @@ function imported(name, source) {
 
 rmSync("dist/types", { recursive: true, force: true });
 const reached = new Set([program.getSourceFile("src/index.ts")]);
-// The loop also visits the files that it adds to the set.
+// Write the declaration file of every source file reachable from src/index.ts. The loop also visits the files that it
+// adds to the set.
 for (const source of reached) {
   const { path, text } = declaration(source);
   mkdirSync(dirname(path), { recursive: true });

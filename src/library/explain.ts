@@ -38,7 +38,7 @@ export interface ExplainOptions extends TextOptions, ScenarioOptions {
 export type Subject = Scenario | Run;
 
 /**
- * Renders the board of an election, as `zk-elect simulate` and `zk-elect table` print it.
+ * Renders an election as a table with one column per server, as `zk-elect simulate` and `zk-elect table` print it.
  *
  * @throws InputError for an invalid scenario or option
  */

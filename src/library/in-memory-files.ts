@@ -11,7 +11,10 @@ type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
 /** File contents, keyed by file name. The names help to identify myid files and the server that wrote each log. */
 export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<Uint8Array>>>;
 
-/** Opens one of the files. Reading it throws an InputError if there is no such file, or if it is not text or gzipped text. */
+/**
+ * Opens a file that the library's caller passed in memory. Reading it throws an InputError if there is no such file, or
+ * if it is not text or gzipped text.
+ */
 export function openFile(file: string, files: Files, warn: (warning: LogWarning) => void): LogSource {
   return { file, chunks: rejectUnreadableFormats(file, bytesOf(file, files, warn)) };
 }
@@ -38,7 +41,10 @@ async function* chunksOf(content: Content): AsyncGenerator<Uint8Array> {
   else yield typeof content === "string" ? new TextEncoder().encode(content) : content;
 }
 
-/** Compressed bytes per step. Small, so that the output of one step fits in memory. */
+/**
+ * How many compressed bytes are written to the decompressor at a time. It is small so that the output of one write fits
+ * in memory.
+ */
 const stepBytes = 16 << 10;
 
 /** Unpacks gzip as far as it is intact. It avoids node:zlib, because the library is also bundled for browsers. */

@@ -76,7 +76,7 @@ export async function diagnose(files: Files, options: DiagnoseOptions = {}): Pro
   return formatDiagnosis(diagnosis, format, () => style);
 }
 
-/** @throws InputError if no files were given */
+/** Throws an InputError if no files were given. */
 function checkFiles(files: Files): void {
   if (Object.keys(files ?? {}).length === 0) throw new InputError([{ path: "files", fault: ["emptyFile"] }]);
 }

@@ -19,9 +19,9 @@ export interface TextOptions {
 }
 
 /**
- * Returns the format unchanged.
+ * Checks that an output format is one of the `known` ones, and returns it.
  *
- * @throws InputError if it is not one of the known formats
+ * @throws InputError if it is not
  */
 export function validateFormat<T extends string>(format: T, known: readonly T[]): T {
   if (known.includes(format)) return format;

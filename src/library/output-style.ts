@@ -5,7 +5,11 @@ import { languages, parseLanguageName } from "../locales/languages.ts";
 import type { Style } from "../render/style.ts";
 import type { TextOptions } from "./options.ts";
 
-/** @throws InputError for a language that there is not */
+/**
+ * Builds the text output style (language, width, ASCII only) from a library caller's options.
+ *
+ * @throws InputError if the language is not supported
+ */
 export function createStyle({ language, width, ascii }: TextOptions): Style {
   const spoken = language === undefined ? undefined : parseLanguageName(String(language));
   if (language !== undefined && !spoken) {

@@ -28,7 +28,7 @@ function toAscii(text: string): string {
   return text.replace(/[…×§]/g, (sign) => asciiReplacements[sign] ?? sign);
 }
 
-/** Whether an empty line separates `block` from the previous one. */
+/** Returns true if terminal output needs an empty line between `previous` and `block`. */
 function gapBefore(block: Block, previous: Block): boolean {
   if (block.kind === "table" || block.kind === "board") return previous.kind !== "subheading";
   if (block.kind === "line") return previous.kind === "table" || previous.kind === "board" || previous.kind === "entry";
@@ -39,7 +39,10 @@ function gapBefore(block: Block, previous: Block): boolean {
 
 type Entry = Extract<Block, { kind: "entry" }>;
 
-/** Returns the width of the widest label in the run of entries that starts at index `from`. */
+/**
+ * Returns the width of the widest label among the consecutive labelled paragraphs ("entry" blocks) that start at index
+ * `from`.
+ */
 function widestLabel(blocks: readonly Block[], from: number): number {
   let widest = 0;
   for (let at = from; at < blocks.length; at++) {
@@ -50,7 +53,10 @@ function widestLabel(blocks: readonly Block[], from: number): number {
   return widest;
 }
 
-/** Renders an entry: the label followed by text with a hanging indent, or an indented paragraph if it has no label. */
+/**
+ * Renders an indented paragraph for the terminal. If it has a label, the label is on the left and the text has a
+ * hanging indent.
+ */
 function entryText({ label, text, note, whole }: Entry, labelWidth: number, { chalk, width }: Style): string {
   const padding = " ".repeat(labelWidth - widthOf(label ?? "") + indent.length);
   const start = label === undefined ? indent : `${indent}${chalk.bold(label)}${padding}`;
@@ -146,7 +152,7 @@ function minColumnWidth({ head, rows }: Table, column: number, short: boolean): 
   return Math.max(minCellWidth(head[column] ?? ""), ...texts.map(minCellWidth));
 }
 
-/** Merges two columns as specified by `joins` if the table would not fit otherwise. */
+/** Merges the two columns named in `table.joins` into one if the table is too wide otherwise. */
 function mergeColumnsIfNeeded(table: Table, width: number): Table {
   const { flexible, joins } = table;
   if (flexible === undefined || joins === undefined) return table;
@@ -187,9 +193,12 @@ function columnWidths(table: Table, short: boolean): number[] {
   );
 }
 
-/** Returns the flexible column's width: wider if its lines fit side by side, and narrower if they must wrap. */
+/**
+ * Returns the width of the table column that adapts to the terminal: wider if a cell's lines fit side by side, and
+ * narrower if they must wrap.
+ */
 function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
-  // There is too little room for this column alone to absorb the excess, so leave it to `squeeze`.
+  // Keep the natural width if there is too little room to shrink only this column. `squeeze` then narrows all columns.
   if (room < minFlexible) return natural;
   if (room < natural) {
     return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, minColumnWidth(table, column, false));

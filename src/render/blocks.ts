@@ -7,7 +7,7 @@ export type Tone = "won" | "lost" | "agreed";
 /** One line of text in a table cell. */
 export interface CellLine {
   readonly text: string;
-  /** A shorter text to use if the full text does not fit. */
+  /** A shorter text for this line of a table cell, used if the table is too wide. */
   readonly short?: string;
   /** The preferred position at which to break the text if it does not fit. */
   readonly breakAt?: number;
@@ -22,9 +22,9 @@ export interface Table {
   /** Index of the column that adapts to the available width, by placing its lines side by side or wrapping them. */
   readonly flexible: number | undefined;
   /**
-   * How to narrow the table if it does not fit: `column` is merged into the top of column `into`, under the heading
-   * `head`. Set `marked` if the lines of `into` start with a marker or a space, so that the merged lines are aligned
-   * with them.
+   * Two columns to merge if the table is too wide: the lines of `column` move to the top of column `into`, whose
+   * heading becomes `head`. Set `marked` if the lines of `into` start with a marker or a space, so that the moved lines
+   * are aligned with them.
    */
   readonly joins?: {
     readonly column: number;
@@ -45,11 +45,17 @@ export type Block =
       readonly text: string;
       readonly note?: string;
       readonly whole?: boolean;
-      /** Makes the entry an item, with this number, of a list that is nested in the entry above. */
+      /**
+       * Turns this paragraph into an item of a numbered list, nested under the paragraph above. The value is the item's
+       * number.
+       */
       readonly step?: number;
     }
   /** A shell command. It is never wrapped, so that it can be copied. */
   | { readonly kind: "command"; readonly text: string }
   | { readonly kind: "table"; readonly table: Table }
-  /** A board. `join` builds the heading of a column that several servers share. */
+  /**
+   * An election drawn as a table with one column per server. `join` builds the heading of a column that several servers
+   * share.
+   */
   | { readonly kind: "board"; readonly board: Board; readonly join: HeaderJoiner };

@@ -3,15 +3,17 @@ import type { Header } from "../trace/format/events.ts";
 import type { Block } from "./blocks.ts";
 
 interface Heading {
-  /** The scenario's title, or what happened. */
+  /** The first part of the headline above an election table: the scenario's title, or what happened. */
   readonly subject: string | undefined;
-  /** The result, as a clause. */
+  /** The second part of the headline above an election table: the result, as a clause. */
   readonly outcome: string;
-  /** Lines that explain how to read the board. */
+  /** Lines that explain how to read the election table. */
   readonly legend: readonly string[];
 }
 
-/** Builds the lines above the board of any protocol: the headline, the legend, and special network links if any. */
+/**
+ * Builds the lines above any protocol's election table: the headline, the legend, and any slow or cut network links.
+ */
 export function buildBoardHeading(
   { subject, outcome, legend }: Heading,
   header: Header,

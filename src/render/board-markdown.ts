@@ -5,7 +5,7 @@ import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns } from "./board
 const maxColumns = 12;
 
 /**
- * Renders a board as a GitHub-flavoured Markdown table, with changed votes in bold.
+ * Renders an election table as GitHub-flavoured Markdown, with changed votes in bold.
  *
  * @param asText escapes Markdown's special characters
  */

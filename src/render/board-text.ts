@@ -18,7 +18,7 @@ const minLabelWidth = 12;
 /** Width of the space before a cell: one space, plus room for the `*` that marks a change. */
 const margin = 2;
 
-/** One possible layout of a board: its cell texts and the gap between its columns. */
+/** One possible layout of an election table: its cell texts and the gap between its columns. */
 interface Candidate {
   readonly board: Board;
   readonly gap: 1 | 2;
@@ -29,17 +29,18 @@ interface Candidate {
 }
 
 /**
- * Renders a board as lines that fit the style's width. If it is too wide, it tries narrower gaps, abbreviated cells and
- * merging identical columns. As a last resort, it splits the columns over several boards.
+ * Renders an election table as lines that fit the terminal's width. If it is too wide, tries narrower gaps, abbreviated
+ * cells and merging identical columns. As a last resort, splits the columns over several tables.
  */
 export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle): string[] {
   const whole = dropShortOnlyRows(board);
   const { tight, narrow, short, shortest } = board.legends ?? {};
-  // A merged column shows only that each server votes for itself. The numbers then get their own rows.
+  // Merge identical columns. A merged cell says only that each server votes for itself, so keep the extra rows that
+  // list the servers' numbers.
   const neighbours = mergeEqualColumns(board, join, true);
   const alike = mergeEqualColumns(board, join, false);
   const shared = mergeEqualColumns(whole, join, false);
-  // The first candidates keep every vote whole.
+  // First try the layouts that show every vote in full, with or without spaces.
   const complete = [...withGapVariants(whole), ...withGapVariants(shortenCells(whole, "tight"), tight)];
   const best = shortestOf(complete, style);
   if (best) return best;
@@ -59,7 +60,8 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
   const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
   if (fitting) return drawCandidate(fitting, style);
   const wide = candidates.at(-1)?.board ?? board;
-  // The heading of a shared column lists its servers, and can be wider than the whole line.
+  // Limit the width of column headings, because a merged column's heading lists its servers and can be wider than the
+  // whole line.
   const maxHeadWidth = Math.max(minLabelWidth, style.width - requiredLabelWidth(wide) - margin - countWidth(wide));
   const part = (from: number, to: number): Candidate => ({
     board: sliceColumns(wide, from, to),
@@ -76,7 +78,10 @@ export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle):
   return parts.flat();
 }
 
-/** Draws the candidate that fits and needs the fewest lines. Abbreviated cells must save more than a line or two. */
+/**
+ * Draws the table layout that fits the width and needs the fewest lines. A layout with abbreviated cells is chosen only
+ * if it saves more than two lines.
+ */
 function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[] | undefined {
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
   for (const candidate of candidates.filter((one) => requiredWidth(one) <= style.width)) {
@@ -87,12 +92,16 @@ function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[
   return best?.lines;
 }
 
-/** Returns the layout with the normal gap, plus one with a narrow gap if the cells stay distinguishable. */
+/**
+ * Returns the table's layout with the normal gap between columns, plus one with a narrow gap if the cells stay
+ * distinguishable.
+ */
 function withGapVariants(board: Board, legend?: string): Candidate[] {
   const widths = columnWidths({ board, gap: margin });
   const hasRoom = board.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
-      // Each `*` needs a space before it, and cells with several words would run together.
+      // A narrow gap works only if each `*` (changed vote) still has a space before it, and no cell has several words,
+      // which would run together.
       const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
       return isApart && (tight !== undefined || !text.includes(" "));
     }),
@@ -158,7 +167,7 @@ function drawCandidate(candidate: Candidate, { chalk, width }: TextStyle): strin
   const body = board.rows.flatMap((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
-    // Without a margin, the `*` of the first column would touch the label.
+    // With a narrow gap, wrap the row label one column earlier, so that a `*` in the first cell does not touch it.
     const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
     // A label that would take many short lines gets one line above its cells instead.
     const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];

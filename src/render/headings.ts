@@ -15,7 +15,10 @@ export function buildTitleBlock({ cluster }: Header, messages: TableMessages, si
   return buildClusterTitleBlock(cluster, [ensemble, ...office], messages, signs);
 }
 
-/** Builds a scenario's title with the parts of `said` as its note. Without a title, the note becomes the title. */
+/**
+ * Builds the title block of a scenario, with the strings in `said` joined into a note below it. If the scenario has no
+ * title, the note becomes the title.
+ */
 export function buildClusterTitleBlock(
   cluster: TraceCluster,
   said: readonly string[],
@@ -51,7 +54,8 @@ interface SectionStart {
 }
 
 /**
- * Builds a section's heading: its step or, if it has none, the time at which servers started an election themselves.
+ * Builds the heading for one section of a trace's output: the scenario step or, if there is none, the time at which
+ * servers started an election by themselves.
  *
  * @param number the step's position in the scenario
  */

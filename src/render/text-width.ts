@@ -35,7 +35,10 @@ export function widestWord(text: string): number {
   return Math.max(...text.split(words).map(widthOf));
 }
 
-/** Fills lines of `width` columns with `parts`, which are the pieces of `text` without the spaces between them. */
+/**
+ * Joins the words of `text`, given as `parts`, into lines of at most `width` columns. Keeps the spaces that `text` has
+ * between them.
+ */
 function fillLines(text: string, parts: readonly string[], width: number): string[] {
   const lines: string[] = [];
   let line = "";

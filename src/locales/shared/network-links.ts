@@ -3,7 +3,7 @@
  */
 
 export interface LinkName {
-  /** The sender, or absent for all servers. */
+  /** The sid of the server at the sending end of the link, or absent for all servers. */
   readonly from?: number;
   readonly to?: number;
   /** Set if the link is meant in both directions. */

@@ -8,7 +8,10 @@ export interface SyncTimeout {
   readonly tickTime: number;
 }
 
-/** One message for each phase of an outage. Each takes the phase's duration in ms, already formatted. */
+/**
+ * The texts for the phases of an outage, such as detecting the failure and voting. Each function takes the phase's
+ * duration in ms, already formatted.
+ */
 export interface OutagePhaseMessages {
   readonly noticed: (ms: string, patience: string) => string;
   readonly tooFew: (ms: string) => string;
@@ -20,17 +23,26 @@ export interface OutagePhaseMessages {
 
 /** A summary of the outages that lasted until a scenario step restored servers or the network. */
 export interface RevivedOutages {
-  /** The servers that the step brought back. Empty if there were several such steps. */
+  /** The servers whose start, restart or resume ended the outage. Empty if several outages ended that way. */
   readonly sids: readonly number[];
-  /** Whether every such step restored servers rather than the network. */
+  /**
+   * True if every outage that a scenario step ended was ended by bringing back servers, rather than by repairing the
+   * network.
+   */
   readonly isServers: boolean;
-  /** The longest time from such a step until service resumed, in ms, already formatted. */
+  /**
+   * The longest time from the scenario step that restored servers or the network until service resumed, in ms, already
+   * formatted.
+   */
   readonly ms: string;
   readonly times: number;
   readonly isEach: boolean;
 }
 
-/** Separates outages with a duration of their own (`timed`) from those that waited for a scenario step (`revived`). */
+/**
+ * Splits outages into those that the ensemble ended by itself (`timed`), and a summary of those that lasted until a
+ * scenario step restored servers or the network (`revived`).
+ */
 export function splitOutages(outages: readonly Outage[]) {
   return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };
 }
@@ -55,7 +67,10 @@ export interface OutageTotal {
   readonly ms: string;
   readonly times: number;
   readonly isEach: boolean;
-  /** Whether `ms` is only a lower bound, because an outage began an unknown time before its timeout was reported. */
+  /**
+   * True if the outages' duration is only a lower bound, because one began an unknown time before its timeout was
+   * reported.
+   */
   readonly isMore: boolean;
 }
 

@@ -8,7 +8,7 @@ export interface CandidateCount extends Support {
   readonly isEnough: boolean;
 }
 
-/** Returns whether each of several candidates has exactly one vote, and none has won with it. */
+/** Returns true if there are several candidates, each has exactly one vote, and one vote is not enough to win. */
 export function isOneEach(counts: readonly CandidateCount[]): boolean {
   return counts.length > 1 && counts.every(({ sids, isEnough }) => sids.length === 1 && !isEnough);
 }

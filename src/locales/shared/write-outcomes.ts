@@ -3,8 +3,8 @@ import type { Difference, Group } from "../../compare/difference-types.ts";
 type Fate = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
 
 /**
- * Separates the outcomes of uncommitted writes from the protocols that lost committed writes. Each gets its own
- * sentence.
+ * For `compare`: splits the protocols into groups by what happened to uncommitted writes, and a list of those that lost
+ * committed writes. The report has one sentence for each.
  */
 export function splitWriteOutcomes(groups: readonly Group<Fate>[]) {
   const uncommitted = groups.filter(

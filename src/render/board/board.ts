@@ -3,30 +3,33 @@
  * vote. Protocols build boards from traces; this folder only draws them.
  */
 export interface Board {
-  /** The column headings. */
+  /** The headings of the election table's server columns. */
   readonly columns: readonly string[];
-  /** Heading of the count column. Absent if the board has no counts. */
+  /** The heading of the column with the vote counts. Absent if the table has no such column. */
   readonly counts?: string;
   readonly rows: readonly BoardRow[];
-  /** Explains the cells in each of their shorter forms. */
+  /** For each level of cell abbreviation, a legend that explains how to read the abbreviated cells. */
   readonly legends?: Readonly<Record<CellForm, string | undefined>>;
 }
 
-/** The shorter forms of a cell, from the longest to the shortest. `narrow` is `tight` if a cell has that, else `short`. */
+/**
+ * The levels of abbreviation for a cell of the election table, from the longest to the shortest. `narrow` uses a cell's
+ * `tight` text if it has one, and otherwise its `short` text.
+ */
 export type CellForm = "tight" | "narrow" | "short" | "shortest";
 
 export interface BoardRow {
   readonly label: string;
-  /** Whether the row is indented under a step's row, as a round of votes is. */
+  /** Whether the row is indented under the row of a scenario step, as a round of votes is. */
   readonly within?: boolean;
-  /** One cell per column. Empty if the row has only a label, such as a network partition. */
+  /** The row's cells, one per server column. Empty if the row has only a label, such as a network partition. */
   readonly cells: readonly BoardCell[];
   readonly count?: string;
-  /** Replaces `count` if the cells are shortened. */
+  /** A shorter text for the row's vote count, used if the table's cells are abbreviated. */
   readonly shortCount?: string;
   /** Whether to show this row only if the cells are abbreviated, to supply the values that they omit. */
   readonly onlyShort?: boolean;
-  /** Whether `count` is enough to decide the election. */
+  /** Whether the row's vote count is enough to decide the election. */
   readonly decides?: boolean;
   /** The votes that were adopted since the row above. Pictures draw them as arrows. */
   readonly taken?: readonly AdoptedVote[];
@@ -40,7 +43,10 @@ export interface AdoptedVote {
   readonly to: number;
   /** The comparison that decided between the two votes, such as `zxid 8 > 7`. */
   readonly why: string;
-  /** Whether the losing vote was the closest among those that lost on the same field. */
+  /**
+   * True if this server's vote came closest to winning, among the votes that lost on the same field (epoch, zxid or
+   * sid).
+   */
   readonly closest: boolean;
 }
 
@@ -51,29 +57,30 @@ export interface ElectedBy {
   /** The vote count as text, such as `3 of 5 votes`. */
   readonly count: string;
   /**
-   * One or two lines that describe the leader's wait before it decided. `waitMs` is its length, or 0 if there was none.
+   * One or two lines of text that describe how the leader waited for a better vote before it decided. `waitMs` is the
+   * length of the wait, or 0 if there was none.
    */
   readonly wait: readonly string[];
   readonly waitMs: number;
 }
 
-/** The shape of a cell in pictures. `elected` is a leader that does not serve yet. */
+/** How a cell of the election table is drawn in an SVG picture. `elected` is a leader that does not serve yet. */
 export type CellShape = "leads" | "elected" | "follows" | "vote" | "down" | "off";
 
 export interface BoardCell {
   readonly text: string;
-  /** The text without spaces, for narrow layouts. `short` and `shortest` are further abbreviations. */
+  /** The cell's text without spaces, for narrow layouts. `short` and `shortest` are further abbreviations. */
   readonly tight?: string;
   readonly short?: string;
   readonly shortest?: string;
-  /** The text to show if this column is merged with others. Defaults to `text`. */
+  /** The cell's text if its column is merged with those of other servers. Defaults to `text`. */
   readonly shared?: string;
   /** Whether the server changed its vote since the row above. */
   readonly changed?: boolean;
   readonly tone?: "leads" | "gone" | "same";
-  /** The shape in pictures. By default it follows from `tone`, or else is `vote`. */
+  /** How the cell is drawn in an SVG picture. By default it follows from `tone`, or else is `vote`. */
   readonly shape?: CellShape;
-  /** The trace line up to which this cell reflects the server's state. The header is line 1. */
+  /** The number of the last trace line that is reflected in this cell's server state. The trace's header is line 1. */
   readonly line?: number;
 }
 

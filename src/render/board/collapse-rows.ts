@@ -1,20 +1,26 @@
-/** Folds a long board so that it fits a screen or a slide. Shared by the boards of all protocols. */
+/** Collapses the rows of a long election table so that it fits a screen or a slide. All protocols use it. */
 
 /** Maximum number of rows on a slide. */
 export const maxSlideRows = 9;
 
-/** How the chapters of one protocol's board are measured and shortened. A chapter is a step with its rows. */
+/**
+ * The functions that measure and shorten one protocol's election table. They work on "chapters": a scenario step with
+ * its rows.
+ */
 export interface Folding<C> {
   readonly countRows: (chapter: C) => number;
   readonly electsLeader: (chapter: C) => boolean;
   readonly toOneRow: (chapter: C) => C;
-  /** Leaves chapters out, if one row per chapter is still too long. `last` is the index of the last election, or -1. */
+  /**
+   * Omits some scenario steps from the table, if it is too long even with one row per step. `last` is the index of the
+   * step with the last election, or -1.
+   */
   readonly leaveOut: (chapters: readonly C[], last: number) => readonly C[];
 }
 
 /**
- * Collapses chapters to fit the row limit, keeping the last election in full. The chapters before that election are
- * collapsed first, then the chapters after it.
+ * Shortens an election table to `maxRows` by collapsing scenario steps ("chapters") to one row each. The step with the
+ * last election is kept in full. Earlier steps are collapsed first, then later ones.
  */
 export function foldChapters<C>(chapters: readonly C[], maxRows: number, folding: Folding<C>): readonly C[] {
   const { countRows, electsLeader, toOneRow, leaveOut } = folding;

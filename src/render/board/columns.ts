@@ -44,7 +44,7 @@ export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: 
   };
 }
 
-/** Remaps a row's arrows to the merged columns. */
+/** Updates the column numbers in a row's vote arrows after identical columns have been merged. */
 function remapArrows(row: BoardRow, placeOf: (column: number) => number): BoardRow {
   const { taken, elected } = row;
   const once = (columns: readonly number[]) => [...new Set(columns.map(placeOf))];
@@ -80,7 +80,10 @@ const cellForms: Readonly<Record<CellForm, (cell: BoardCell) => string | undefin
   shortest: ({ shortest, short }) => shortest ?? short,
 };
 
-/** Returns the board with each cell in a shorter form, if it has one, and with the short form of each count. */
+/**
+ * Returns the election table with its cells and vote counts abbreviated to the given level, where they have such a
+ * form.
+ */
 export function shortenCells(board: Board, form: CellForm): Board {
   const rows = board.rows.map((row) => ({
     ...row,
@@ -90,7 +93,7 @@ export function shortenCells(board: Board, form: CellForm): Board {
   return { ...board, rows };
 }
 
-/** Returns the board with only the columns `from` (inclusive) to `to` (exclusive). */
+/** Returns the election table with only the server columns `from` (inclusive) to `to` (exclusive). */
 export function sliceColumns(board: Board, from: number, to: number): Board {
   return {
     ...board,

@@ -9,7 +9,7 @@ import { formatCsvLine } from "../csv.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import { widthOf, wrapCell } from "../text-width.ts";
 
-/** Column widths for streamed output, in which later rows are not known yet. */
+/** Fixed column widths for a list of elections that is printed row by row, before the later rows are known. */
 const streamingWidths = [3, 23, 45, 36, 8];
 
 /**
@@ -58,7 +58,7 @@ function collapsedRows(elections: readonly ElectionSummary[], words: LogMessages
   );
 }
 
-/** Maximum number of consecutive similar rows that are listed individually. */
+/** The maximum number of consecutive elections with the same cause and outcome that are listed individually. */
 const maxSimilarRows = 10;
 
 /** Collapses each long run of rows with the same cause and outcome into its first row, a count, and its last row. */

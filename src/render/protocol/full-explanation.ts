@@ -12,17 +12,17 @@ export interface TextWithEvidence {
   readonly lines: readonly number[];
 }
 
-/** A full explanation whose facts have been formatted as text. */
+/** The texts of a full explanation (`explain --full`), already translated and ready to be laid out. */
 export interface FullExplanationText {
   readonly answer: TextWithEvidence;
   readonly parts: readonly {
     readonly heading: string;
-    /** Start time of the step in ms, if this part describes a step. */
+    /** If this section of the explanation describes a scenario step: the time at which the step starts, in ms. */
     readonly at?: number;
     readonly told: readonly (TextWithEvidence & { readonly label?: string })[];
   }[];
   readonly today: readonly string[];
-  /** The last usable line, if the trace is truncated. */
+  /** The number of the last usable line, if the trace is truncated. */
   readonly cutAfter: number | undefined;
   /** The expected and the actual leader. Undefined unless the scenario's expectation failed. */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
@@ -36,7 +36,10 @@ interface Frame {
   readonly source: boolean;
 }
 
-/** Lays out the full explanation: the answer, each part, and the notes on current releases. */
+/**
+ * Lays out the output of `explain --full`: the answer, one section per part, and the notes on how current releases
+ * differ.
+ */
 export function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
   { messages, words, frame, source }: Frame,

@@ -1,9 +1,11 @@
-/** The layout of the other protocols' short explanations, which matches that of ZooKeeper's. */
+/**
+ * Lays out the default, short output of `explain` for protocols other than ZooKeeper, in the same form as ZooKeeper's.
+ */
 import type { ExplanationMessages } from "../../locales/en/explanation.ts";
 import type { TableMessages } from "../../locales/index.ts";
 import type { Block } from "../blocks.ts";
 
-/** A short explanation whose facts have been formatted as text. */
+/** The texts of the default, short output of `explain`, already translated and ready to be laid out. */
 export interface ShortExplanationText {
   readonly answer: string;
   /** One paragraph per step, with the step's number. */
@@ -11,7 +13,7 @@ export interface ShortExplanationText {
   readonly others: readonly { readonly sids: readonly number[]; readonly text: string }[];
   /** Closing notes, for example on how current releases differ. */
   readonly notes: readonly string[];
-  /** The notice for a truncated trace. */
+  /** The sentence that tells the user that the trace is truncated, if it is. */
   readonly cut: string | undefined;
   /** The expected and the actual leader. Undefined unless the scenario's expectation failed. */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;

@@ -10,7 +10,7 @@ import { groupByState } from "../group-by-state.ts";
 import { buildClusterTitleBlock, buildHeadingBlock } from "../headings.ts";
 import type { Symbols } from "../style.ts";
 
-/** The messages and symbols needed to lay out the tables. */
+/** The translated texts and symbols needed to lay out the tables of a protocol's messages. */
 interface Frame {
   readonly messages: TableMessages;
   readonly words: ProtocolMessages;
