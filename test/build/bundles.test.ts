@@ -43,7 +43,7 @@ test.each([
   "src/scenario/importers/config/",
   "src/scenario/importers/list/",
   "src/scenario/importers/table/",
-  "src/scenario/importers/prose/parse-sentence.ts",
+  "src/scenario/importers/prose/sentence/parse-sentence.ts",
   "src/app/teaching/",
   "src/zookeeper/teaching/",
   "src/zookeeper/locales/en/terms.ts",

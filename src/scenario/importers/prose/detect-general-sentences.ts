@@ -2,8 +2,8 @@
  * Detects sentences about elections in general, which say nothing about the ensemble to simulate: `If the leader fails,
  * the others elect a new one`.
  */
-import { isServerNameToken } from "./parse-sentence.ts";
-import type { Token, TokenKind } from "./tokenize.ts";
+import { isServerNameToken } from "./sentence/parse-server-reference.ts";
+import type { Token, TokenKind } from "./sentence/tokenize.ts";
 
 /** The token kinds for events and settings that could change an election. */
 const eventKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([

@@ -3,8 +3,8 @@
  * the outcome of each step, so stated outcomes are dropped.
  */
 
-import type { Fact } from "./facts.ts";
-import type { ParsedSentence } from "./parse-sentence.ts";
+import type { Fact } from "./sentence/facts.ts";
+import type { ParsedSentence } from "./sentence/parse-sentence.ts";
 
 interface Read {
   readonly parsed: ParsedSentence;

@@ -6,8 +6,9 @@ import { sidFromName } from "../../model/server-names.ts";
 import { parseStatusWords } from "../../model/server-states.ts";
 import { matchColumnName } from "../../values/field-names.ts";
 import { votePattern } from "../../values/vote-tuples.ts";
-import type { Fact } from "./facts.ts";
-import { parseServerReference } from "./parse-server-reference.ts";
+import type { Fact } from "./sentence/facts.ts";
+import { parseServerReference } from "./sentence/parse-server-reference.ts";
+import { tokenize } from "./sentence/tokenize.ts";
 import {
   boundaryPatterns,
   maxSentenceLength,
@@ -18,7 +19,6 @@ import {
   type TextFragment,
 } from "./split-sentences.ts";
 import { toSimplifiedChinese } from "./to-simplified-chinese.ts";
-import { tokenize } from "./tokenize.ts";
 
 export const listFactKinds: ReadonlySet<Fact["says"]> = new Set(["zxid", "epoch", "members"]);
 

@@ -98,3 +98,7 @@ export function parseServerReference(words: readonly Token[], from: number): Fou
   const isAttached = end !== -1 && words.slice(next, next + end).every(({ text }) => /^(?:的|所在|id)$/.test(text));
   return { found: { sids, ...(before !== undefined && { before }) }, next: isAttached ? next + end + 1 : next };
 }
+
+/** Returns true if the token names a server, such as `S3` or `A`. */
+export const isServerNameToken = ({ kind, value }: Token) =>
+  value !== undefined && (kind === "name" || kind === "letter");

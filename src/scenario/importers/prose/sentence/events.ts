@@ -1,0 +1,103 @@
+/** Parses the events in a sentence: servers that crash, restart, pause or resume. */
+
+import type { Fact, ServerEventKind } from "./facts.ts";
+import { clauseAround } from "./find-unparsed-words.ts";
+import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
+import type { ParserState } from "./parser-state.ts";
+import { finishSubject, hasUnparsedSubject, isNamed } from "./subject.ts";
+import type { Token } from "./tokenize.ts";
+
+/**
+ * Records an event for the subject, or for the servers named after the verb: `S3 crashes`, `挂了2台`, `the loss of S3`.
+ */
+export function readEvent(state: ParserState, event: ServerEventKind): void {
+  const order = orderOfEvent(state);
+  state.isThen = false;
+  const isTogether = state.isNear("together");
+  const { subject } = state;
+  if (subject?.meant === "network") {
+    state.refuse();
+    return;
+  }
+  if (state.isNot) {
+    if (isNamed(subject)) state.refuse();
+    // Accept a negated event about unnamed servers, such as "The others do not fail", because it changes nothing.
+    else if (subject?.any === undefined && subject?.meant !== "it") state.consume();
+    state.consumeNot();
+    return;
+  }
+  let who = subject;
+  const isCountNext = parseServerReference(state.words, state.at)?.found.any !== undefined;
+  if (isCountNext) finishSubject(state);
+  if (!who || isCountNext) {
+    while (["fill", "sign"].includes(state.words[state.at]?.kind ?? "") && state.words[state.at]?.text !== ",")
+      state.at++;
+    const following = parseServerReference(state.words, state.at);
+    const { kind } = state.words[state.at] ?? {};
+    const meant = kind === "leader" || kind === "it" ? kind : undefined;
+    if (following || meant) {
+      state.at = following?.next ?? state.at + 1;
+      who = following?.found ?? { sids: [], ...(meant && { meant }) };
+      // In `loses 2`, the bare number is a count of servers, not a sid.
+      if (following && state.words[following.next - 1]?.kind === "number" && who.sids.length === 1)
+        who = { sids: [], any: who.sids[0] ?? 0 };
+    }
+  }
+  if ((!who && state.asksHere) || (who === subject && hasUnparsedSubject(state))) state.refuse();
+  // A single word, such as "down" in `S3, down`, is part of a server list and not an event.
+  else if (who || state.words.length > 1) {
+    const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
+    const each: readonly ServerReference[] =
+      inTurn.length > 1 ? inTurn.map((sid) => ({ sids: [sid] })) : [who ?? { sids: [], meant: "it" }];
+    for (const one of each) state.add({ says: "event", event, who: one, ...order, ...(isTogether && { isTogether }) });
+    state.subject = who;
+  }
+  state.hasPredicate = true;
+}
+
+/**
+ * Returns what the words around the current event ("first", "then", "after") say about its order among the events.
+ */
+function orderOfEvent(
+  state: ParserState,
+): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
+  const clause = clauseAround(state.words, state.trigger);
+  const from = state.words.indexOf(clause[0] as Token);
+  const [opener = "", closer = ""] = [state.words[from - 1]?.text, state.words[from + clause.length]?.text];
+  const has = (pattern: RegExp) => clause.some(({ text }) => pattern.test(text));
+  const when = has(/^(?:first|最先|首先|最早|先)$/) ? "first" : has(/^(?:last|最晚)$/) ? "last" : undefined;
+  return {
+    isFurther: state.isThen || /^[又再]$/.test(opener) || has(/^(?:again|too|also|as well|也)$/),
+    isBackReference: /^(?:after|once|when|since|because|if)$/.test(opener) || /^(?:[之以]?后|时)$/.test(closer),
+    ...(when && { when }),
+  };
+}
+
+/** Handles the word "loses". It means a crash only if servers follow it, as in `the cluster loses S3`. */
+export function readLoss(state: ParserState): void {
+  // Skip the pronoun in `The cluster loses its leader`.
+  while (state.words[state.at]?.kind === "it") state.at++;
+  const isLeader = state.words.slice(state.at, state.at + 3).some(({ kind }) => kind === "leader");
+  if (!parseServerReference(state.words, state.at) && !isLeader) {
+    // Reject a named server that loses something other than a server, as in `S3 loses its rack`.
+    if (isNamed(state.subject)) state.refuse();
+    return;
+  }
+  finishSubject(state);
+  readEvent(state, "fail");
+}
+
+/** Handles a word such as "alive" or "running". With a negation, it means that the servers have crashed. */
+export function readStillUp(state: ParserState): void {
+  const { subject } = state;
+  const following = subject ? undefined : parseServerReference(state.words, state.at);
+  const who = subject ?? following?.found;
+  state.at = following?.next ?? state.at;
+  if (state.asksHere || !who) return;
+  if (state.isNot && who.meant === "all") return;
+  if (state.isNot) state.add({ says: "event", event: "fail", who });
+  else if (who.meant !== "others" && who.meant !== "all") state.add({ says: "up", who });
+  state.consumeNot();
+  state.subject = who;
+  state.hasPredicate = true;
+}

@@ -1,0 +1,95 @@
+/**
+ * Parses one sentence into statements (`Fact`) about the leader, events and their order, and detects whether it asks a
+ * question.
+ */
+
+import type { Fact } from "./facts.ts";
+import { findGaps, type Gap, isOpaque } from "./find-unparsed-words.ts";
+import { isServerNameToken } from "./parse-server-reference.ts";
+import { ParserState } from "./parser-state.ts";
+import { findReferenceAtCursor, finishSubject, readServerReference } from "./subject.ts";
+import { tokenHandlers } from "./token-handlers.ts";
+import type { Token, TokenKind } from "./tokenize.ts";
+
+export interface ParsedSentence {
+  readonly facts: readonly Fact[];
+  readonly isAsked: boolean;
+  /**
+   * True if nothing was parsed from the sentence although it contains a word that could change the election, such as
+   * "crash".
+   */
+  readonly hasUnreadEvent: boolean;
+  /** The words of the sentence that could change the election and that the parser did not use. */
+  readonly gaps: readonly Gap[];
+  /** True if nothing in the sentence was understood, so it may describe an event in unknown words. */
+  readonly isOpaque: boolean;
+  /** True if the sentence contains numbers whose meaning is unknown. */
+  readonly hasNumbers: boolean;
+  /** The sids of the servers that the sentence names. */
+  readonly names: readonly number[];
+  /** True if the sentence mentions votes or the roles that result from them. */
+  readonly hasTalk: boolean;
+}
+
+/** The token kinds that can change an election's outcome. */
+const significantKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
+  ...(["down", "lose", "back", "pause", "wipe", "observer", "cut", "split", "network", "weight"] as const),
+]);
+
+const isTalk = ({ kind }: Token) => kind === "talk" || kind === "elected" || kind === "follower" || kind === "leader";
+
+/** Parses one sentence into statements such as "S3 crashes". `words` are the tokens of `text`. */
+export function parseSentence(text: string, words: readonly Token[]): ParsedSentence {
+  const state = new ParserState(words, text.includes("?"));
+  // Detect a yes/no question, such as `Is S3 the leader?`
+  if (state.isQuestion && /^(?:is|are)$/.test(words[0]?.text ?? "")) state.ask();
+  while (state.at < words.length) readNextWord(state);
+  finishSubject(state);
+  if (state.awaits === "observers") state.refuse();
+  if (!state.isAsked && state.facts.length > 0 && hasUnknownVerb(words)) state.refuseUnknown();
+  const isRead = state.facts.length > 0 || state.isAsked;
+  const { facts, isAsked, hasNumbers, consumed, actions, claims } = state;
+  return {
+    facts,
+    isAsked,
+    hasUnreadEvent: !isRead && words.some(({ kind }) => significantKinds.has(kind)),
+    isOpaque: !isRead && isOpaque(text, words),
+    gaps: findGaps(text, { words, consumed, actions, claims }),
+    hasNumbers,
+    names: words.filter(isServerNameToken).map(({ value = 0 }) => value),
+    hasTalk: words.some(isTalk),
+  };
+}
+
+/** Reads the next server reference or single token, and advances past it. */
+function readNextWord(state: ParserState): void {
+  const word = state.words[state.at];
+  if (!word) return;
+  state.trigger = state.at;
+  const who = findReferenceAtCursor(state);
+  if (who) {
+    readServerReference(state, who.found, who.next);
+    for (let at = state.trigger; at < state.at; at++) state.subjectWords.push(at);
+    return;
+  }
+  state.at++;
+  tokenHandlers[word.kind]?.(state, word);
+}
+
+/** Detects a later clause whose verb is not in the lexicon: `S3 is the leader and explodes`, `服务器3是leader，炸了`. */
+function hasUnknownVerb(words: readonly Token[]): boolean {
+  const isEnd = ({ kind, text }: Token) =>
+    kind === "and" || kind === "joint" || (kind === "sign" && /[,;:]/.test(text));
+  let isStray = false;
+  let isFirst = true;
+  let verb = false;
+  for (const word of [...words, undefined]) {
+    if (!word || isEnd(word)) {
+      if (!isFirst && isStray && verb) return true;
+      [isStray, isFirst, verb] = [true, false, false];
+    } else if (word.kind === "word") verb ||= /[a-z](?:s|ed)$/.test(word.text);
+    else if (word.text === "了") verb = true;
+    else if (word.kind !== "fill" && word.kind !== "sign") isStray = false;
+  }
+  return false;
+}

@@ -1,0 +1,134 @@
+/** The state of the sentence parser, which all token handlers read and update. */
+
+import type { Fact, Placed } from "./facts.ts";
+import type { ServerReference } from "./parse-server-reference.ts";
+import type { Token, TokenKind } from "./tokenize.ts";
+
+export const actionFacts: ReadonlySet<Fact["says"]> = new Set(["event", "start", "absent", "split", "heal"]);
+
+type Content<One = Fact> = One extends Placed ? Omit<One, "at" | "end"> : never;
+
+/**
+ * Holds the position, the current subject and the statements found so far while one sentence is read from left to
+ * right.
+ */
+export class ParserState {
+  readonly facts: Fact[] = [];
+  isAsked = false;
+  hasNumbers = false;
+  subject: ServerReference | undefined;
+  /**
+   * True once the sentence has said something about its current subject, so the next server name starts a new subject.
+   */
+  hasPredicate = false;
+  /** True after a negation such as "not", until a verb uses it or the clause ends. */
+  isNot = false;
+  /** What the next list of servers in the sentence means: the observers (after "observers are"), or the start order. */
+  awaits: "observers" | "order" | undefined;
+  /** True if the current clause is a question, so it states nothing about the servers. */
+  asksHere = false;
+  /** True if a word about voting or routine work has followed the current subject. */
+  hasTalk = false;
+  /** True if the parser has read "then" and no event has followed it yet. */
+  isThen = false;
+  /** True if the parser has read "too" or "also", so the previous event also applies to the current subject. */
+  isAlso = false;
+  /** Whether the sentence last mentioned a zxid or an epoch. A later unlabelled number is a value of that field. */
+  lastField: "zxid" | "epoch" | undefined;
+  /** The offset in the sentence at which the current subject begins. */
+  subjectFrom = 0;
+  /** The offset of the first unknown word since the previous subject ended. */
+  unknownFrom: number | undefined;
+  /** The index of the first token of the word or server reference that the parser is handling. */
+  trigger = 0;
+  /** The index of the token of the latest negation. */
+  notAt = 0;
+  /** The indexes of the tokens that name the sentence's current subject. */
+  subjectWords: number[] = [];
+  readonly consumed = new Set<number>();
+  readonly actions: number[] = [];
+  readonly claims: number[] = [];
+  /** The index of the next token to read. */
+  at = 0;
+  readonly words: readonly Token[];
+  readonly isQuestion: boolean;
+
+  constructor(words: readonly Token[], isQuestion: boolean) {
+    this.words = words;
+    this.isQuestion = isQuestion;
+  }
+
+  /** Records a parsed statement, and marks the subject and the tokens just read as used. */
+  add(content: Content): void {
+    this.consume();
+    this.addAboutSubject(content, this.trigger);
+  }
+
+  /**
+   * Records a parsed statement, and marks only the subject's tokens as used. `origin` is the index of the token that
+   * produced the statement.
+   */
+  addAboutSubject(content: Content, origin = this.subjectWords[0] ?? this.trigger - 1): void {
+    const isAboutOthers = (content.says === "zxid" || content.says === "epoch") && content.of.length === 0;
+    if (!isAboutOthers) this.consumeSubject();
+    if (actionFacts.has(content.says)) this.actions.push(origin);
+    if (!/^(?:count|members|data|unsupported)$/.test(content.says) && !("isOutcome" in content))
+      this.claims.push(origin);
+    const last = this.words[this.at - 1];
+    const end = last ? last.at + last.text.length : 0;
+    this.facts.push({ ...content, at: this.words[origin]?.at ?? 0, end } as Fact);
+  }
+
+  /** Records that the sentence says something that cannot be simulated, so that the input is rejected. */
+  refuse(): void {
+    this.addPredicate({ says: "unsupported", isRecognized: true });
+  }
+
+  /** Records that the sentence uses unknown words for something that may matter, so that the input is rejected. */
+  refuseUnknown(): void {
+    this.addPredicate({ says: "unsupported", isRecognized: false });
+  }
+
+  /** Marks the tokens just read as used, so that they are not reported as not understood. */
+  consume(): void {
+    for (let at = this.trigger; at < this.at; at++) this.consumed.add(at);
+  }
+
+  consumeSubject(): void {
+    for (const at of this.subjectWords) this.consumed.add(at);
+  }
+
+  /** Marks the pending "not" as used and clears it. Call this only after applying the negation. */
+  consumeNot(): void {
+    if (this.isNot) this.consumed.add(this.notAt);
+    this.isNot = false;
+  }
+
+  /**
+   * Records a statement about the sentence's subject. If the subject is a count ("five servers"), also records that
+   * count.
+   */
+  addPredicate(content: Content): void {
+    if (this.subject?.any !== undefined && !this.subject.isPart && !this.hasPredicate)
+      this.add({ says: "count", count: this.subject.any });
+    this.add(content);
+    this.hasPredicate = true;
+  }
+
+  ask(): void {
+    this.isAsked = true;
+    this.asksHere = true;
+  }
+
+  /** Returns true if a token of this kind is in the same clause and within six tokens of the current position. */
+  isNear(kind: TokenKind): boolean {
+    const isEnd = ({ kind: other, text }: Token) => other === "joint" || (other === "sign" && /[,:]/.test(text));
+    const following = this.words.slice(this.at);
+    const end = following.findIndex(isEnd);
+    const before = this.words.slice(Math.max(this.at - 6, 0), this.at);
+    const start = before.findLastIndex(isEnd);
+    return [...before.slice(start + 1), ...following.slice(0, end === -1 ? 6 : Math.min(end, 6))].some(
+      (word) => word.kind === kind,
+    );
+  }
+}

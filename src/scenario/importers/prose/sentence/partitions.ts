@@ -1,0 +1,38 @@
+/** Parses the network partitions in a sentence. */
+
+import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
+import type { ParserState } from "./parser-state.ts";
+
+/** Handles a phrase such as "is cut off" or "cannot reach", which separates the subject from other servers. */
+export function readDisconnection(state: ParserState): void {
+  const { subject } = state;
+  const isOneLink = /reach|see|hear|talk|communicate|通信/.test(state.words[state.at - 1]?.text ?? "");
+  while (["from", "fill", "and"].includes(state.words[state.at]?.kind ?? "")) state.at++;
+  const from = parseServerReference(state.words, state.at);
+  if (from) state.at = from.next;
+  else if (state.words[state.at]?.kind === "others") state.at++;
+  const sides = [subject?.sids ?? [], ...(from ? [from.found.sids] : [])];
+  if (!state.isNot && !from && (subject?.meant === "it" || subject?.meant === "leader"))
+    state.addPredicate({ says: "split", sides: [[]], who: subject });
+  else if (state.isNot || sides.some(({ length }) => length === 0)) state.refuse();
+  else state.addPredicate({ says: "split", sides, ...(isOneLink && from && { isLink: true }) });
+}
+
+/** Handles a word such as "splits", which is followed by the sides of the partition: `into 1, 2 and 3, 4, 5`. */
+export function readPartition(state: ParserState): void {
+  const groups: ServerReference[] = [];
+  for (let at = state.at; at < state.words.length; at++) {
+    const who = parseServerReference(state.words, at);
+    if (who && who.found.any === undefined) {
+      groups.push(who.found);
+      at = who.next - 1;
+      state.at = who.next;
+    }
+  }
+  const [first, second, ...more] = groups;
+  // If there is only one list, split it at its last "and": `into 1, 2 and 3, 4, 5` gives two sides.
+  const { sids = [], before } = first ?? {};
+  const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
+  if (state.isNot || !first || more.length > 8 || (!second && before === undefined)) state.refuse();
+  else state.addPredicate({ says: "split", sides });
+}

@@ -1,0 +1,83 @@
+/** Parses what a sentence says about the roles of servers: leader, follower and observer. */
+
+import { clauseAround } from "./find-unparsed-words.ts";
+import { isServerNameToken } from "./parse-server-reference.ts";
+import type { ParserState } from "./parser-state.ts";
+import { setSubjectByRole } from "./subject.ts";
+
+/** Handles the word "leader": either a statement (`S3 is the leader`) or a new subject (`the leader crashes`). */
+export function readLeader(state: ParserState): void {
+  const before = state.words[state.at - 2];
+  const preceding = state.words.slice(0, state.at - 1).filter(({ kind }) => kind !== "fill");
+  // Skip "leader" after "elected", which already recorded it: `S3 is elected as the leader, S1 and S2 follow`.
+  if (preceding.findLast(({ kind }) => kind !== "is")?.kind === "elected" && state.hasPredicate) return;
+  // Detect "is the leader" as a second verb of the same subject: `S3 wins the election and is the leader, S1 and S2
+  // follow`.
+  const own = preceding.slice(preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1);
+  const isIt = state.subject?.meant === "it";
+  const [one, ...more] = isIt ? [preceding.findLast(isServerNameToken)?.value] : (state.subject?.sids ?? []);
+  const isPredicate =
+    own.some(({ kind }) => kind === "is") &&
+    ((state.hasPredicate && !state.isThen) || isIt) &&
+    !state.asksHere &&
+    !state.isNot;
+  if (isPredicate && one !== undefined && more.length === 0) {
+    if (!state.facts.some((fact) => fact.says === "leader" && fact.sid === one))
+      state.add({ says: "leader", sid: one });
+    state.hasPredicate = true;
+    return;
+  }
+  const { subject } = state;
+  const isOther = before?.kind === "and" || (state.hasPredicate && (state.isThen || before?.kind !== "is"));
+  if (state.asksHere) {
+    if (state.words[0]?.kind === "is") state.consumeSubject();
+    state.hasPredicate = true;
+  } else if (subject && subject.sids.length > 0 && !isOther) {
+    const [sid = 0] = subject.sids;
+    if (state.isNot) state.refuse();
+    else if (subject.sids.length > 1) setSubjectByRole(state, "leader");
+    else state.add({ says: "leader", sid });
+    state.hasPredicate = true;
+  } else setSubjectByRole(state, "leader");
+  state.isNot = false;
+}
+
+/** Handles a word such as "wins" or "elected", which names the result of an election. */
+export function readElected(state: ParserState): void {
+  const [sid, ...others] = state.subject?.sids ?? [];
+  if (sid !== undefined && others.length === 0 && !state.asksHere && !state.isNot && !state.hasPredicate) {
+    state.add({ says: "leader", sid, isOutcome: true });
+    state.hasPredicate = true;
+  } else if (state.subject === undefined && !state.asksHere) state.subject = { sids: [], meant: "newLeader" };
+  state.hasTalk = true;
+  state.isNot = false;
+}
+
+/**
+ * Handles the word "observer". The servers may be named before it (`S4 is an observer`) or after it (`observers: 4,
+ * 5`).
+ */
+export function readObserver(state: ParserState): void {
+  const { subject } = state;
+  if (state.asksHere) return;
+  state.consume();
+  if (subject && subject.sids.length > 0 && !state.hasPredicate) {
+    if (state.isNot) state.refuse();
+    else state.add({ says: "observers", sids: subject.sids });
+    state.hasPredicate = true;
+  } else if (subject?.any !== undefined || subject?.meant !== undefined) state.refuse();
+  else state.awaits = "observers";
+}
+
+/** Handles the word "follower": either a remark about named servers, or a new subject (`the followers crash`). */
+export function readFollower(state: ParserState): void {
+  // "S3 crashes, and a follower too" introduces another server.
+  const isAnother =
+    state.hasPredicate &&
+    clauseAround(state.words, state.trigger).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&
+    state.words[state.at]?.kind === "also";
+  if (state.subject && state.subject.sids.length > 0 && !isAnother) {
+    state.consumeSubject();
+    state.hasPredicate = true;
+  } else setSubjectByRole(state, "followers");
+}

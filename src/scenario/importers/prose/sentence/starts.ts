@@ -1,0 +1,121 @@
+/** Parses which servers a sentence starts, and in which order. */
+
+import { clauseAround } from "./find-unparsed-words.ts";
+import { parseServerReference } from "./parse-server-reference.ts";
+import type { ParserState } from "./parser-state.ts";
+import { finishSubject, hasUnparsedSubject, isSpecific } from "./subject.ts";
+import type { Token } from "./tokenize.ts";
+
+/** Handles a word such as "starts" or "joins". With a negation, it means that the servers never start. */
+export function readStart(state: ParserState): void {
+  const { subject } = state;
+  if (state.asksHere) {
+    // In a question such as "Who leads after startup?", the word for starting adds no step.
+    if (!isSpecific(subject)) state.consume();
+    return;
+  }
+  if (state.isNot) {
+    if (subject && !hasUnparsedSubject(state)) state.add({ says: "absent", who: subject });
+    state.consumeNot();
+  } else if (
+    state.awaits === "order" ||
+    (subject?.meant === "it" && state.isNear("inTurn")) ||
+    state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
+  ) {
+    // The start order is stated elsewhere in the sentence.
+    state.consume();
+  } else {
+    const isLate =
+      /join|加入/.test(state.words[state.at - 1]?.text ?? "") ||
+      (state.words.some(({ kind, text }) => kind === "joint" && /^(?:after|once|[之以]?[后後])$/.test(text)) &&
+        state.words.some(({ kind, text }) => kind === "elected" || /election|选举/.test(text)));
+    const isLast = clauseAround(state.words, state.trigger).some(
+      ({ kind, text }) => kind === "last" && text !== "later",
+    );
+    const when = isLast
+      ? "last"
+      : isLate || state.isNear("last")
+        ? "later"
+        : state.isNear("first")
+          ? "first"
+          : undefined;
+    const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
+    // If servers follow the verb, as in `3 servers: start 1, then 2`, finish the earlier subject first.
+    if (following) finishSubject(state);
+    const who = following?.found ?? subject;
+    state.at = following?.next ?? state.at;
+    // Ignore a phrase such as "at startup" that names no server, because all servers start by default.
+    if (
+      !who &&
+      !clauseAround(state.words, state.trigger).some(
+        ({ kind, text }) => kind === "unit" || /^(?:an?|word)$/.test(text) || kind === "word",
+      )
+    )
+      state.consume();
+    // In "5 servers, start …", the count is not the subject of the verb.
+    const isCountOnly =
+      who === subject &&
+      clauseAround(state.words, state.trigger).some(
+        ({ at, value }) => value !== undefined && at > (state.words[state.trigger]?.at ?? 0),
+      ) &&
+      !state.isNear("inTurn") &&
+      !state.isNear("zxid");
+    if (who?.any !== undefined && isCountOnly) state.refuse();
+    else if (who?.any !== undefined) state.add({ says: "count", count: who.any });
+    const opener = state.words[state.words.indexOf(clauseAround(state.words, state.trigger)[0] as Token) - 1];
+    const isFurther = opener?.kind === "joint" && /then|后|再|接着/.test(opener.text);
+    if (who && who.any === undefined) state.add({ says: "start", who, isFurther, ...(when && { when }) });
+  }
+  state.hasPredicate = true;
+}
+
+/** Handles a phrase such as "one after another" or "in the order". A descending order is rejected. */
+export function readStartOrder(state: ParserState): void {
+  const { subject } = state;
+  const isDown = state.words.some(({ kind, value }, at) => {
+    const [to, last] = state.words.slice(at + 1, at + 3);
+    return /^(?:name|number)$/.test(kind) && to?.kind === "from" && (value ?? 0) > (last?.value ?? Infinity);
+  });
+  if (
+    isDown ||
+    /descending|reverse|highest|largest|biggest|最大|大到小|高到低|[倒逆]序/.test(
+      state.words.map(({ text }) => text).join(""),
+    )
+  ) {
+    state.refuse();
+    return;
+  }
+  // Here the order applies to crashes, restarts or pauses rather than starts: `5号和4号先后宕机` ("5 and 4 crash in turn").
+  if (subject && (state.isNear("down") || state.isNear("back") || state.isNear("pause"))) {
+    if (subject.sids.length > 1) state.consume();
+    return;
+  }
+  if (subject && subject.sids.length > 1) {
+    const last = state.facts.at(-1);
+    if (last?.says === "start" && last.who === subject) state.facts.pop();
+    state.add({ says: "start", who: subject, inOrder: true });
+  } else {
+    while (
+      ["is", "fill", "sign", "start"].includes(state.words[state.at]?.kind ?? "") &&
+      state.words[state.at]?.text !== ","
+    )
+      state.at++;
+    const list = parseServerReference(state.words, state.at);
+    if (list && list.found.sids.length > 1) {
+      state.at = list.next;
+      state.add({ says: "start", who: list.found, inOrder: true });
+    } else if (state.isNear("start")) {
+      if (subject?.any !== undefined) state.add({ says: "count", count: subject.any });
+      state.add({ says: "start", who: { sids: [], meant: "all" }, inOrder: true });
+    }
+  }
+  state.hasPredicate = true;
+}
+
+/** Adds "first", "later" or "last" to the start that was just parsed, as in `S3 starts last`. */
+export function markLastStart(state: ParserState, when: "first" | "later" | "last"): void {
+  const last = state.facts.at(-1);
+  const isNext = state.words[state.at - 2]?.text === ",";
+  if (last?.says === "start" && !last.inOrder && !last.when && state.hasPredicate && !isNext)
+    state.facts.splice(-1, 1, { ...last, when });
+}

@@ -1,0 +1,221 @@
+/** Tracks the subject of a sentence: the servers that its next verb is about. */
+
+import { clauseAround, isInRemark } from "./find-unparsed-words.ts";
+import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
+import { actionFacts, type ParserState } from "./parser-state.ts";
+import type { TokenKind } from "./tokenize.ts";
+
+/**
+ * The token kinds that can appear between a sentence's subject and a later verb without introducing another subject.
+ */
+const connecting: ReadonlySet<TokenKind> = new Set<TokenKind>([
+  ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
+  ...(["it", "whether", "not", "word", "label"] as const),
+]);
+
+/** Returns true if the reference is to specific servers: by sid, as "the leader", or as "it". */
+export const isSpecific = (who: ServerReference | undefined): boolean =>
+  who !== undefined && (who.sids.length > 0 || who.meant === "leader" || who.meant === "it");
+
+/** Returns true if the reference is to servers by sid, or to "the leader". */
+export const isNamed = (who: ServerReference | undefined): boolean =>
+  who !== undefined && (who.sids.length > 0 || who.meant === "leader");
+
+/**
+ * Parses a server reference at the current token. A bare number counts only if the context shows that it is a server.
+ */
+export function findReferenceAtCursor(state: ParserState) {
+  const found = parseServerReference(state.words, state.at);
+  const word = state.words[state.at];
+  if (!found || !word) return undefined;
+  if (word.kind !== "number" || found.found.any !== undefined || state.words[found.next - 1]?.kind === "name")
+    return found;
+  const next = state.words[found.next];
+  const isPlural = /^(?:fail|crash|die|stop|are|were|go)\b/.test(next?.text ?? "");
+  const says = [
+    "is",
+    "down",
+    "leader",
+    "observer",
+    "back",
+    "cut",
+    "start",
+    "inTurn",
+    "all",
+    "together",
+    "pause",
+    "joint",
+  ];
+  const isBeforeVerb = next !== undefined && says.includes(next.kind);
+  const isExpected = state.awaits !== undefined || (state.subject?.meant === "leader" && !state.hasPredicate);
+  if (found.found.sids.length > 1) {
+    const isCounted = state.subject?.any === found.found.sids.length;
+    return isBeforeVerb || isExpected || isCounted || state.subject?.sids.length ? found : undefined;
+  }
+  if (isPlural) return { found: { sids: [], any: word.value ?? 0 }, next: found.next };
+  return isBeforeVerb || isExpected ? found : undefined;
+}
+
+/**
+ * Handles a reference to servers that ends before token `next`. It starts a new subject, extends the current one, or
+ * completes a statement such as `the leader is S3`.
+ */
+export function readServerReference(state: ParserState, who: ServerReference, next: number): void {
+  const from = state.at;
+  state.subjectFrom = state.words[from]?.at ?? 0;
+  const before = state.words[state.at - 1];
+  const isJoined = before?.kind === "and" || (before?.kind === "sign" && before.text === ",");
+  state.at = next;
+  // In `the rack of server 3`, the subject remains the rack, which may hold other servers too.
+  if (state.subject?.meant === "network" && !state.hasPredicate && before?.text === "of") return;
+  if (state.subject?.meant === "newLeader" && !state.hasPredicate && !state.asksHere && who.sids.length === 1) {
+    // The server is named as the election's result, as in `The winner is S3`.
+    state.add({ says: "leader", sid: who.sids[0] ?? 0, isOutcome: true });
+    state.subject = who;
+    state.hasPredicate = true;
+    return;
+  }
+  if (state.awaits === "observers" && who.sids.length > 0) {
+    state.add({ says: "observers", sids: who.sids });
+    state.awaits = undefined;
+  } else if (state.awaits === "order" && who.sids.length > 1) {
+    state.add({ says: "start", who, inOrder: true });
+    state.awaits = undefined;
+  } else if (
+    state.subject?.meant === "leader" &&
+    !state.hasPredicate &&
+    before?.kind !== "and" &&
+    who.sids.length > 0
+  ) {
+    const [sid = 0] = who.sids;
+    // Take only the first sid, because more servers may follow: `leader S3 and S1 crash`, `the leader is S3 and S1
+    // crashes`.
+    state.at = from + 1;
+    if (!state.asksHere) state.add({ says: "leader", sid });
+    if (before?.kind === "is") state.hasPredicate = true;
+    state.subject = { sids: [sid] };
+    return;
+  } else if (
+    isJoined &&
+    state.subject &&
+    !state.hasPredicate &&
+    state.subject.any === undefined &&
+    who.any === undefined
+  ) {
+    state.subject = { ...state.subject, sids: [...new Set([...state.subject.sids, ...who.sids])] };
+    return;
+  } else if (state.subject && !state.hasPredicate && !isOrderAt(state, next)) {
+    // A count next to a list of that many servers defines the ensemble: `3 servers: 1, 2 and 4`, or `S1, S2 and S4,
+    // three servers`.
+    const { subject } = state;
+    if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
+      state.addPredicate({ says: "members", sids: who.sids });
+      state.subject = who;
+      return;
+    }
+    if (who.any !== undefined && who.any === subject.sids.length) {
+      state.addPredicate({ says: "members", sids: subject.sids });
+      return;
+    }
+  }
+  finishSubject(state);
+  state.subject = who;
+}
+
+/** Returns true if the list that ends before token `next` is marked as an order, as in `3、1、2 的顺序`. */
+function isOrderAt(state: ParserState, next: number): boolean {
+  return state.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
+}
+
+/**
+ * Finishes the sentence's current subject before the next one begins, and records what is only implied for it, such
+ * as the crash of S3 in `S5 crashes, then S3`.
+ */
+export function finishSubject(state: ParserState): void {
+  const { subject } = state;
+  if (subject?.any !== undefined && !subject.isPart && !state.hasPredicate)
+    state.addAboutSubject({ says: "count", count: subject.any });
+  const isOpen =
+    subject !== undefined && isSpecific(subject) && !state.hasPredicate && !state.hasTalk && !state.asksHere;
+  const lastWord = state.subjectWords.at(-1);
+  if (lastWord !== undefined && isInRemark(state.words, lastWord)) state.consumeSubject();
+  const last = state.facts.findLast(({ says }) => says !== "count");
+  // A subject without a verb repeats the previous event: `S5 crashes, then S3`, or `S5 crashes, and so does the
+  // leader`.
+  const isSame = state.isThen || state.isAlso;
+  if (isOpen && isSame && last?.says === "event") {
+    state.addAboutSubject({ says: "event", event: last.event, who: subject, isFurther: true });
+    state.isThen = false;
+  } else if (isOpen && isSame && last?.says === "start" && !last.inOrder)
+    state.addAboutSubject({ says: "start", who: subject });
+  else if (isOpen && (state.unknownFrom !== undefined || state.isAlso || last?.says === "event"))
+    state.addAboutSubject({ says: "unsupported", isRecognized: false });
+  // Reject a group of servers that has no verb of its own, as in "S1 crashes, then the rest".
+  const isGroup =
+    /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !state.hasPredicate && !state.hasTalk;
+  if (isGroup && isSame && !state.asksHere && last !== undefined && actionFacts.has(last.says))
+    state.addAboutSubject({ says: "unsupported", isRecognized: true });
+  // Read "Who wins among S1 and S2?" as a statement that only S1 and S2 are up, which is checked later.
+  const opener = state.words[(state.subjectWords[0] ?? 0) - 1]?.text ?? "";
+  const isAmong = /^(?:among|between|of)$/.test(opener) || state.words[(lastWord ?? -2) + 1]?.text === "中";
+  if (
+    subject &&
+    subject.sids.length > 1 &&
+    state.isQuestion &&
+    isAmong &&
+    !state.facts.some((fact) => fact.end > state.subjectFrom)
+  )
+    state.addAboutSubject({ says: "up", who: subject });
+  // Without a subject, keep the unknown words: they may apply to the next server, as in `a fire destroys S3`.
+  if (subject !== undefined) state.unknownFrom = undefined;
+  state.subject = undefined;
+  state.subjectWords = [];
+  state.hasPredicate = false;
+  state.hasTalk = false;
+  state.isAlso = false;
+}
+
+/** Returns true if the subject is followed by unknown words instead of a known predicate. */
+export function hasUnknownPredicate(state: ParserState): boolean {
+  const isUnknown = state.unknownFrom !== undefined && state.unknownFrom > state.subjectFrom;
+  return isUnknown && isSpecific(state.subject) && !state.hasPredicate && !state.hasTalk && !state.asksHere;
+}
+
+/**
+ * Returns true if the words before the current verb name servers other than the parsed subject: "and another node
+ * crashes".
+ */
+export function hasUnparsedSubject(state: ParserState): boolean {
+  const { subject, words, trigger } = state;
+  if (subject?.any !== undefined) return false;
+  const before = clauseAround(words, trigger).filter((word) => words.indexOf(word) < trigger);
+  const has = (...kinds: readonly TokenKind[]) => before.some(({ kind }) => kinds.includes(kind));
+  // "A follower" and "half of the followers" are not all followers.
+  if (subject?.meant === "followers")
+    return (
+      has("unit", "talk") ||
+      before.some(({ text }) => /^(?:an?|one|一个)$/.test(text) || (text === "follower" && !has("all")))
+    );
+  if (subject?.meant === "all" || subject?.meant === "others") return has("follower", "observer", "talk");
+  const isNamedHere =
+    subject !== undefined &&
+    before.some((word) => word.at === state.subjectFrom || state.subjectWords.includes(words.indexOf(word)));
+  if (isNamedHere)
+    return before.some(({ kind, at }) => at > state.subjectFrom && /^(?:follower|network|others)$/.test(kind));
+  return before.some((word) => !connecting.has(word.kind) && !state.actions.includes(words.indexOf(word)));
+}
+
+/**
+ * Makes a role or pronoun, such as "the leader" or "it", the subject. After "and", it joins the servers already named.
+ */
+export function setSubjectByRole(
+  state: ParserState,
+  meant: NonNullable<ServerReference["meant"]>,
+  before = state.words[state.at - 2],
+): void {
+  const isJoined = before?.kind === "and" && state.subject !== undefined && !state.hasPredicate;
+  const { sids } = isJoined && state.subject ? state.subject : { sids: [] };
+  if (!isJoined) finishSubject(state);
+  state.subject = { sids, meant };
+  state.subjectFrom = state.words[state.at - 1]?.at ?? 0;
+}

@@ -1,0 +1,148 @@
+/** Maps each kind of token to the function that parses it. */
+
+import { readEvent, readLoss, readStillUp } from "./events.ts";
+import { clauseAround } from "./find-unparsed-words.ts";
+import type { ParserState } from "./parser-state.ts";
+import { readDisconnection, readPartition } from "./partitions.ts";
+import { readElected, readFollower, readLeader, readObserver } from "./roles.ts";
+import { markLastStart, readStart, readStartOrder } from "./starts.ts";
+import { finishSubject, hasUnknownPredicate, isSpecific, setSubjectByRole } from "./subject.ts";
+import type { Token, TokenKind } from "./tokenize.ts";
+import { readBareNumber, readFieldValue } from "./values.ts";
+
+/** Matches the nouns that make "all" mean the whole ensemble, not just the servers mentioned last. */
+const ensembleNouns = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
+
+/** The function that the sentence parser calls for each kind of token. Tokens of other kinds are skipped. */
+export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState, word: Token) => void } = {
+  leader: readLeader,
+  elected: readElected,
+  observer: readObserver,
+  follower: readFollower,
+  it: (state) => {
+    if (!state.subject || state.hasPredicate) setSubjectByRole(state, "it");
+  },
+  others: (state) => {
+    if (!state.subject || state.hasPredicate) setSubjectByRole(state, "others");
+  },
+  all: (state) => {
+    // "All" starts a new subject in `S3 leads, all servers restart`, but not in `S3 and S5 fail, both restart`.
+    const [before, word] = state.words.slice(Math.max(0, state.at - 2), state.at).slice(-2);
+    const isWhole = before?.kind === "kind" || ensembleNouns.test(word?.text ?? "");
+    if (!state.subject || (state.hasPredicate && isWhole)) setSubjectByRole(state, "all");
+  },
+  network: (state) => {
+    if (!state.subject || state.hasPredicate) setSubjectByRole(state, "network");
+  },
+  down: (state) => readEvent(state, "fail"),
+  lose: readLoss,
+  failure: (state) => {
+    const isEvent = state.asksHere || state.words.some(({ kind }) => kind === "joint");
+    if (state.words[state.at]?.text === "of" || (state.subject?.meant === "leader" && isEvent))
+      readEvent(state, "fail");
+  },
+  back: (state) => readEvent(state, "restart"),
+  pause: (state) => {
+    if (state.subject) readEvent(state, "pause");
+  },
+  resume: (state) => readEvent(state, "resume"),
+  wipe: (state) => state.refuse(),
+  write: (state) => {
+    const isCounted = [state.at - 2, state.at, state.at + 1].some((at) => state.words[at]?.kind === "number");
+    if (isCounted) state.refuse();
+    state.hasTalk = true;
+  },
+  weight: (state) => {
+    const isGiven = state.words.slice(state.at).some(({ kind }) => kind === "number");
+    if (!isGiven && !state.subject?.sids.length) return;
+    state.refuse();
+    while (
+      ["is", "fill", "number"].includes(state.words[state.at]?.kind ?? "") ||
+      /^[,:=、]$/.test(state.words[state.at]?.text ?? "")
+    )
+      state.at++;
+  },
+  start: readStart,
+  inTurn: readStartOrder,
+  first: (state) => markLastStart(state, "first"),
+  last: (state, { text }) => markLastStart(state, text === "later" ? "later" : "last"),
+  cut: readDisconnection,
+  split: readPartition,
+  heal: (state) => {
+    state.add({ says: "heal" });
+    state.hasPredicate = true;
+  },
+  zxid: (state) => readFieldValue(state, "zxid"),
+  epoch: (state) => readFieldValue(state, "epoch"),
+  sid: (state) => readFieldValue(state, "sid"),
+  ask: (state) => {
+    const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill");
+    // "Who" after a verb does not ask a question, as in `It learns who leads`.
+    if (!state.isQuestion && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
+    finishSubject(state);
+    state.ask();
+  },
+  whether: (state) => {
+    if (state.isQuestion) state.ask();
+  },
+  not: readNegation,
+  joint: readConjunction,
+  talk: (state) => {
+    // A word about voting does not excuse an unknown verb before it, as in `S3 explodes during the election`.
+    if (!hasUnknownPredicate(state)) state.hasTalk = true;
+  },
+  up: readStillUp,
+  data: (state, { text }) => {
+    if (!state.asksHere) state.add({ says: "data", isEqual: /same|一样/.test(text) });
+    state.hasTalk = true;
+    state.hasPredicate = state.subject !== undefined;
+  },
+  except: (state) => state.refuse(),
+  work: (state) => {
+    state.hasTalk = true;
+  },
+  also: (state) => {
+    if (isSpecific(state.subject) && !state.hasPredicate) state.isAlso = true;
+    else state.isThen = true;
+  },
+  number: readBareNumber,
+  word: (state, { at }) => {
+    state.unknownFrom ??= at;
+  },
+  sign: (state, { text }) => {
+    if (text === ",") state.isNot = false;
+  },
+};
+
+/** Handles "not" and similar words. The negation stays pending until a verb uses it. */
+function readNegation(state: ParserState): void {
+  state.isNot = true;
+  state.notAt = state.trigger;
+  // Negations such as "no data" and "not a majority" are safe to ignore. A negation about a particular server is
+  // not.
+  const clause = clauseAround(state.words, state.trigger);
+  const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
+  const isAboutData =
+    clause.some(({ text }) => /^(?:data|history|据)$/.test(text)) &&
+    (!isSpecific(state.subject) || state.facts.at(-1)?.says === "members");
+  // 不同 means "different", so its 不 is not a negation.
+  const isIdiom = state.words[state.at]?.text === "同" && state.words[state.at - 1]?.text === "不";
+  const isAboutNobody =
+    !state.subject &&
+    clause.every(({ kind, value }) => value === undefined && !/^(?:leader|zxid|epoch|kind)$/.test(kind));
+  if (state.asksHere || isAboutQuorum || isAboutData || isAboutNobody || isIdiom) state.consume();
+}
+
+/** Handles a word that starts a new clause, such as "if", "after" or "then". */
+function readConjunction(state: ParserState): void {
+  if (hasUnknownPredicate(state)) state.refuseUnknown();
+  // The subject carries over to the next clause until another server is named.
+  state.asksHere = false;
+  state.isNot = false;
+  const isNext =
+    state.words[state.at - 2]?.text === "," && /^(?:then|然后|接着|随后)$/.test(state.words[state.at - 1]?.text ?? "");
+  const isThen = /^(?:then|然后|接着|随后)$/.test(state.words[state.at - 1]?.text ?? "");
+  if (state.subject?.any !== undefined || (isNext && !state.hasPredicate)) finishSubject(state);
+  else state.hasPredicate = state.subject !== undefined;
+  state.isThen ||= isThen;
+}

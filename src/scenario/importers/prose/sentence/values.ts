@@ -1,0 +1,64 @@
+/** Parses the zxids, epochs and sids in a sentence. */
+
+import { clauseAround } from "./find-unparsed-words.ts";
+import { isServerNameToken, parseNumberList, parseServerReference } from "./parse-server-reference.ts";
+import type { ParserState } from "./parser-state.ts";
+import { isSpecific } from "./subject.ts";
+import type { Token } from "./tokenize.ts";
+
+/** Reads the numbers after the word "zxid", "epoch" or "sid", and records which servers they belong to. */
+export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid"): void {
+  if (says !== "sid") state.lastField = says;
+  let of = state.hasPredicate ? [] : (state.subject?.sids ?? []);
+  const isIts = state.subject?.meant === "it" && !state.hasPredicate;
+  const skip = () => {
+    while (
+      ["is", "fill", "all", "unit"].includes(state.words[state.at]?.kind ?? "") ||
+      /^[:=]$/.test(state.words[state.at]?.text ?? "")
+    )
+      state.at++;
+  };
+  skip();
+  if (state.words[state.at]?.kind === "name") {
+    const who = parseServerReference(state.words, state.at);
+    of = who?.found.sids ?? of;
+    state.at = who?.next ?? state.at;
+    skip();
+  }
+  if (state.words[state.at]?.kind !== "number") {
+    // "S1 has the highest zxid" compares data without giving a value.
+    const isCompared = clauseAround(state.words, state.trigger).some(({ kind }) => kind === "talk");
+    if (says !== "sid" && isCompared && !state.asksHere && isSpecific(state.subject)) state.add({ says: "data" });
+    return;
+  }
+  const { found: values, next } = parseNumberList(state.words, state.at);
+  if (next === state.at) return;
+  state.at = next;
+  // In `Its zxid is 9`, "its" refers to the server that was named last.
+  const last = state.words.slice(0, state.at - 1).findLast(isServerNameToken)?.value;
+  if (isIts && of.length === 0 && values.length === 1) {
+    if (last === undefined) {
+      state.refuse();
+      return;
+    }
+    of = [last];
+  }
+  // A single value applies to all servers only if the clause says "all". In "S1 starts with zxid 9", it does not.
+  const isShared =
+    state.subject?.sids.length === 1 && clauseAround(state.words, state.trigger).some(({ kind }) => kind === "all");
+  const isAboutSome = isSpecific(state.subject) || state.subject?.isPart;
+  if (says !== "sid" && of.length === 0 && values.length === 1 && isAboutSome && !isShared) return;
+  state.addPredicate(says === "sid" ? { says: "members", sids: values } : { says, of, values });
+}
+
+/** Handles a number that follows no field name and is not a server's name. */
+export function readBareNumber(state: ParserState, { value = 0 }: Token): void {
+  const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill" && kind !== "is");
+  const [sid, ...more] = state.hasPredicate ? [] : (state.subject?.sids ?? []);
+  // An unlabelled number after a server continues the last field: `Server 1 has a zxid of 100, server 2 one of 90`.
+  if (sid !== undefined && more.length === 0 && state.lastField !== undefined && before?.value === sid)
+    state.addPredicate({ says: state.lastField, of: [sid], values: [value] });
+  // A number is unexplained unless it is next to a word about voting, as in `3 votes` or `votes for 3`.
+  else if (state.words[state.at]?.kind !== "talk" && before?.kind !== "talk") state.hasNumbers = true;
+  else if (!/^(?:zxid|epoch)$/.test(state.words[state.at]?.kind ?? "")) state.consume();
+}
