@@ -3,7 +3,10 @@
 import type { Documents } from "./json-documents.ts";
 import { protocolExtensions, protocols } from "./protocols/registry.ts";
 
-/** A record instead of a list, so that the compiler reports a missing document. The order is that of the printed list. */
+/**
+ * The names of all JSON output documents, in the order in which `zk-elect schema` lists them. It is a record so that
+ * the compiler reports a missing one.
+ */
 const documents: Readonly<Record<keyof Documents, true>> = {
   explanation: true,
   diagnosis: true,
@@ -19,14 +22,19 @@ const documents: Readonly<Record<keyof Documents, true>> = {
 
 export type SchemaName = "cluster" | "trace" | keyof Documents;
 
-/** The input formats, followed by every document that is printed as JSON. */
+/**
+ * The names that `zk-elect schema` accepts: the two input formats, followed by every document that is printed as JSON.
+ */
 export const schemaNames: readonly SchemaName[] = [
   "cluster",
   "trace",
   ...(Object.keys(documents) as (keyof Documents)[]),
 ];
 
-/** Builds or loads a schema on demand, so that other commands do not pay for it. */
+/**
+ * Returns the JSON Schema with the given name. It is built or loaded on demand, so that it does not slow down other
+ * commands.
+ */
 export async function loadJsonSchema(name: SchemaName): Promise<object> {
   if (name === "cluster")
     return (await import("../scenario/schema/json-schema.ts")).clusterJsonSchema(protocolExtensions);

@@ -31,7 +31,10 @@ const commands: Record<string, () => Promise<AnyCommand>> = {
   schema: async () => (await import("./commands/schema.ts")).schemaCommand,
 };
 
-/** Returns the command that the arguments start with, or all commands if they start with something else, such as `help`. */
+/**
+ * Returns the loaders of the commands to register: only the one that the arguments name, or all of them for anything
+ * else, such as `help`.
+ */
 function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
   const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;
   return asked ? [asked] : Object.values(commands);
@@ -68,7 +71,7 @@ export async function main(words: readonly string[], world: Platform): Promise<n
     command.exitOverride().configureOutput({
       writeOut: (text) => io.stdout.write(text),
       writeErr: (text) => io.stderr.write(text),
-      // `reportError` prints the error after Commander has thrown it.
+      // Do not let Commander print errors. It throws them, and `reportError` prints them.
       outputError: () => {},
       getOutHelpWidth: () => io.stdout.columns ?? 80,
     });

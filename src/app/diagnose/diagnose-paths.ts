@@ -15,7 +15,7 @@ import { diagnose } from "./diagnose.ts";
 
 export interface DiagnosisInputs {
   readonly files: readonly string[];
-  /** Reads the files, including those inside archives. */
+  /** The file access to use for reading the input files. It can also read files inside archives. */
   readonly io: Io;
   readonly filter: Pick<DiagnosisFilter, "guessed" | "isCut" | "absent">;
 }
@@ -70,9 +70,9 @@ function isManifest(file: string): boolean {
  */
 function isCompanionFile(name: string, beginning: () => string): boolean {
   if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;
-  // Saved output of kubectl, journalctl and dmesg.
+  // Include .txt files whose names suggest saved output of kubectl, journalctl or dmesg.
   if (/(?:^|[-_.])(?:describe|events?|pods?|journal(?:ctl)?|dmesg)(?![a-z]).*\.txt$/i.test(name)) return true;
-  // The name that Kafka and NiFi use for zoo.cfg.
+  // Include zookeeper.properties, the name that Kafka and NiFi use for zoo.cfg.
   if (/^zookeeper(?:[-_.]?\d+)?\.properties$/i.test(name)) return true;
   if (/^(?:docker-)?(?:compose|stack)[\w.-]*\.ya?ml$/i.test(name)) return true;
   if (/\.(?:cfg|conf|dynamic)(?:\.dynamic)?(?:\.[0-9a-f]+)?$/i.test(name)) return true;

@@ -31,7 +31,7 @@ export { formatDiagnosis } from "../../diagnose/report/format.ts";
 /** A diagnosis, and the errors for the files that did not contribute to it. */
 export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;
-  /** Files that are neither logs nor configurations. */
+  /** One error for each input file that is neither a log nor a configuration. */
   readonly others: readonly LocatedError[];
   /** Errors for the files that could not be read. */
   readonly faults: readonly LocatedError[];
@@ -39,7 +39,7 @@ export interface DiagnosisResult {
 
 /** Options that limit what a diagnosis reports, and facts about its input files. */
 export interface DiagnosisFilter {
-  /** Kinds of findings to omit. They do not affect the verdict. */
+  /** The kinds of findings to omit from the diagnosis (`--ignore`). They do not affect the verdict. */
   readonly ignored?: ReadonlySet<string> | undefined;
   /** Findings that ended before this time are omitted. */
   readonly since?: TimeArgument | undefined;
@@ -51,9 +51,9 @@ export interface DiagnosisFilter {
   readonly guessed?: ReadonlySet<string> | undefined;
   /** Whether input files may be missing, for example because an archive was truncated. */
   readonly isCut?: boolean | undefined;
-  /** Problems with paths that the caller could not turn into files. */
+  /** Errors for the path arguments that did not lead to any file, such as a folder without logs. */
   readonly absent?: readonly LocatedError[] | undefined;
-  /** Whether a file can be read only once, like standard input. */
+  /** Whether any input file is a stream that can be read only once, like standard input. */
   readonly hasStream?: boolean | undefined;
 }
 
@@ -206,7 +206,8 @@ async function diagnoseFiles(
       others: [...others, ...dataFileErrors],
       faults,
     };
-  // If nothing could be diagnosed, also report the auxiliary files, which are useless without a log.
+  // If nothing could be diagnosed, also report the files that were recognized but are useless without a log, such as
+  // saved `kubectl` output.
   const idle =
     others.length === 0 && hasNoDiagnosableInput(diagnosis) ? new Set(inputFiles.map(({ file }) => file)) : [];
   const faultOf = (file: string): ErrorCode => {
@@ -252,7 +253,7 @@ async function readScenario(text: string, file: string): Promise<unknown> {
 }
 
 /**
- * Changes a healthy verdict to undecided if it rests on neither logs nor status output, and some files were not
+ * Changes a "healthy" verdict to "undecided" if the input had no logs or status output, and some of its files were not
  * understood.
  */
 function doubtIfFilesUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
@@ -310,7 +311,10 @@ class PeriodCheck {
     this.#isAny ||= Number.isFinite(ms) && this.#isIn(ms);
   }
 
-  /** @throws InputError if the logs have no line in the period, which must not be reported as healthy */
+  /**
+   * Throws an InputError if the logs have no line between `--since` and `--until`. Such a period must not be reported
+   * as healthy.
+   */
   check(): void {
     if (this.#isAny || !this.#first || !this.#last) return;
     throw new InputError([{ fault: ["noLinesThen", this.#first.at, this.#last.at] }]);

@@ -33,7 +33,7 @@ function candidatesFor(name: string, io: Io): string[] {
     if (io.find(path) === "file") return [path];
     return io.find(path) === "directory" ? findFilesRecursively(path, io, isArchiveName) : findMatchingFiles(path, io);
   } catch {
-    // Ignore the error here. It is reported when the file is read.
+    // Ignore a file system error while listing possible archives. It is reported later, when the file is read.
     return [];
   }
 }

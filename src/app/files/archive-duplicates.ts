@@ -22,10 +22,13 @@ export class ArchiveDuplicateFinder {
   readonly #io: Io;
   readonly #logs: Log[] = [];
   readonly #servers = new Set<string | undefined>();
-  /** The contents of the configurations, keyed by the sid in their path, or by undefined if it has none. */
+  /**
+   * The contents of the configuration files outside archives, keyed by the sid in their path, or by undefined if it has
+   * none.
+   */
   readonly #configs = new Map<number | undefined, string[]>();
 
-  /** @param names files and directories; glob patterns are not expanded */
+  /** @param names the files and directories to index; glob patterns are not expanded */
   constructor(names: readonly string[], io: Io) {
     this.#io = io;
     for (const path of names.flatMap((name) => filesOf(name, io))) {
@@ -81,7 +84,7 @@ function filesOf(name: string, io: Io): string[] {
   try {
     return name === "-" ? [] : io.find(name) === "directory" ? findFilesRecursively(name, io, () => true) : [name];
   } catch {
-    // Ignore the error here. It is reported when the file is read.
+    // Ignore a file system error while listing the files. It is reported later, when the file is read.
     return [];
   }
 }

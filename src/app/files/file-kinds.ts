@@ -24,7 +24,10 @@ function isUninformativeName(name: string): boolean {
   );
 }
 
-/** Number of characters inspected in a .txt or .eml file. Log lines further down may be only a quotation. */
+/**
+ * How many characters of a .txt or .eml file are inspected to decide whether it is a log. Log lines further down may be
+ * only a quotation.
+ */
 const textHeadLength = 1000;
 /**
  * Matches the extensions of exports from tools such as Loki or Kibana. Their records are long, so more text is
@@ -58,8 +61,8 @@ const columnHeadings =
   /^(?:NAME(?:SPACE)? +(?:NAME +)?(?:READY|STATUS|DESIRED|TYPE|CAPACITY)|CONTAINER ID +IMAGE|(?:Netid +)?State +Recv-Q|Proto +Recv-Q|Active Internet|COMMAND +PID|Chain [\w-]+ \(|Filesystem +|文件系统 +|USER +PID|UID +PID|PID +|LAST SEEN +|Events:$|total \d+$| *[●×] \S+\.service)/m;
 
 /**
- * Returns whether a file's content is useful besides the logs: status output, terminal output, a service unit or a
- * manifest.
+ * Returns true if a file that is not a log has content that `diagnose` can use: status output, terminal output, a
+ * service unit or a manifest.
  */
 export function isCompanionByContent(name: string, beginning: () => string): boolean {
   if (isUninformativeName(name)) return looksLikeStatusOutput(beginning());

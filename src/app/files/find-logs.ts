@@ -38,7 +38,10 @@ export function findLogs(args: readonly string[], io: Io, isCompanion: Companion
   return [...files.values()];
 }
 
-/** Like `findLogs`, but returns the errors for bad arguments together with the files of the good ones. */
+/**
+ * Expands arguments (files, directories, glob patterns) to log files like `findLogs`, but returns the errors for bad
+ * arguments instead of throwing.
+ */
 export function findLogsCollectingErrors(
   args: readonly string[],
   io: Io,
@@ -54,7 +57,7 @@ export function findLogsCollectingErrors(
       faults.push(...error.faults);
     }
   }
-  // Only several arguments can name a file twice, so one directory need not be searched again.
+  // With several arguments, search them together to remove duplicate files. With one, reuse its result.
   return {
     files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isCompanion),
     faults,

@@ -19,15 +19,17 @@ export interface Terminal extends Sink {
 /** An output file that appears under its name only after `commit`. */
 export interface OutputFile {
   write(text: string): void;
-  /** Moves the file into place. If this throws, no temporary file remains. */
+  /** Gives the finished output file its final name. If this throws, no temporary file remains. */
   commit(): void;
-  /** Deletes the data written so far. */
+  /** Deletes the data written to the output file so far. */
   discard(): void;
 }
 
-/** The I/O interface that commands use: the platform, plus a stream for notes and access to archives. */
+/**
+ * The I/O interface that commands use: files and streams (`Platform`), plus a stream for notes and access to archives.
+ */
 export interface Io extends Platform {
-  /** The stream for notes and progress: standard error, or a null sink with `--quiet`. */
+  /** The stream for notes and progress: standard error, or a stream that discards everything with `--quiet`. */
   readonly notes: Sink;
   /**
    * Returns whether a path is an archive. `find` and `list` treat an open archive as a directory. Reading a closed one
@@ -63,7 +65,10 @@ export interface Platform {
   stdin(): AsyncIterable<string>;
   /** Yields the text of a file in chunks. Throws node:fs errors. */
   read(file: string): AsyncIterable<string>;
-  /** Like `readBytes`, for standard input. Yields an empty chunk whenever the input is idle. */
+  /**
+   * Yields the bytes of standard input, decompressed if they are gzip. Yields an empty chunk whenever the input is
+   * idle.
+   */
   stdinBytes(): AsyncIterable<Uint8Array>;
   /**
    * Yields a file's bytes, decompressed if the content is gzip, up to the size it had when opened. Each chunk is valid

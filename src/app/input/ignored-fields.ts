@@ -1,7 +1,10 @@
 import type { Description } from "../../scenario/model/description.ts";
 import { findIgnoredFields, findProtocolSettings } from "../protocols/scenarios.ts";
 import type { Notice } from "./use-case-context.ts";
-/** Returns notices about the scenario fields and `--set` options that the protocols ignore. Protocols that ignore the same fields share a notice. */
+/**
+ * Returns warnings for the user about the scenario fields and `--set` options that the chosen protocols ignore.
+ * Protocols that ignore the same fields share one warning.
+ */
 export function findIgnoredFieldNotices(
   { data, implied = [] }: Description,
   protocols: readonly string[],

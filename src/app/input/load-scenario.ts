@@ -24,7 +24,10 @@ import type { Context, Notify } from "./use-case-context.ts";
 /** The built-in scenario that is used if no input is given. */
 export const defaultScenario = "five-server-restart";
 
-/** Loads the cluster that a file, `-` or a built-in name describes, changed by the flags. Without a name, the flags describe it. */
+/**
+ * Loads a scenario from a file, `-` or a built-in name, applies the flags, and validates it. Without a name, the flags
+ * alone describe the cluster.
+ */
 export async function loadCluster(
   scenario: string | undefined,
   flags: ScenarioFlags,
@@ -34,7 +37,10 @@ export async function loadCluster(
   return buildCluster(await loadDescriptionWithFlags(scenario, flags, io), options, notify);
 }
 
-/** Returns whether any flag other than the network flags was given. */
+/**
+ * Returns true if any flag that describes the cluster was given, that is, one other than `--seed`, `--latency` and
+ * `--loss`.
+ */
 export function describesCluster({ seed, latency, loss, ...others }: ScenarioFlags): boolean {
   return Object.values(others).some((value) => value !== undefined);
 }
@@ -71,7 +77,7 @@ export async function loadDescriptionWithFlags(
   return applyFlags(base, flags);
 }
 
-/** Validates a description under the chosen protocol and settings, and reports the notices about it. */
+/** Applies `--protocol` and `--set` to a scenario, validates it, and passes any warnings about it to `notify`. */
 export function buildCluster(base: Description, options: ProtocolOptions, notify: Notify): Cluster {
   const description = applyProtocolOptions(base, options);
   const cluster = normalize(description);
@@ -81,7 +87,7 @@ export function buildCluster(base: Description, options: ProtocolOptions, notify
   return cluster;
 }
 
-/** Loads the unvalidated description from a file, `-` or a built-in name. */
+/** Loads an unvalidated scenario from a file, `-` or a built-in name. */
 export async function loadDescription(name: string, io: Io): Promise<Description> {
   return (await resolveBuiltin(name, io)) ?? readDescription(await readInputText(name, io), name);
 }
@@ -89,7 +95,10 @@ export async function loadDescription(name: string, io: Io): Promise<Description
 /** Extensions of scenario files, tried when a name does not exist. */
 const endings: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
-/** Errors which show that an argument was meant as a scenario, so they are reported instead of "unknown scenario". */
+/**
+ * The error codes which show that an argument was meant as an inline scenario. They are reported instead of "unknown
+ * scenario".
+ */
 const scenarioErrors: readonly ErrorCode[0][] = [
   "expected",
   "leaderUnsaid",
@@ -101,7 +110,7 @@ const scenarioErrors: readonly ErrorCode[0][] = [
 /** Reads an argument that lists the servers itself, such as `S1 (1, 8), S2 (2, 9)`, or `servers: 3`. */
 async function readInlineScenario(name: string): Promise<Description | undefined> {
   if (!/[\s,;:=(，；：（？。、]|\p{Script=Han}{4}/u.test(name)) return undefined;
-  // Line and column numbers are useless for an argument.
+  // Remove the file, line and column from error locations, because they are useless for a command-line argument.
   const inArgument = <T extends InputLocation>({ file, line, column, ...others }: T) => others;
   try {
     const description = await readDescription(name, "");
@@ -131,7 +140,8 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
   if (!known && !found) {
     const address = urlErrorCode(name);
     if (address) throw new InputError([{ file: name, fault: address }]);
-    // Undo the ways in which curl, browsers and Windows write a file name.
+    // Look for a file with a similar name: strip curl's `@`, a `file://` prefix and quotes, and convert Windows
+    // backslashes.
     const plain = name
       .trim()
       .replace(/^(?:@|file:\/\/)/, "")

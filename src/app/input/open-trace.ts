@@ -35,7 +35,7 @@ export async function detectTrace(
 }
 
 /**
- * Reads a trace up to its header, to learn its protocol, and returns it as a source.
+ * Reads a trace up to its header, to learn its protocol. Returns the protocol and a stream of all the trace's lines.
  *
  * @param name the file name for error messages
  * @param brief whether to skip `send` and `receive` events
@@ -48,7 +48,7 @@ export async function openTrace(
   brief: boolean,
   onGap: (gap: Gap) => void,
 ): Promise<Source> {
-  // Loaded on demand, because the trace schemas are slow to set up.
+  // Load the trace reader on demand, because its schemas are slow to set up.
   const [{ readTraceInBatches }, { watchForGaps }, { eventSchemas }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),
     import("../../trace/read/missing-lines.ts"),

@@ -11,7 +11,10 @@ import { serializeCluster } from "../../scenario/normalize/serialize.ts";
 import type { ProtocolOptions } from "../protocols/scenarios.ts";
 import { builtin, normalize } from "../protocols/scenarios.ts";
 
-/** Returns a built-in name or flags that give the same cluster. If neither does, returns the scenario as JSON. */
+/**
+ * Returns command-line arguments that reproduce the cluster: a built-in scenario's name, or flags. If neither can,
+ * returns the scenario as a JSON string.
+ */
 export function clusterToArguments(cluster: Cluster): readonly string[] | string {
   const text = textOf(cluster);
   const known = builtinScenarios().find(({ name }) => textOf(builtin(name)) === text);
@@ -22,7 +25,7 @@ export function clusterToArguments(cluster: Cluster): readonly string[] | string
     : text;
 }
 
-/** Returns undefined if the input is not a valid cluster. */
+/** Calls `make` and returns its cluster, or undefined if it throws an InputError. */
 function tryBuild(make: () => Cluster): Cluster | undefined {
   try {
     return make();
@@ -32,7 +35,7 @@ function tryBuild(make: () => Cluster): Cluster | undefined {
   }
 }
 
-/** Serializes a cluster without its title, source and expectation. */
+/** Serializes a cluster for comparison, without the fields `title`, `source` and `expect`. */
 function textOf(cluster: Cluster | undefined): string {
   if (!cluster) return "";
   const { title, source, expect, ...rest } = cluster;

@@ -1,4 +1,7 @@
-/** The context that use cases get from their caller. They report notices as data; the caller decides how to print them. */
+/**
+ * The I/O and the callback for notices (notes to the user) that the functions in `app/` get from their caller. Notices
+ * are data; the caller decides how to print them.
+ */
 
 import type { LocatedError } from "../../errors/input-error.ts";
 import type { ScenarioNotice } from "../../scenario/warnings/index.ts";
@@ -8,11 +11,11 @@ import type { Io } from "../files/io.ts";
 /** Something that the user should know and that is not an error. */
 export type Notice =
   | ScenarioNotice
-  /** These protocols ignore these scenario fields or `--set` options. */
+  /** Tells the user that the listed protocols ignore the listed scenario fields or `--set` options. */
   | { readonly kind: "ignored-fields"; readonly protocols: readonly string[]; readonly fields: readonly string[] }
   /** A protocol cannot run the scenario, so it is left out of a comparison. */
   | { readonly kind: "protocol-skipped"; readonly protocol: string; readonly errors: readonly LocatedError[] }
-  /** Standard input is a pipe, but no data came in time. */
+  /** Tells the user that standard input is a pipe, but was ignored because no data came within `seconds`. */
   | { readonly kind: "silent-pipe"; readonly seconds: number }
   /** Lines are missing from the middle of a trace. */
   | { readonly kind: "trace-gap"; readonly gap: Gap }

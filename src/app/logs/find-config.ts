@@ -15,9 +15,9 @@ import type { KnownEnsemble } from "./open-logs.ts";
 
 /** The ensemble as its configuration files describe it. */
 interface Ensemble extends KnownEnsemble {
-  /** Which configuration was used, or why none was. */
+  /** A note for the user that says which configuration file was used, or why none was. */
   readonly notice?: LogNotice;
-  /** The configurations that are named among the logs. */
+  /** The configuration files that the user passed as arguments together with the logs. */
   readonly configs: readonly string[];
 }
 
@@ -79,10 +79,10 @@ async function loadNamedConfig(config: string, zone: Zone, context: Context): Pr
   return { members, timing: { tickTime, initLimit, syncLimit }, zone };
 }
 
-/** A longer file is not a configuration. */
+/** The maximum number of characters read from a file that may be a configuration. Real ones are much shorter. */
 const maxLength = 1 << 20;
 
-/** Returns whether a name is that of a configuration and not of a sample. */
+/** Returns true if a file is named like a real configuration (zoo.cfg), not a sample (zoo_sample.cfg). */
 function isOwnConfig(name: string): boolean {
   return isConfigFile(name) && !isSampleName(name);
 }

@@ -1,4 +1,4 @@
-/** How the code that reads logs reports progress, warnings and notices. */
+/** A note for the user about how their logs were interpreted, such as which configuration file was used. */
 
 import type { LocatedError } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/model/record.ts";
@@ -6,9 +6,12 @@ import type { LogSource } from "../../logs/read/read-log.ts";
 import type { Context } from "../input/use-case-context.ts";
 
 export type LogNotice =
-  /** The members were taken from this configuration file. */
+  /** Tells the user that the ensemble's members were taken from the configuration `file`. */
   | { readonly kind: "config-used"; readonly file: string }
-  /** The configurations disagree, so none is used. `folder` is undefined for files that were named directly. */
+  /**
+   * Tells the user that the configuration files list different members, so none is used. `folder` is where they were
+   * found, or undefined if they were passed as arguments.
+   */
   | { readonly kind: "configs-differ"; readonly folder: string | undefined }
   /** The clock of server `sid` is `ms` ahead of the clock of server `reference`. */
   | { readonly kind: "clock-skew"; readonly sid: number; readonly ms: number; readonly reference: number }
@@ -19,17 +22,17 @@ export type LogNotice =
   | { readonly kind: "last-election-only"; readonly elections: number };
 
 export interface LogListener {
-  /** Returns the same log, wrapped so that the listener can count the bytes that are read. */
+  /** Wraps a log so that the listener can count the bytes that are read from it, for the progress line. */
   watch(source: LogSource): LogSource;
   warn(warning: LogWarning): void;
   notify(notice: LogNotice): void;
   /** Reports a file that cannot be read. The other files are still read. */
   refuse(error: LocatedError): void;
-  /** Called when reading is finished. */
+  /** Called after all log files have been read. */
   end(): void;
 }
 
 export interface LogContext extends Context {
-  /** Creates the listener for one pass over the files. */
+  /** Creates a listener that receives the progress, warnings and errors while a set of log files is read. */
   createLogListener(): LogListener;
 }

@@ -14,7 +14,7 @@ import { findEnsembleConfig } from "./find-config.ts";
 import type { LogContext, LogListener } from "./log-listener.ts";
 import { type OpenLogs, openLogs } from "./open-logs.ts";
 
-/** Makes the archives among the logs, and the one that holds the configuration, readable as directories. */
+/** Returns an `Io` in which the archives among the log arguments and `--config` can be read like directories. */
 export async function mountLogArchives(
   names: readonly string[],
   config: string | undefined,
@@ -28,12 +28,15 @@ export async function mountLogArchives(
 
 interface OpenLogFiles {
   readonly logs: OpenLogs;
-  /** Whether some files could not be read. The others are still used. */
+  /** True if some log files could not be read. The readable ones are still used. */
   readonly isRefused: boolean;
 }
 
 interface OpenLogOptions {
-  /** The running command. An error message suggests how to run it for each ensemble. */
+  /**
+   * The name of the running command. If the logs belong to several ensembles, the error suggests running it once for
+   * each.
+   */
   readonly command: "trace" | "explain";
   readonly config?: string;
   readonly tz?: Zone;
@@ -42,7 +45,7 @@ interface OpenLogOptions {
 }
 
 /**
- * Finds and opens the logs that the arguments name, and reports the notices about them.
+ * Finds and opens the logs that the arguments name, and reports warnings about them to the listener.
  *
  * @throws InputError if there is no server log among them, or if they belong to several ensembles
  */
@@ -64,7 +67,7 @@ export async function openLogFiles(
     refused.add(error.file);
     listener.refuse(error);
   };
-  // Warnings are held back until the logs are open: if they have no elections, only the reason is reported.
+  // Buffer the warnings until the logs are open. If the servers ran standalone, only that is reported.
   let early: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
     if (refused.has(warning.file)) return;
@@ -84,7 +87,8 @@ export async function openLogFiles(
   if (ensemble.notice) listener.notify(ensemble.notice);
   const silent = files.filter((file) => !refused.has(file));
   const isNothing = silent.length > 0 && logged.size === 0;
-  // If every log is empty, the error below says so.
+  // Drop the warnings about unreadable files. If no log has any known message, also drop the warnings about that,
+  // because an error reports it below.
   const said = early.filter(({ file, kind }) => !refused.has(file) && !(isNothing && kind === "nothing"));
   for (const warning of said) listener.warn(warning);
   early = undefined;

@@ -26,7 +26,7 @@ import type { ElectionTimeouts } from "../../zookeeper/replay/server/replay-cont
 
 /** Facts about an ensemble that come from its configuration or from options, not from its logs. */
 export interface KnownEnsemble {
-  /** The configured members. Empty if there is no configuration. */
+  /** The ensemble's members according to its configuration. Empty if there is no configuration. */
   readonly members: readonly ConfiguredMember[];
   /** The members in the newest version of a dynamic configuration, if there are several versions. */
   readonly latest?: readonly ConfiguredMember[];
@@ -42,12 +42,14 @@ export interface OpenLogs {
   readonly waits: ElectionTimeouts;
   /** The sids of the servers whose logs were given. */
   readonly logged: ReadonlySet<number>;
-  /** The records in which servers report standalone mode. Empty if any server takes part in an election. */
+  /**
+   * The log records in which servers report that they run standalone. Empty if any server takes part in an election.
+   */
   readonly alone: readonly LogRecord[];
 }
 
 type Reading = Pick<ReadOptions, "patterns" | "warn" | "pods"> & {
-  /** Whether to keep records whose server is unknown. */
+  /** Whether to keep log records whose server is unknown. */
   readonly keepsUnnamed: boolean;
 };
 
@@ -84,8 +86,7 @@ export async function openLogs(
  *
  * @param zone the time zone of timestamps that have none
  * @param knownOf returns the configuration of an ensemble, given its index, the files of every ensemble and, if there
- * are
- * several ensembles, their first records
+ * are several ensembles, their first records
  */
 export async function openEnsembles(
   sources: readonly LogSource[],

@@ -37,9 +37,11 @@ export async function readElections(
   const elections = new ElectionFinder(known, writing, waits, listener);
   const add = (records: readonly TimedRecord[]) => {
     for (const timed of records) each(timed);
-    // A server whose id is unknown takes no part in elections.
+    // Leave out the records of servers whose id is unknown (a negative sid), because they cannot be placed in an
+    // election.
     const named = records.filter(({ record }) => record.sid >= 0);
-    // In a live log, a new server can appear at any time.
+    // Add each record's server to the set of servers with a log, because a new one can appear at any time in a live
+    // log.
     for (const { record } of named) writing.add(record.sid);
     elections.add(named);
   };
@@ -168,7 +170,10 @@ export interface ElectionSelection {
   readonly all?: boolean | undefined;
 }
 
-/** Returns a filter for the selected elections, or null if nothing was selected, which means the last ones. */
+/**
+ * Returns a filter for the elections chosen with `--election`, `--since`, `--until` or `--all`. Returns null if none of
+ * these was given, which selects the last elections.
+ */
 export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {
   if (election === undefined && !since && !until) return all ? () => true : null;
   return ({ number, start, end }) => {

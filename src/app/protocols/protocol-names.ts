@@ -14,7 +14,7 @@ export function resolveProtocolName(word: string): string {
 export function parseProtocolNames(words: readonly string[]): string[] | undefined {
   const names = words.filter((word) => !/^(?:vs\.?|and|with|和)$/i.test(word)).map(resolveProtocolName);
   if (names.length === 0 || !names.every(isComparable)) return undefined;
-  // A single protocol is compared with ZooKeeper.
+  // Return the named protocols in their standard order. If only one is named, add ZooKeeper to compare it with.
   return comparableProtocolNames.filter((name) => names.includes(name) || (names.length === 1 && name === "zookeeper"));
 }
 

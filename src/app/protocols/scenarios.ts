@@ -62,7 +62,10 @@ export function unknownScenarioErrorCode(name: string): ErrorCode {
   return meant.length > 0 ? ["noScenarioNear", quote(name), meant] : ["noScenario", quote(name)];
 }
 
-/** Binds the last parameter of a function from `scenario/` to the extensions of all registered protocols. */
+/**
+ * Wraps a function from `scenario/` so that its last argument, the scenario extensions of all registered protocols, is
+ * passed automatically.
+ */
 function withExtensions<Arguments extends unknown[], Result>(
   read: (...given: [...Arguments, ProtocolExtensions]) => Result,
 ): (...given: Arguments) => Result {
@@ -84,7 +87,7 @@ export interface ProtocolOptions {
   readonly set?: readonly string[];
 }
 
-/** Returns the description with the chosen protocol and settings applied. */
+/** Returns an unvalidated scenario with `--protocol` and `--set` applied. */
 export function applyProtocolOptions(base: Description, { protocol, set = [] }: ProtocolOptions): Description {
   return applySettings(protocol === undefined ? base : settings.applyProtocol(base, protocol), set);
 }

@@ -22,7 +22,7 @@ export function findRequestedFeatures(
   return asked.flatMap(([question, value]) => (value === undefined ? [] : [question]));
 }
 
-/** @throws InputError for each requested option that the protocol does not support */
+/** Throws an InputError that lists each requested option, such as `--why-not`, that the protocol does not support. */
 export function checkSupportedOptions(
   { name, questions }: ProtocolService,
   asked: readonly ProtocolQueryOption[],

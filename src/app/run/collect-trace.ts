@@ -6,7 +6,7 @@ import { loadProtocol } from "../protocols/load-protocol.ts";
 import type { Source } from "./explain.ts";
 import { simulateTrace } from "./simulate.ts";
 
-/** Returns all lines of a source's trace. If the source is a cluster, it is simulated first. */
+/** Returns all lines of the input's trace. If the input is a scenario rather than a trace, simulates it first. */
 export async function collectTrace(source: Source): Promise<readonly NumberedTraceLine<AnyLine>[]> {
   const placed: NumberedTraceLine<AnyLine>[] = [];
   if (source.kind === "trace") {

@@ -15,7 +15,7 @@ import type { ComparedProtocol } from "./compare.ts";
 import { loadComparedProtocols } from "./compare.ts";
 
 interface ComparisonOptions {
-  /** Default: every protocol that can run the scenario. */
+  /** The names of the protocols to compare. Default: every protocol that can run the scenario. */
   readonly protocols?: readonly string[];
   readonly set?: readonly string[];
 }
@@ -44,7 +44,7 @@ export async function loadComparison(
     required,
     (protocol, errors) => notify({ kind: "protocol-skipped", protocol, errors }),
   );
-  // The user did not write the default example, so its ignored fields are not worth a notice.
+  // Do not warn about ignored fields in the default example, because the user did not write it.
   const isDefault = scenario === undefined && input === defaultScenario && !describesCluster(flags);
   const written = isDefault ? { ...description, data: {} } : description;
   for (const notice of findIgnoredFieldNotices(

@@ -33,7 +33,7 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
     const readBytes: Io["readBytes"] = (file) => (file === name ? rest : io.readBytes(file));
     return { isLog: !startsLikeTrace(head) && !describesServers.test(head), io: { ...io, readBytes } };
   } catch {
-    // Ignore the error here. It is reported when the file is read as a log.
+    // If the file cannot be read, treat it as a log. The log reader then reports the error.
     return { isLog: true, io };
   }
 }
@@ -43,7 +43,10 @@ const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
 
 /** Logs that have no election to explain. */
 export interface NoElection {
-  /** The lines in which servers say that they run standalone. Empty if no log could be read, which has been reported. */
+  /**
+   * The log records in which servers report that they run standalone. Empty if no log could be read; that error has
+   * already been printed.
+   */
   readonly standalone: readonly LogRecord[];
 }
 

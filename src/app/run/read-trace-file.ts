@@ -19,7 +19,7 @@ interface TraceConsumer {
   line(line: AnyLine): void;
 }
 
-/** @throws InputError if the name is that of a built-in scenario and not of a file */
+/** Throws an InputError that suggests `simulate` if the name given as a trace file is really a built-in scenario. */
 export function rejectScenarioName(name: string, io: Io): void {
   if (name === "-" || !builtinDescription(name) || io.find(name)) return;
   throw new InputError([{ fault: ["scenarioAsTrace", quote(name), formatShellCommand(["simulate", name])] }]);
@@ -35,7 +35,7 @@ export async function readTraceFile(
   { io, notify }: Context,
   createConsumer: (protocol: ProtocolService) => Promise<TraceConsumer>,
 ): Promise<AnyResult> {
-  // Loaded on demand, because the trace schemas are slow to set up.
+  // Load the trace reader on demand, because its schemas are slow to set up.
   const [{ readTraceInBatches }, { watchForGaps }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),
     import("../../trace/read/missing-lines.ts"),

@@ -41,7 +41,7 @@ export async function resolveSource(
     arguments: buildRerunArguments(name, flags, options),
   });
   if (name === undefined) return cluster(undefined);
-  // A built-in scenario needs none of the log readers, which take long to load.
+  // Check for a built-in scenario first, to avoid loading the log readers, which is slow.
   const builtin = others.length === 0 ? builtinDescription(name) : undefined;
   if (builtin && context.io.find(name) === undefined) return cluster(builtin);
   const { mountLogArchives } = await import("../logs/open-log-files.ts");

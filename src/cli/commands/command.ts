@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import type { CommandContext } from "../terminal/command-context.ts";
 
-/** A command parses options, calls `app/`, prints, and returns an exit code. */
+/** The interface of a CLI command. A command parses options, calls `app/`, prints, and returns an exit code. */
 export interface CommandDefinition<Argument, Options> {
   /** Declares the command's name, its one argument and its options. */
   define(): Command;

@@ -24,7 +24,10 @@ const formats = ["table", "markdown", "csv", "json"] as const;
 
 /** Options of `compare`. */
 interface CompareOptions extends Pick<ProtocolOptions, "set">, ScenarioOptions, TextOptions<(typeof formats)[number]> {
-  /** In the order of the registry, without duplicates. Default: every protocol that can run the scenario. */
+  /**
+   * The protocols named with `--protocols`, in their standard order and without duplicates. Default: every protocol
+   * that can run the scenario.
+   */
   protocols?: string[];
   runs?: number;
 }

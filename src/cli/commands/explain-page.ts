@@ -10,7 +10,7 @@ import { createPagePrinter } from "../terminal/trace-printer.ts";
 
 type Tools = Parameters<typeof explain>[2];
 
-/** Wide enough that nothing is wrapped: the browser wraps the lines. */
+/** A line width large enough that the explanation is never wrapped. In the HTML page, the browser wraps it. */
 const noWidth = 10_000;
 
 /**
@@ -34,7 +34,8 @@ export async function renderExplanationPage(
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
-    // A cluster can be run again, but a trace can be read only once.
+    // Explain the input once per language. A scenario is simulated again, but a trace can be read only once, so its
+    // saved lines are replayed.
     const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(placed) };
     const own = await explain(
       from,

@@ -41,7 +41,11 @@ export const learnCommand: CommandDefinition<string | undefined, Options> = {
   run,
 };
 
-/** @throws InputError if the text is not the number of a lesson */
+/**
+ * Parses the argument of `zk-elect learn N`.
+ *
+ * @throws InputError if it is not the number of a lesson
+ */
 function parseLessonNumber(text: string): number {
   const number = /^\d{1,3}$/.test(text) ? Number(text) : 0;
   if (number >= 1 && number <= lessonIds.length) return number;
@@ -150,7 +154,7 @@ async function teach(first: number | undefined, options: Options, context: Comma
   }
 }
 
-/** Returns the unfinished lesson, or else the one after the last finished lesson. */
+/** Returns the number of the lesson to continue with: the one in progress, or else the one after it. */
 function nextAfter({ at, done }: LessonProgress): number {
   const next = done[at] === undefined ? at : at + 1;
   return Math.min(Math.max(next, 1), lessonIds.length);

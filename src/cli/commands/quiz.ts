@@ -27,7 +27,9 @@ import { exitCode, reportError } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";
 
-/** Default numbers of questions: about one election, and on a sheet about random elections. */
+/**
+ * The default numbers of quiz questions: for a quiz about one election, and for a printed quiz about random elections.
+ */
 const questionsPerElection = 6;
 const questionsPerSheet = 10;
 
@@ -37,7 +39,7 @@ const formats = ["text", "markdown", "json"] as const;
 interface QuizOptions extends ScenarioOptions, TextOptions<(typeof formats)[number]> {
   random?: true;
   questions?: number;
-  /** The keys of the answers, separated by commas. */
+  /** The value of `--answers`: the letter of the chosen answer for each question, separated by commas. */
   answers?: string;
 }
 
@@ -110,7 +112,8 @@ async function quizOnOneElection(
   if ("standalone" in named) return named;
   const { source, arguments: words } = named;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
-  // Questions about a trace get no rerun command, because a trace has no scenario to simulate.
+  // Build the arguments with which the user can rerun the scenario. A trace has no scenario to simulate, so it gets
+  // none.
   const again = cluster && (words ?? clusterToArguments(cluster));
   const style = resolveStyle(options, context);
   const look = { language: style.messages.language, ascii: style.ascii };

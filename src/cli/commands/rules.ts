@@ -28,7 +28,11 @@ async function run(term: string | undefined, options: Options, context: CommandC
   return exitCode.done;
 }
 
-/** @throws InputError if more than one subject was given */
+/**
+ * Returns what `zk-elect rules` should print: the overview, one term, `--myths` or `--source`.
+ *
+ * @throws InputError if more than one of these was requested
+ */
 function subjectOf(term: string | undefined, { myths, source }: Options): RulesSubject {
   const given = [...(term === undefined ? [] : [term]), ...(myths ? ["--myths"] : []), ...(source ? ["--source"] : [])];
   const [first, second] = given;

@@ -53,7 +53,7 @@ async function print(name: string | undefined, options: Options, language: Langu
 
 type Entry = ScenariosDocument["scenarios"][number];
 
-/** Formats the list as JSON: a bare array for `--json`, or an object for `--format document`. */
+/** Formats the list of built-in scenarios as JSON: a bare array for `--json`, or an object for `--format document`. */
 function listJson(scenarios: readonly Entry[], { format }: Options, language: Language): string {
   const document: ScenariosDocument = { type: "scenarios", version: 1, language, scenarios };
   return json(format === "json" ? scenarios : document);

@@ -31,7 +31,10 @@ async function run(name: string | undefined, options: Options, { io, language }:
   return exitCode.done;
 }
 
-/** Lists the names with a description of each. With `--json`, returns every schema under its name. */
+/**
+ * Lists the names of all JSON Schemas, each with a short description. With `--json`, returns every schema, keyed by
+ * name.
+ */
 async function listSchemas({ json: isJson }: Options, language: Language): Promise<string> {
   if (isJson) {
     const schemas = schemaNames.map(async (name) => [name, await loadJsonSchema(name)] as const);

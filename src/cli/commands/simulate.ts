@@ -15,7 +15,7 @@ import { createTracePrinter, expectationExitCode } from "../terminal/trace-print
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";
 
-/** `zk-elect simulate [scenario]`: runs a scenario and prints the board, tables or a trace. */
+/** `zk-elect simulate [scenario]`: runs a scenario and prints the table of votes, the message tables or a trace. */
 export const simulateCommand: CommandDefinition<string | undefined, SimulateOptions> = {
   define: () => {
     const command = new Command("simulate").argument("[scenario]").option("--play");
@@ -43,7 +43,7 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
     const gathered = { write: (text: string) => board.push(text) };
     const isPlayed = options.play && options.format === "table" && io.stdout.isTTY && !io.stdinIsPiped;
     const printer = await createTracePrinter(system, shownOptions, isPlayed ? gathered : output, context);
-    // Only JSON is printed line by line.
+    // JSON output is printed event by event. All other formats keep the events in memory until the run ends.
     const keepsEvents = options.format !== "ndjson" && options.format !== "json";
     const last = simulateTrace(system, cluster, (line) => printer.line(line), keepsEvents);
     if (isPlayed) await (await import("../terminal/play.ts")).playBoard(board.join(""), language, io);

@@ -28,7 +28,10 @@ import type { CommandDefinition } from "./command.ts";
 
 /** Options of `zk-elect trace`. */
 interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
-  /** `document` is JSON with a type and a version. It applies to `--list` and `--replay`. */
+  /**
+   * The output format. `document` is JSON with `type` and `version` fields, and applies only to `--list` and
+   * `--replay`.
+   */
   format: Format | "document";
   /** Whether the user chose a format, as opposed to getting the default. */
   asked: boolean;
@@ -69,7 +72,7 @@ async function run(
   const { io } = context;
   if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
   const asked = command.getOptionValueSource("format") !== "default";
-  // On a terminal, files are shown as a board. A pipe is not, because it may never end.
+  // On a terminal, show log files as a table of votes by default. Piped input stays NDJSON, because it may never end.
   const showsBoard = !asked && io.stdout.isTTY && isStdout(options.output) && args.length > 0 && !args.includes("-");
   const format = showsBoard ? "table" : options.format;
   return traceLogs(args.length === 0 ? ["-"] : args, { ...options, format, asked }, context);
@@ -138,7 +141,7 @@ function parseNumber(text: string): number {
   throw optionValueError("election", ["electionNumber"], text);
 }
 
-/** The open logs, which of their elections to print, and where. */
+/** What `trace` needs to print its output: the open logs, which of their elections to print, and where. */
 interface PrintJob {
   readonly logs: OpenLogs;
   readonly wanted: ElectionFilter;
@@ -148,7 +151,7 @@ interface PrintJob {
   readonly selection: ElectionSelection;
 }
 
-/** Prints the selected elections as a trace, or as a board or tables. */
+/** Prints the selected elections in the chosen format: a trace, a table of votes, or message tables. */
 async function printElectionTrace(
   { logs, selection, wanted, options, output, notices }: PrintJob,
   context: CommandContext,
@@ -176,7 +179,7 @@ async function printElectionTrace(
 async function printElectionList(job: PrintJob, { io, language }: CommandContext): Promise<number> {
   const { options, output, notices } = job;
   const format = options.format === "markdown" || options.format === "csv" ? options.format : dataFormat(options);
-  // Into a file or a pipe each election is one line, however long.
+  // Wrap the rows only on a terminal. In a file or a pipe, each election is one line, however long.
   const width = isStdout(options.output) && io.stdout.isTTY ? io.stdout.columns : undefined;
   let printed = 0;
   const tally = await tallySelected(job, (election) => {
@@ -185,7 +188,8 @@ async function printElectionList(job: PrintJob, { io, language }: CommandContext
     output.flush();
   });
   const isNone = tally.elections.length === 0;
-  // A heading without rows would mislead a script that counts lines.
+  // Print the list unless it was already streamed. Print nothing for an empty text list, because column names alone
+  // would mislead a script that counts lines.
   if (printed === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
   notices.end();
   if (isNone) notices.note(notices.messages.noElection);

@@ -1,6 +1,8 @@
 /** Tunes V8's garbage collector for long logs and large ensembles. By default, V8 uses twice the memory and is no faster. */
 
-/** Total input size, in bytes, above which the tuning starts. Smaller input needs little memory anyway. */
+/**
+ * The total input size in bytes above which the garbage collector is tuned. Smaller input needs little memory anyway.
+ */
 const tuningThresholdBytes = 4 << 20;
 /** Size in bytes at which V8's young generation stops growing. */
 const maxYoungBytes = 16_000_000;
@@ -15,7 +17,7 @@ let isCapped = false;
 export async function* limitHeapGrowth(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const piece of pieces) {
     if (bytesRead + piece.length > tuningThresholdBytes) {
-      // Loading node:v8 takes several milliseconds, which short input should not pay.
+      // Load node:v8 only for large input, because loading it takes several milliseconds.
       v8 ??= await import("node:v8");
       if (bytesRead > tuningThresholdBytes) capYoungGeneration(v8);
       else collectSooner(v8);
@@ -27,7 +29,8 @@ export async function* limitHeapGrowth(pieces: AsyncIterable<Uint8Array>): Async
 
 function collectSooner({ setFlagsFromString }: V8): void {
   setFlagsFromString("--heap-growing-percent=30");
-  // The first records of a log live long. Pretenuring would therefore allocate all later records in the old generation.
+  // Turn off V8's pretenuring. The first records of a log live long, so V8 would allocate all later, short-lived
+  // records in the old generation too.
   setFlagsFromString("--no-allocation-site-pretenuring");
 }
 
@@ -40,7 +43,10 @@ function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8):
   setFlagsFromString("--semi-space-growth-factor=1");
 }
 
-/** With more servers than this, an election allocates enough for V8's guesses about object lifetimes to matter. */
+/**
+ * The garbage collector is tuned for a simulation with more servers than this, because such an election allocates very
+ * many short-lived objects.
+ */
 const largeEnsemble = 200;
 
 /**

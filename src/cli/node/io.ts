@@ -89,7 +89,7 @@ function isTerminal(fd: 0 | 1 | 2): boolean {
     const { rdev } = fs.fstatSync(fd);
     if (rdev === 0 || rdev === nullDevice()) return false;
   } catch {
-    return false; // The descriptor is closed.
+    return false; // `fstat` fails if the file descriptor is closed.
   }
   const stream = fd === 0 ? process.stdin : fd === 1 ? process.stdout : process.stderr;
   return stream.isTTY === true;
@@ -177,7 +177,7 @@ async function page(text: string): Promise<boolean> {
     shell: true,
     input: text,
     stdio: ["pipe", "inherit", "inherit"],
-    // The output is always UTF-8, regardless of the locale.
+    // Set defaults for the pager. zk-elect's output is always UTF-8, regardless of the locale.
     env: { LESS: "FRX", LV: "-c", LESSCHARSET: "utf-8", ...env },
   });
   // The shell exits with 127 if the pager is not found, and with 126 if it is not executable.

@@ -16,7 +16,7 @@ import { langOption } from "./language.ts";
 export const traceOutputFormats = ["table", "markdown", "csv", "ndjson", "json", ...pictureFormats, "html"] as const;
 export type Format = (typeof traceOutputFormats)[number];
 
-/** Options of the commands that print a trace, a board or tables. */
+/** The options of the commands that print an election as a trace, a table of votes, or message tables. */
 export interface TraceOutputOptions {
   format: Format;
   output?: string;
@@ -26,7 +26,7 @@ export interface TraceOutputOptions {
   rounds?: { from: number; to: number };
   server?: number[];
   phases?: true;
-  /** Show tables with every message instead of the board. */
+  /** `--messages`: show tables with every message instead of the single table of votes. */
   messages?: true;
   /** Show every step, even in a long scenario. */
   full?: true;

@@ -14,15 +14,18 @@ import type { CommandContext } from "./command-context.ts";
 import { formatLocatedError } from "./notices.ts";
 import { ProgressLine } from "./progress.ts";
 
-/** How many files are named for the same warning. The rest are counted. */
+/** If many log files have the same warning, it is printed for this many of them. The rest are only counted. */
 const maxFilesPerWarning = 10;
 
-/** Extends a command's context for use cases that read logs. */
+/** Adds to a command's context the ability to print progress and warnings while logs are read. */
 export function withLogNotices(context: CommandContext): CommandContext & LogContext {
   return { ...context, createLogListener: () => new LogNotices(context) };
 }
 
-/** Returns the message for logs of standalone servers, given the lines in which they say so. */
+/**
+ * Returns the message that says that the servers ran standalone, so their logs have no election. `records` are the log
+ * lines that show it.
+ */
 export function formatStandaloneNotice(records: NoElection["standalone"], language: Language): string {
   const [first] = records;
   return logMessagesOf(language).alone(sidsOf(records.filter(({ sid }) => sid >= 0)), `${first?.file}:${first?.line}`);
@@ -35,7 +38,7 @@ export class LogNotices implements LogListener {
   readonly #io: Io;
   readonly #language: Language;
   #bytes = 0;
-  /** The files that each warning message was about. */
+  /** For each warning text, the log files that it has been reported for. */
   readonly #files = new Map<string, Set<string>>();
 
   constructor({ io, language }: CommandContext) {

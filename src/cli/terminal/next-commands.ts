@@ -13,7 +13,7 @@ import { isStdout } from "../options/output-options.ts";
 import { formatExamples } from "../usage/help-format.ts";
 import type { CommandContext } from "./command-context.ts";
 
-/** The parts of an election's result that the suggestions depend on. */
+/** The parts of an election's result that decide which follow-up commands are suggested, such as `--why-not 4`. */
 export interface ElectionEnding {
   readonly leader: number | null;
   /** The running voter with the highest sid, if it lost. Many users expect it to win. */
@@ -44,7 +44,7 @@ export function summarizeEnding(
 
 /** The arguments that the suggested commands copy from the current command. */
 interface CopiedArguments {
-  /** The arguments that name the scenario; undefined if it came through a pipe. */
+  /** The command-line arguments that name the scenario. Undefined if it came through a pipe. */
   readonly words: readonly string[] | undefined;
   readonly lang: Language | undefined;
   readonly output: string | undefined;
@@ -54,7 +54,7 @@ interface Shown {
   readonly isZooKeeper: boolean;
   /** Whether the output already shows every message. */
   readonly messages: boolean;
-  /** The cluster, if it is the default example. */
+  /** The cluster, if the default example was run. The suggestions then show how to write it with flags. */
   readonly fromFlags: Cluster | undefined;
 }
 
@@ -75,7 +75,9 @@ export function printSimulateHints(
 }
 
 /**
- * @param ending undefined if the input cannot be simulated again
+ * Prints suggested follow-up commands, such as `--why-not`, below the output of `explain`.
+ *
+ * @param ending the election's result, or undefined if the input cannot be simulated again
  * @param shown the command that draws the election, and whether `--full` was given
  */
 export function printExplainHints(

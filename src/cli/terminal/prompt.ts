@@ -14,7 +14,7 @@ export interface PromptSession {
   readonly typed: AsyncIterator<string>;
 }
 
-/** The user's result. */
+/** The user's result in a quiz or lesson. */
 export interface Score {
   readonly right: number;
   readonly asked: number;

@@ -32,7 +32,8 @@ export function protectInputs(io: Io): Io {
       const made = io.create(file);
       const commit = () => {
         try {
-          // Check again, because the file may have been read after the output was opened.
+          // Check again that the output file is not an input, because it may have been read after the output was
+          // opened.
           check(file);
         } catch (error) {
           made.discard();

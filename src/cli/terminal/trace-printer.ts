@@ -11,7 +11,7 @@ import { resolveStyle, type TraceOutputOptions } from "../options/output-options
 import type { CommandContext } from "./command-context.ts";
 import { exitCode } from "./report-error.ts";
 
-/** Where a printer writes. */
+/** The destination to which a trace printer writes its text. */
 interface Target {
   write(text: string): unknown;
 }
@@ -70,7 +70,10 @@ export async function createPagePrinter(
   };
 }
 
-/** @throws InputError if an option asks for something that only tables can show */
+/**
+ * Throws an InputError if an option that applies only to text tables, such as `--messages`, is combined with a picture
+ * format.
+ */
 function checkPicture(format: string, { messages, rounds, server, phases }: Partial<TraceOutputOptions>): void {
   const others = { "--messages": messages, "--rounds": rounds, "--server": server, "--phases": phases };
   const given = Object.entries(others).filter(([, value]) => value !== undefined);

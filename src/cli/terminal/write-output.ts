@@ -14,7 +14,9 @@ export class Output {
   readonly #file: OutputFile | undefined;
   readonly #name: string | undefined;
   #gathered = "";
-  /** The terminal to page on. Undefined if there is none, or once output has been flushed. */
+  /**
+   * The terminal on which long output is shown in a pager. Undefined if paging is off, or once output has been flushed.
+   */
   #terminal: Terminal | undefined;
 
   /** @param begins called before each write to standard output, for example to erase a progress line */

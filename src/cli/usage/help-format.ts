@@ -15,14 +15,14 @@ export function createHelpConfiguration(command: Command, language: () => Langua
     displayWidth: widthOf,
     boxWrap: (text, width) => wrap(text, width).join("\n"),
     styleTitle: (title) => (texts().titles as Readonly<Record<string, string>>)[title] ?? title,
-    // Commander leaves out arguments that have no description of their own.
+    // List all arguments in the help. By default, Commander leaves out those that were declared without a description.
     visibleArguments: ({ registeredArguments }) => [...registeredArguments],
     commandDescription: () => own()?.description ?? texts().program.description,
     subcommandDescription: (sub) => commandHelp(texts(), sub.name())?.description ?? "",
     argumentDescription: (argument) => own()?.arguments[argument.name()] ?? "",
     optionDescription: (option) => optionText(option, own(), texts()),
     formatHelp: (_, helper) => {
-      // A full-width colon needs no space after it.
+      // Remove the space that Commander puts after a full-width colon in a Chinese heading.
       const text = Help.prototype.formatHelp.call(helper, command, helper).replace(/^(.*：) /, "$1");
       const { examples, program } = texts();
       const ours = own();

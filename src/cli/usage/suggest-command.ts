@@ -18,7 +18,8 @@ export async function addCommandSuggestion(error: unknown, argv: readonly string
   const words = end === -1 ? argv : argv.slice(0, end);
   const known = addSuggestion(error, argv, io);
   const isUnknown = error instanceof CommanderError && error.code === "commander.unknownCommand";
-  // With only one or two words, prefer the typo suggestion if there is one.
+  // Keep the ordinary error unless the command is unknown. For one or two words, also keep a "did you mean" suggestion
+  // if there is one.
   if (!isUnknown || (known !== error && words.length < 3)) return known;
   const command = await findCommandFor(words, io);
   if (!command) return known;

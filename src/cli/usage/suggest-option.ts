@@ -127,7 +127,10 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
     : ["unknown", "option", quote(option)];
 }
 
-/** Scenario fields that users try as options, each with a built-in scenario that shows the field. */
+/**
+ * Scenario fields that users may wrongly type as options (`--weight`), each with a built-in scenario that shows how to
+ * use the field.
+ */
 const scenarioOnlyFields: Readonly<Record<string, readonly [field: string, example: string]>> = {
   title: ["title", "late-joiner"],
   expect: ["expect", "late-joiner"],
