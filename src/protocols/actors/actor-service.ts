@@ -8,9 +8,10 @@ import { createMeasuredRuns } from "./measured-runs.ts";
 import { createTracePrinter } from "./trace-printer.ts";
 
 /**
- * Creates the service that simulates, prints and explains a protocol whose servers are modelled as actors.
+ * Creates the service that simulates, prints and explains one of the protocols other than ZooKeeper's own. These
+ * protocols model each server as an actor: a state machine that reacts to messages and timers.
  *
- * @param part the protocol's scenario extension, which supplies its options
+ * @param part the protocol's extension of the scenario format, which supplies its options
  */
 export function createActorService(part: ProtocolExtension<unknown>, loaded: ProtocolModule): ProtocolService {
   const { protocol, presenter } = loaded;

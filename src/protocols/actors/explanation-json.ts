@@ -5,21 +5,27 @@ import type { ProtocolResult, ProtocolTrace } from "../../trace/format/protocol-
 import { hexZxid } from "../../zxid.ts";
 import type { Fact, ProtocolExplanation, Statement } from "../api/presenter.ts";
 
-/** A fact with the trace line numbers of the events that prove it. The header is line 1. */
+/**
+ * The data of one sentence of an explanation, plus the line numbers of the trace events that it is based on. The
+ * trace's header is line 1.
+ */
 type Proven<F extends Fact> = F & { readonly events: readonly number[] };
 
-/** A group of related facts: those of one step, or those about the whole run. */
+/** One section of the explanation document. It describes either one scenario step or the whole run. */
 interface PartDocument<F extends Fact> {
-  /** Position of the part, starting at 1. */
+  /** Position of this section in the explanation, starting at 1. */
   readonly number: number;
-  /** The scenario step that this part describes (`index` starts at 0), or null if it is not about one step. */
+  /**
+   * The scenario step that this section of the explanation describes (`index` starts at 0), or null if the section is
+   * not about a single step.
+   */
   readonly step: { readonly index: number; readonly action: StepAction } | null;
-  /** Start time of the step, in ms since the first event. */
+  /** Time at which the section's scenario step starts, in ms since the first event of the trace. */
   readonly start?: number;
-  /** The fact that serves as the part's heading. */
+  /** The data from which the heading of this section of the explanation is formatted. */
   readonly heading: F;
   readonly facts: readonly (Proven<F> & {
-    /** The subject of the fact, such as a sid or a partition, if the fact is a list item. */
+    /** The label printed before the sentence if it is a list item, such as a sid or a partition name. */
     readonly label?: string;
   })[];
 }
@@ -31,18 +37,21 @@ interface Envelope {
   readonly protocol: string;
 }
 
-/** The fields that follow the parts in a full explanation. */
+/** The last fields of a full explanation document: the closing notes and the result of the run. */
 interface Ending<F extends Fact> {
-  /** Notes on how current releases differ, and on what the simulation omits. */
+  /** The explanation's closing notes: how current releases of the software differ, and what the simulation omits. */
   readonly today: readonly F[];
-  /** The trace's result line. Absent if the trace is truncated. */
+  /** The last line of the trace, which holds the result of the run. Absent if the trace is truncated. */
   readonly result?: ProtocolResult | undefined;
 }
 
 interface BriefDocument<F extends Fact> extends Envelope {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: Proven<F>;
-  /** Missing information. If the trace is truncated, `line` is its last usable line. */
+  /**
+   * What the explanation could not determine. A truncated trace gives one entry, in which `line` is the number of its
+   * last usable line.
+   */
   readonly unknown: readonly { readonly kind: "cut"; readonly line: number }[];
   /** The leader that the scenario expects, and whether the expectation was met. */
   readonly expect?: { readonly leader: number | null; readonly met: boolean };
@@ -55,19 +64,22 @@ interface WholeDocument<F extends Fact> extends BriefDocument<F>, Ending<F> {
 /** The output of `explain --format document`, which has the same shape for all protocols. */
 export type ProtocolExplanationDocument<F extends Fact> = WholeDocument<F> | BriefDocument<F>;
 
-/** The output of `explain --json`. Each fact and its trace line numbers are separate fields. */
+/**
+ * The output of `explain --json`. Each entry keeps the data of its sentence and its trace line numbers in separate
+ * fields.
+ */
 export interface ProtocolExplanationJson<F extends Fact> extends Envelope, Partial<Ending<F>> {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: Statement<F>;
-  /** The last usable line, if the trace is truncated. */
+  /** If the trace is truncated, the number of its last usable line. */
   readonly cutAfter?: number;
-  /** The facts, grouped by step. Absent with `--brief`. */
+  /** The sections of the explanation, most of which describe one scenario step. Absent with `--brief`. */
   readonly parts?: ProtocolExplanation<F>["parts"];
 }
 
 interface JsonOptions {
   readonly format: "json" | "document";
-  /** Whether to output only the answer. */
+  /** Whether to output only the main answer (who leads and why), without the details of each scenario step. */
   readonly brief?: true | undefined;
   readonly cutAfter: number | undefined;
   /** Converts a trace line number to its line number in the input file. */
@@ -122,7 +134,10 @@ function toDocument(
   return { ...short, parts: told, today, result };
 }
 
-/** Returns the step that a heading refers to, or null. Step headings have the same shape in every protocol. */
+/**
+ * Returns the scenario step that a section heading of the explanation names, or null for any other heading. Headings of
+ * scenario steps have the same fields in every protocol.
+ */
 function stepOf(
   heading: Fact & { readonly number?: number; readonly action?: StepAction },
 ): PartDocument<Fact>["step"] {

@@ -32,7 +32,7 @@ interface LocatedTrace {
   readonly cutAfter: number | undefined;
 }
 
-/** The parts of a protocol that are needed to explain a scenario or a trace. */
+/** The functions and data of a protocol that are needed to explain a scenario or a trace. */
 interface ExplainableProtocol extends Pick<ProtocolService, "name" | "simulate"> {
   readonly presenter: ProtocolModule["presenter"];
 }
@@ -64,10 +64,12 @@ export async function explainActorProtocol(
   const frame = explanationMessagesOf(language);
   const cutText = cutAfter === undefined ? undefined : frame.cut(cutAfter);
   const print = (blocks: Block[]) => renderBlocks(blocks, options.format, look);
-  // `--source` needs the full explanation, because only that lists the trace lines for each sentence.
+  // Use the short explanation unless `--full` or `--source` is given. Only the full explanation can list the trace
+  // lines behind each sentence, which `--source` asks for.
   if (presenter.short && !options.full && !options.source) {
     const short = presenter.short.words(language);
-    // In a truncated trace any server might still win, so do not explain why the others lost.
+    // Explain why the other servers are not the leader only if the trace is complete. In a truncated trace, any of them
+    // might still win.
     const others = placed.trace.result ? presenter.short.others(placed.trace, language) : [];
     const story = { ...formatShortExplanation(explanation, { all, short }, placed.trace, step), others, cut: cutText };
     if (options.brief) return { text: formatBrief(story.answer, cutText, language), met };
@@ -84,24 +86,36 @@ export async function explainActorProtocol(
   return { text: print(blocks), met };
 }
 
-/** Keeps only the part for the given step (numbered from 1). Keeps everything if `step` is undefined. */
+/**
+ * Reduces an explanation to the section about one scenario step (numbered from 1). Returns the whole explanation if
+ * `step` is undefined.
+ */
 function selectStep(explanation: ProtocolExplanation<Fact>, step: number | undefined): ProtocolExplanation<Fact> {
   if (step === undefined) return explanation;
   return { ...explanation, parts: explanation.parts.filter(({ at }) => at !== undefined).slice(step - 1, step) };
 }
 
-/** Formats the answer as one line, followed by the truncation notice if there is one. */
+/**
+ * Formats the output of `explain --brief`: one line with the main answer and, if the trace is truncated, a notice that
+ * says so.
+ */
 function formatBrief(answer: string, cut: string | undefined, language: Language): string {
   return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
 }
 
-/** The answer for a truncated trace: the servers that considered themselves leader at its last line. */
+/**
+ * The explanation's main answer when the trace is truncated. It lists the servers that considered themselves leader at
+ * the trace's last line.
+ */
 interface Cut extends Fact {
   readonly kind: "cut";
   readonly leading: readonly number[];
 }
 
-/** Replaces the answer with a `cut` fact if the trace is truncated, because the final outcome is then unknown. */
+/**
+ * If the trace is truncated, its final outcome is unknown, so this replaces the explanation's main answer with a list
+ * of the servers that were leading at its last line.
+ */
 function replaceAnswerIfTruncated(
   explanation: ProtocolExplanation<Fact>,
   trace: ProtocolTrace,
@@ -154,7 +168,10 @@ function inputLineMapper({ places }: LocatedTrace): (line: number) => number {
   return (line) => places[line - 2] ?? line;
 }
 
-/** Builds the short explanation: one paragraph per step, with repeated rules shortened or omitted. */
+/**
+ * Builds the text of the short explanation, with one paragraph per scenario step. A rule that applies several times is
+ * stated in full only once.
+ */
 function formatShortExplanation(
   { answer, parts, today }: ProtocolExplanation<Fact>,
   { all, short }: { readonly all: FactMessages<Fact>; readonly short: ShortFactMessages<Fact> },
@@ -173,10 +190,11 @@ function formatShortExplanation(
     .filter(({ at }) => at !== undefined)
     .map((part, at) => ({
       number: at + 1,
-      // Facts about different partitions can produce the same sentence, so remove duplicates.
+      // Remove duplicate sentences, which arise when the same thing happens to several Kafka partitions.
       sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(say))],
     }));
-  // Collect the facts that belong to no step. Labelled facts are about non-leaders, which are listed separately.
+  // Collect the entries of the explanation that belong to no scenario step; they become closing notes. Skip entries
+  // with a label, which say why a server is not the leader and are listed separately.
   const asides = parts.flatMap(({ at, told: all }) => (at === undefined ? all.filter(({ label }) => !label) : []));
   return {
     answer: say(answer.fact).join(""),

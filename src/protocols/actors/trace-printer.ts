@@ -20,7 +20,10 @@ import { checkStep } from "../api/check-step.ts";
 import type { ProtocolModule } from "../api/protocol-module.ts";
 import type { TableOptions, TracePrinter } from "../api/protocol-service.ts";
 
-/** Creates a printer that collects a trace and renders it in the requested format: board, tables, CSV or animation. */
+/**
+ * Creates a printer that collects the lines of a trace and then renders it in the requested format: an election table,
+ * detailed tables for each scenario step, CSV, or an animation.
+ */
 export function createTracePrinter(
   presenter: ProtocolModule["presenter"],
   options: TableOptions,

@@ -1,9 +1,9 @@
 import { InputError } from "../../errors/input-error.ts";
 
 /**
- * Validates the `--step` option.
+ * Checks that the scenario step requested with `--step` exists in the trace.
  *
- * @throws InputError if the trace has no such step
+ * @throws InputError if the trace has fewer steps than the requested number
  */
 export function checkStep(step: number | undefined, { steps }: { readonly steps: readonly unknown[] }): void {
   if (step !== undefined && step > steps.length) {

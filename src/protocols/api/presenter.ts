@@ -1,4 +1,4 @@
-/** The interface through which a protocol provides its event schemas, tables, board and explanation. */
+/** The interface through which a protocol provides the schemas of its trace events, its tables and its explanation. */
 import type { Summary } from "../../compare/summary.ts";
 import { protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
@@ -8,23 +8,35 @@ import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/
 import type { LineSchema } from "../../trace/format/schema.ts";
 import type { Segment } from "../../trace/view/trace-view.ts";
 
-/** A language-independent statement about a run. `kind` selects the message; other fields are its parameters. */
+/**
+ * The data of one sentence of an explanation, independent of language. `kind` selects the message that formats it, and
+ * the other fields are the message's parameters.
+ */
 export interface Fact {
   readonly kind: string;
 }
 
-/** A fact with the trace line numbers that prove it. The header is line 1. */
+/**
+ * One entry of an explanation: the data of a sentence (`fact`) and the numbers of the trace lines that it is based on.
+ * The trace's header is line 1.
+ */
 export interface Statement<F extends Fact> {
   readonly fact: F;
   readonly lines: readonly number[];
 }
 
-/** A group of facts under one heading, such as a step, a term or an attempt. */
+/** One section of an explanation: a heading, such as a scenario step or a Raft term, and the entries below it. */
 export interface Part<F extends Fact> {
   readonly heading: F;
-  /** Start time of the step in ms, if this part describes a step. Times in its facts are relative to this. */
+  /**
+   * If this section of the explanation describes a scenario step, the step's start time in ms. Times within the section
+   * are relative to it.
+   */
   readonly at?: number;
-  /** The part's facts. An optional label, such as a sid, is printed before the sentence. */
+  /**
+   * The entries of this section of the explanation, one per sentence. An optional label, such as a sid, is printed
+   * before the sentence.
+   */
   readonly told: readonly (Statement<F> & { readonly label?: string })[];
 }
 
@@ -32,16 +44,22 @@ export interface ProtocolExplanation<F extends Fact> {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: Statement<F>;
   readonly parts: readonly Part<F>[];
-  /** Notes on how current releases differ from the articles, and on what the simulation omits. */
+  /**
+   * The explanation's closing notes: how current releases differ from the articles that describe the protocol, and what
+   * the simulation omits.
+   */
   readonly today: readonly F[];
 }
 
-/** One message function per fact kind. The type ensures that every language covers every kind. */
+/**
+ * The functions that turn the data of an explanation (`Fact`) into sentences, one per `kind`. The type ensures that
+ * every language covers every kind.
+ */
 export type FactMessages<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
 
 /**
- * Message functions for the short explanation. A kind without a function uses the message of the full explanation. A
- * function returns undefined to omit the fact.
+ * The functions that turn the data of an explanation (`Fact`) into the sentences of the short explanation. A kind
+ * without a function uses the sentence of the full explanation. A function returns undefined to omit its sentence.
  *
  * `isNew(rule)` returns true only on the first call for a rule, so that each rule is explained once.
  */
@@ -49,47 +67,55 @@ export type ShortFactMessages<F extends Fact> = {
   readonly [K in F["kind"]]?: (fact: Extract<F, { kind: K }>, isNew: (rule: string) => boolean) => string | undefined;
 };
 
-/** A sentence that applies to all of the listed servers. */
+/** A sentence of the explanation (`text`) that applies to all of the servers in `sids`. */
 export interface ServerGroupFact {
   readonly sids: readonly number[];
   readonly text: string;
 }
 
-/** One step of a trace with the events that followed it. */
+/** One scenario step of a trace, with the events that followed it. */
 export type Section<E extends OwnEvent> = Segment<ProtocolEvent<E>>;
 
 export interface BoardOptions {
   readonly language: Language;
   readonly signs: Symbols;
-  /** Whether to show every step instead of collapsing a long run. */
+  /**
+   * Whether the election table shows every scenario step in full, instead of shortening a long run to fit the screen.
+   */
   readonly full: boolean;
-  /** Show only this step (numbered from 1). */
+  /** If set, the election table shows only this scenario step (numbered from 1). */
   readonly step: number | undefined;
-  /** Whether the board is rendered as a slide, which has room for fewer rows. */
+  /** Whether the election table is drawn as a slide, which has room for fewer rows than a terminal screen. */
   readonly isSlide?: boolean;
 }
 
 /**
  * Renders and explains the traces of one protocol.
  *
- * @template E the protocol's own event type
- * @template F the protocol's fact type
+ * @template E the type of the trace events that only this protocol emits
+ * @template F the type of the data from which the sentences of its explanation are formatted
  */
 export interface Presenter<E extends OwnEvent, F extends Fact> {
-  /** Schemas of the protocol's own events. */
+  /** Schemas of the trace events that only this protocol emits. */
   readonly schemas: readonly LineSchema[];
   /** CSV columns for traces: every field that an event or a message can have. */
   readonly columns: readonly string[];
-  /** Renders the events of one step as tables. The caller prints the step's heading. */
+  /** Renders the events of one scenario step as tables. The caller prints the heading of the step. */
   section(section: Section<E>, trace: ProtocolTrace<E>, language: Language, signs: Symbols): Block[];
-  /** Renders the whole trace on one screen: a headline, a board with one column per server, and the reasons. */
+  /**
+   * Renders the whole trace on one screen: a headline, the election table with one column per server, and the reasons
+   * for the result.
+   */
   board?(trace: ProtocolTrace<E>, options: BoardOptions): Block[];
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
   words(language: Language): FactMessages<F>;
-  /** The short explanation. If present, it is used unless `--full` or `--source` is given. */
+  /**
+   * The protocol's messages for the short explanation. If it has them, `explain` prints the short explanation unless
+   * `--full` or `--source` is given.
+   */
   readonly short?: {
     words(language: Language): ShortFactMessages<F>;
-    /** Explains why each of the other servers is not the leader. */
+    /** Returns sentences that explain, for each server that is not the leader at the end, why it is not. */
     others(trace: ProtocolTrace<E>, language: Language): readonly ServerGroupFact[];
   };
   /** Summarizes a trace for `compare`. The trace may lack `message` events. */

@@ -1,4 +1,7 @@
-/** Bundles a protocol's rules with its presenter. The protocol's scenario extension is defined separately. */
+/**
+ * Bundles a protocol's rules (its simulation) with its presenter (its tables and explanation). The protocol's extension
+ * of the scenario format is defined separately.
+ */
 
 import type { Message, Protocol, UntimedEvent } from "../../simulation/actors/protocol.ts";
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";

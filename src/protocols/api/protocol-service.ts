@@ -17,7 +17,7 @@ export type Source =
   | { readonly kind: "cluster"; readonly cluster: Cluster }
   | {
       readonly kind: "trace";
-      /** Name of the input, for error messages. */
+      /** Name of the file or stream that the trace is read from, for error messages. */
       readonly name: string;
       readonly protocol: string;
       /** Batches of trace lines, header first. A truncated trace yields its usable lines and then throws. */
@@ -30,30 +30,36 @@ export interface TableOptions {
   readonly rounds?: { readonly from: number; readonly to: number } | undefined;
   readonly server?: readonly number[] | undefined;
   readonly phases?: true | undefined;
-  /** Print tables that list every message instead of the board. */
+  /** Print tables that list every message, instead of the one-screen election table. */
   readonly messages?: true | undefined;
-  /** Show every step instead of collapsing a long run. */
+  /** Show every scenario step in full, instead of shortening a long run to fit the screen. */
   readonly full?: true | undefined;
-  /** Show only this step (numbered from 1). */
+  /** Show only this scenario step (numbered from 1). */
   readonly step?: number | undefined;
-  /** The command that produced the output. Pictures show it at the bottom. */
+  /** The command line that produced the output. Picture formats print it at the bottom of the image. */
   readonly command?: string | undefined;
 }
 
 /** Options of the `explain` command. */
 export interface ExplainOptions {
-  /** `document` is the JSON shape shared by all protocols; `json` is the older shape from version 0.1. */
+  /**
+   * The output format of `explain`. There are two JSON formats: `document` has the same shape for all protocols, and
+   * `json` is the older shape from zk-elect 0.1.
+   */
   readonly format: "text" | "markdown" | "json" | "document";
   readonly whyNot?: number | undefined;
   readonly whatIf?: string | undefined;
   readonly server?: readonly number[] | undefined;
   readonly round?: { readonly from: number; readonly to: number } | undefined;
-  /** Print only the answer, on one line. */
+  /** Print only the main answer (who leads and why), on one line. */
   readonly brief?: true | undefined;
   /** Print the full explanation, including every vote comparison. */
   readonly full?: true | undefined;
   readonly step?: number | undefined;
-  /** Append the trace lines and the source methods to each sentence. */
+  /**
+   * After each sentence of the explanation, list the trace lines that it is based on and the matching methods in the
+   * real software's source code.
+   */
   readonly source?: true | undefined;
 }
 
@@ -65,7 +71,10 @@ export interface ExplainTools {
   readonly applyChanges: (cluster: Cluster, changes: readonly Change[]) => Cluster;
   /** Returns the command-line arguments that describe the cluster, or else the text of a scenario file. */
   readonly argumentsFor: (cluster: Cluster) => readonly string[] | string;
-  /** Reports that the trace is truncated after `line`, so the scenario in its header is simulated instead. */
+  /**
+   * Tells the user that the trace is truncated after `line`, and that the scenario in the trace's header is therefore
+   * simulated again.
+   */
   readonly runsAgain: (line: number) => void;
 }
 
@@ -73,23 +82,29 @@ export interface ExplainResult {
   readonly text: string;
   /** False if the scenario has an expectation that was not met. */
   readonly met: boolean;
-  /** The simulation result. Present only for the short explanation of a cluster. */
+  /**
+   * The leader and the servers' states at the end of the simulation. Present only if a cluster (not a trace) was given
+   * and the short explanation was printed.
+   */
   readonly outcome?: Pick<AnyResult, "leader" | "servers">;
 }
 
 /** Collects a trace line by line and renders it once it is complete. */
 export interface TracePrinter {
-  /** Adds a line. Returns the rendered output after the last line, and undefined before that. */
+  /**
+   * Adds one line of the trace to the printer. Returns the rendered output after the trace's last line, and undefined
+   * before that.
+   */
   add(line: AnyLine): string | undefined;
 }
 
 /** Simulates one cluster repeatedly with different seeds, for `compare`. */
 export interface MeasuredRuns {
   /**
-   * Simulates and measures one run.
+   * Simulates the cluster once and measures the run.
    *
    * @param seed the random seed for the network and the timers
-   * @param again true for a repeated run, of which only the numbers are needed
+   * @param again true for the runs after the first, of which only the numbers are needed
    * @returns the measurements; `drawn` is true if randomness was used, so another seed may give another result
    */
   run(seed: number, again?: true): { readonly run: Run; readonly drawn: boolean };
@@ -99,11 +114,11 @@ export interface ProtocolService {
   readonly name: string;
   readonly questions: readonly ProtocolQueryOption[];
   /**
-   * Runs the cluster's steps. The same cluster always gives the same events and result.
+   * Simulates the steps of the cluster's scenario. The same cluster always gives the same events and result.
    *
    * @param emit called with each event as it happens
-   * @param options `keepsEvents`: the caller keeps the events in memory, so a wait may add only a limited number
-   * @throws InputError if the run exceeds the event limit, or a wait would exceed it
+   * @param options `keepsEvents`: the caller keeps the events in memory, which limits how many a `wait` step may add
+   * @throws InputError if the run exceeds the event limit, or a `wait` step would exceed it
    */
   simulate(cluster: Cluster, emit?: (event: AnyEvent) => void, options?: { readonly keepsEvents: boolean }): AnyResult;
   /**

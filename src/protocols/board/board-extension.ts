@@ -5,45 +5,72 @@ import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 import type { Segment } from "../../trace/view/trace-view.ts";
 
-/** The protocol-specific content of a board. All strings are already in the user's language. */
+/**
+ * The content that one protocol adds to the board, which is the election table with one column per server. All strings
+ * are already in the user's language.
+ */
 export interface BoardExtension<E extends OwnEvent> {
-  /** The protocol's term for the elected server, without an article. */
+  /** The protocol's word for the elected server, such as "controller" or "master", without an article. */
   readonly leaderTitle: string;
-  /** Lines between the headline and the board, which state the election rule. */
+  /** The lines of text between the headline and the election table, which state the protocol's election rule. */
   readonly above: readonly string[];
-  /** Heading of the column that shows each row's `count`. */
+  /** Heading of the election table's column that shows each row's `count`, such as the number of votes. */
   readonly counts?: string;
-  /** An extra column after the servers' columns, for example for the ZooKeeper service. */
+  /**
+   * An extra column of the election table, after the servers' columns. It shows, for example, the state of the
+   * ZooKeeper service.
+   */
   readonly extraColumn?: {
     readonly head: string;
-    /** Returns the column's cell just before the event at `index`. */
+    /** Returns the content of the extra column, as of just before the trace event at `index`. */
     cell(index: number): BoardCell;
   };
   /**
-   * Returns the cell of a running server just before the event at `index`, or undefined to use the default cell. It is
-   * never called for a server that is not running.
+   * Returns the election table's cell for a running server, as of just before the trace event at `index`, or undefined
+   * to use the default cell. It is never called for a server that is not running.
    */
   cell?(sid: number, status: ServerStatus, index: number): BoardCell | undefined;
-  /** Returns the label of a protocol-specific step (a `command`), or undefined to use the default label. */
+  /**
+   * Returns the row label for a scenario step that only this protocol has (a `command`), or undefined to use the
+   * default label.
+   */
   step?(action: StepAction): string | undefined;
-  /** Returns the label of a row in which `sids` become leader. Used by protocols that have no voting. */
+  /**
+   * Returns the label of the election table's row in which the servers `sids` become leader. Protocols without voting
+   * use it to replace the default label.
+   */
   elected?(sids: readonly number[]): string;
-  /** Returns a step's protocol-specific rows, such as terms or attempts, in order and with repeats already merged. */
+  /**
+   * Returns the rows that the protocol adds to the election table for one scenario step, such as Raft terms or election
+   * attempts. The rows are in order, and identical consecutive ones are already merged.
+   */
   rows?(segment: Segment<ProtocolEvent<E>>): readonly ProtocolRow[];
-  /** Returns the text below the board for the given steps: the reasons for the result, and the outcome of writes. */
+  /**
+   * Returns the text below the election table for the given scenario steps: the reasons for the result, and what
+   * happened to the writes.
+   */
   below(segments: readonly Segment<ProtocolEvent<E>>[]): readonly Block[];
 }
 
-/** A protocol-specific board row for something that happens within a step. */
+/**
+ * A row that a protocol adds to the election table for something that happens during a scenario step, such as a Raft
+ * term.
+ */
 export interface ProtocolRow {
-  /** Index of the event at which the row begins. */
+  /** Index of the first trace event that this row of the election table covers. */
   readonly index: number;
   readonly label: string;
-  /** The row shows the state just before the event at this index. Defaults to `index`. */
+  /**
+   * This row of the election table shows the servers' states just before the trace event at this index. Defaults to
+   * `index`.
+   */
   readonly at?: number;
-  /** Cells by sid. Servers that are not in the map show their normal state. */
+  /**
+   * The cells of this row of the election table, by sid. A server that is not in the map gets its default cell, such as
+   * "follows".
+   */
   readonly cells: ReadonlyMap<number, BoardCell>;
   readonly count?: string;
-  /** Whether `count` is enough to decide the election. */
+  /** Whether the row's `count`, such as its number of votes, is enough to decide the election. */
   readonly decides?: boolean;
 }

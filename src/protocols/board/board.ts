@@ -26,7 +26,10 @@ import { type BoardContext, buildChapter, type Chapter, cellsAt } from "./chapte
 import { collapseChapters, maxScreenRows } from "./collapse-rows.ts";
 import { describeLeaderlessTime, describeLeaderOverlaps, describeOutcome, describeSubject } from "./outcome.ts";
 
-/** Renders the board of a trace with its headline and footer. The caller must have validated `step`. */
+/**
+ * Renders a trace as an election table, with the headline above it and the notes below it. The caller must have checked
+ * that the scenario step `step` exists.
+ */
 export function renderProtocolBoard<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   { language, full, step, isSlide = false }: Omit<BoardOptions, "signs">,
@@ -62,7 +65,7 @@ export function renderProtocolBoard<E extends OwnEvent>(
     ...part.below(asked.map(({ segment }) => segment)).map(sanitizeBlock),
     ...[
       ...describeLeaderOverlaps(asked, context),
-      // The headline of a long board scrolls out of view, so repeat the result at the end.
+      // The headline above a long election table scrolls out of view, so repeat the result below the table.
       ...(rows.length > maxRowsWithoutRepeat ? [words.ends(outcome)] : []),
       describeLeaderlessTime(asked, context),
     ].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }])),
@@ -70,10 +73,16 @@ export function renderProtocolBoard<E extends OwnEvent>(
   ];
 }
 
-/** A board with more rows repeats its result at the end, because the headline may have scrolled out of view. */
+/**
+ * An election table with more rows than this repeats the result below it, because the headline may have scrolled out of
+ * view.
+ */
 const maxRowsWithoutRepeat = 12;
 
-/** Returns the row with the servers' states before the first step shown, or no row if no server had started. */
+/**
+ * Returns the election table's first row, which shows the servers' states before the first scenario step shown. Returns
+ * no row if no server had started by then.
+ */
 function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: BoardContext<E>): BoardRow[] {
   const { view, words } = context;
   const index = first?.segment.from ?? 0;
@@ -92,7 +101,10 @@ function dimUnchangedCells(rows: readonly BoardRow[]): BoardRow[] {
   }));
 }
 
-/** Builds the heading of merged columns: the servers as one list, followed by any other headings. */
+/**
+ * Builds one heading for several table columns that were merged: their servers as one list, followed by the headings of
+ * any other columns.
+ */
 function joinHeadings(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
   const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));
   return [columns(sids), ...heads.filter((head) => !/^S\d+$/.test(head))].filter((text) => text !== "").join(" ");

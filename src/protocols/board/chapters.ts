@@ -9,12 +9,12 @@ import type { Segment, TraceView } from "../../trace/view/trace-view.ts";
 import type { BoardExtension, ProtocolRow } from "./board-extension.ts";
 import { findLeaderChanges } from "./leader-changes.ts";
 
-/** A step with its board rows. The first row is the step itself. */
+/** A scenario step with its rows in the election table. The first row names the step itself. */
 export interface Chapter<E extends OwnEvent> {
   readonly segment: Segment<ProtocolEvent<E>>;
   readonly label: string;
   readonly rows: readonly BoardRow[];
-  /** The servers elected during this step, most recent first. */
+  /** The sids of the servers that were elected during this scenario step, most recent first. */
   readonly elected: readonly number[];
 }
 
@@ -25,7 +25,10 @@ export interface BoardContext<E extends OwnEvent> {
   readonly own: ProtocolBoardMessages;
 }
 
-/** A row whose cells may not be known yet. They will show the servers' states at the start of the next row. */
+/**
+ * A row of the election table whose cells may not be filled in yet. Such cells later get the servers' states at the
+ * start of the next row.
+ */
 type Draft = { readonly index: number; readonly label: string } | ProtocolRow;
 
 export function buildChapter<E extends OwnEvent>(
@@ -39,7 +42,8 @@ export function buildChapter<E extends OwnEvent>(
   const drafts: Draft[] = [
     ...ownRows,
     ...changes.map(({ index: began, electedAt, elected, left }) => {
-      // If protocol rows lie between the old leader stepping down and the new election, put this row after them.
+      // Decide where the row for this leader change goes. If the protocol has rows of its own (such as Raft terms)
+      // between the old leader stepping down and the new election, it goes after them.
       const isBetween = ownRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return { index, label: elected.length > 0 ? (part.elected ?? own.elected)(elected) : own.stepsDown(left) };
@@ -52,7 +56,7 @@ export function buildChapter<E extends OwnEvent>(
     const within = segment.step !== undefined && at > 0;
     return { ...rowOf(draft, all[at + 1]?.index ?? segment.to, context), ...(within && { within }) };
   });
-  // Drop the closing "still leads" row if it only repeats the row above.
+  // Drop the last row of the scenario step, which says who still leads, if its cells are the same as in the row above.
   if (last && "cells" in last && view.leadersAt(segment.to).length > 0 && isRepeated(rows)) rows.pop();
   return { segment, label, rows, elected: changes.flatMap(({ elected }) => elected).reverse() };
 }
@@ -91,7 +95,10 @@ function stepLabel<E extends OwnEvent>(
     : words.step(step.action, view.leadersAt(from)[0]?.sid);
 }
 
-/** Returns the cells of all columns just before the event at `index`. `instead` overrides cells by sid. */
+/**
+ * Returns the cells of one row of the election table: the state of each column just before the trace event at `index`.
+ * Cells in `instead` replace those of the servers with the same sid.
+ */
 export function cellsAt<E extends OwnEvent>(
   index: number,
   context: BoardContext<E>,

@@ -4,12 +4,18 @@ import { foldChapters } from "../../render/board/collapse-rows.ts";
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import type { Chapter } from "./chapters.ts";
 
-/** Maximum number of board rows that fit on a screen together with the text above and below. */
+/** Maximum number of rows of the election table that fit on a screen together with the text above and below it. */
 export const maxScreenRows = 20;
-/** Number of leading steps that are kept when the middle of a long run is omitted. */
+/**
+ * Number of scenario steps at the start of a long run that stay in the election table when the middle steps are
+ * omitted.
+ */
 const leadingStepCount = 3;
 
-/** Collapses steps to fit the row limit. The last election stays in full, and each other step takes one row. */
+/**
+ * Shortens the election table to fit the row limit `most`. The last election keeps all its rows, and every other
+ * scenario step is reduced to one row.
+ */
 export function collapseChapters<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   words: BoardMessages,

@@ -3,21 +3,27 @@ import type { Segment, TraceView } from "../../trace/view/trace-view.ts";
 
 /** A moment at which the set of leaders changes. */
 export interface LeaderChange {
-  /** Index of the first event of the change. */
+  /** Index of the trace event with which this leader change begins. */
   readonly index: number;
-  /** Index of the event at which the new leaders take over. It is after `index` if a step-down was merged in. */
+  /**
+   * Index of the trace event at which the new leaders take over. It is later than `index` if the change begins with the
+   * old leader stepping down.
+   */
   readonly electedAt: number;
   readonly elected: readonly number[];
-  /** The servers that stopped leading. */
+  /** The sids of the servers that stopped leading in this leader change. */
   readonly left: readonly number[];
 }
 
-/** A step-down and an election within this many ms are shown as one row. */
+/**
+ * If a new leader is elected within this many ms after the old one steps down, the election table shows both in one
+ * row.
+ */
 const takeoverWindowMs = 100;
 
 /**
- * Finds the leader changes within a step, ignoring leaderships shorter than 1 ms. Direct effects of the step, such as
- * stopping a leader or resuming a paused one, are not included.
+ * Finds the leader changes during one scenario step, ignoring leaderships shorter than 1 ms. What the step does
+ * directly, such as stopping a leader or resuming a paused one, is not included.
  */
 export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
   const changes: (LeaderChange & { readonly t: number })[] = [];

@@ -1,4 +1,4 @@
-/** The sentences above and below the board that describe how the run ends. */
+/** Builds the sentences above and below the election table that describe how the run ends. */
 
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
@@ -20,7 +20,10 @@ export function describeOutcome<E extends OwnEvent>(
   return elected.length === 1 ? own.becomes(part.leaderTitle, leader) : own.isInTheEnd(part.leaderTitle, leader);
 }
 
-/** Returns a headline for a run without a title: its only step, or undefined if there is not exactly one. */
+/**
+ * Returns the start of the headline for a scenario without a title: a description of its only step. Returns undefined
+ * unless exactly one step is shown.
+ */
 export function describeSubject<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   { view, part, words, own }: BoardContext<E>,
@@ -67,7 +70,10 @@ export function describeLeaderlessTime<E extends OwnEvent>(
   return times.length === 0 ? undefined : own.vacancy(part.leaderTitle, times as number[]);
 }
 
-/** Returns a test for whether a span ends within the given steps. A span that never ends belongs to the last step. */
+/**
+ * Returns a predicate that tests whether a period (such as a time without a leader) ends during the given scenario
+ * steps. A period that never ends belongs to the last step of the trace.
+ */
 function endsIn<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],
   { view }: BoardContext<E>,
@@ -76,7 +82,7 @@ function endsIn<E extends OwnEvent>(
   return ({ ended }) => (ended ? ended.index >= from && ended.index < to : to === view.trace.events.length);
 }
 
-/** Returns the span's duration in ms, or undefined if it lasts to the end of the trace. */
+/** Returns the duration of a period of the trace in ms, or undefined if the period lasts to the end of the trace. */
 function lengthOf({ began, ended }: Span): number | undefined {
   return ended && ended.event.t - (began?.event.t ?? 0);
 }

@@ -46,7 +46,10 @@ function wasInterrupted(trace: CuratorTrace): boolean {
     .some(({ event }) => event.change === "interrupted");
 }
 
-/** Returns the LeaderSelector's requeue mode, or null if the recipe is LeaderLatch. */
+/**
+ * Returns whether servers that use Curator's LeaderSelector rejoin the queue after leading, or null if the scenario
+ * uses LeaderLatch.
+ */
 function requeueModeOf(trace: CuratorTrace): RequeueMode | null {
   const { recipe, autoRequeue } = optionsOf(trace);
   if (recipe === "LeaderLatch") return null;
@@ -82,7 +85,8 @@ function partOf(trace: CuratorTrace, step: CuratorStep, inTurns: RequeueMode | n
     ...(inTurns
       ? turnFacts(step, options.turnMs, inTurns)
       : [...wakeUpFacts(step), ...newLeaderFacts(step), ...waitingFacts(step)]),
-    // Handing over a turn takes a few ms. Report only gaps longer than a turn, which mean that a server failed.
+    // With LeaderSelector, passing leadership to the next server always leaves a few ms without a leader. Report only
+    // gaps longer than one turn as leader, which mean that a server failed.
     ...leaderlessGapFacts(trace, step).filter(
       ({ fact }) => !inTurns || (fact.kind === "gap" && fact.ms > options.turnMs),
     ),
@@ -97,7 +101,10 @@ function queueFacts({ events, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   return sids.length === 0 ? [] : [{ fact: { kind: "line", sids }, lines: [lineOf(at)] }];
 }
 
-/** Returns facts about leaders that gave up after losing their connection, and about servers that were closed. */
+/**
+ * Returns the explanation's entries about leaders that gave up after losing their connection, and about servers that
+ * closed their latch or selector.
+ */
 function stopFacts({ events, lineOf, start, step }: CuratorStep, silence: number): Statement<CuratorFact>[] {
   const resumed = parseSidList(step.action["resume"]);
   return (events as readonly TracedCuratorEvent[]).flatMap((event, at): Statement<CuratorFact>[] => {
@@ -114,7 +121,9 @@ function stopFacts({ events, lineOf, start, step }: CuratorStep, silence: number
   });
 }
 
-/** Returns one fact per deleted queue znode, naming the servers whose watches fired. */
+/**
+ * Returns one explanation entry for each znode that was deleted from the queue, naming the servers whose watches fired.
+ */
 function wakeUpFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
@@ -142,7 +151,7 @@ function newLeaderFacts({ events: any, lineOf, start }: CuratorStep): Statement<
   });
 }
 
-/** Returns a fact for each server that starts watching the znode ahead of its own. */
+/** Returns an explanation entry for each server that starts watching the znode ahead of its own in the queue. */
 function waitingFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   return events.flatMap((event, at): Statement<CuratorFact>[] => {
@@ -158,17 +167,21 @@ function waitingFacts({ events: any, lineOf }: CuratorStep): Statement<CuratorFa
 function turnFacts({ events: any, lineOf }: CuratorStep, ms: number, inTurns: RequeueMode): Statement<CuratorFact>[] {
   const events = any as readonly TracedCuratorEvent[];
   const began = events.flatMap((event, at) => (event.type === "turn" ? [{ event, line: lineOf(at) }] : []));
-  // The server that had the turn when the step began comes first.
+  // List the servers in the order in which they lead, beginning with the server that was leading when the scenario step
+  // began.
   const order = began.filter(({ event }, at) => event.change === "begins" || at === 0).map(({ event }) => event.sid);
   const last = began.at(-1)?.event;
   if (order.length === 0) return [];
-  // A server's second turn within a step lasts until the next step.
+  // Find the server that leads for the second time in this scenario step, if any. It stays leader until the next step.
   const turnsOfLast = began.filter(({ event }) => event.change === "begins" && event.sid === last?.sid).length;
   const holds = last?.change === "begins" && turnsOfLast > 1 ? last.sid : null;
   return [{ fact: { kind: "turns", order, ms, holds, inTurns }, lines: began.map(({ line }) => line) }];
 }
 
-/** Summarizes a trace for `compare`. Attempts are turns (LeaderSelector) or leadership checks (LeaderLatch). */
+/**
+ * Summarizes a Curator trace for `compare`. The number of attempts is the number of turns as leader (LeaderSelector),
+ * or of checks for being first in the queue (LeaderLatch).
+ */
 export function summarize(trace: CuratorTrace): Summary {
   const events = trace.events as readonly TracedCuratorEvent[];
   const count = (fits: (event: TracedCuratorEvent) => boolean) => events.filter(fits).length;

@@ -7,18 +7,24 @@ export type CuratorTrace = ProtocolTrace<TracedCuratorEvent>;
 
 export type CuratorFact =
   | SessionFact
-  /** `leader` owns the first znode. `inTurns` is the LeaderSelector's requeue mode, or null for a LeaderLatch. */
+  /**
+   * Server `leader` leads because it owns the first znode in the queue. `inTurns` says whether a LeaderSelector rejoins
+   * the queue after leading; it is null for a LeaderLatch.
+   */
   | { readonly kind: "leads"; readonly leader: number; readonly znode: string; readonly inTurns: RequeueMode | null }
   /** There is no leader. `down`: all servers are down. `empty`: the queue is empty. */
   | { readonly kind: "nobody"; readonly down: boolean; readonly empty: boolean }
-  /** The servers in the queue when the step begins, in order. */
+  /** The servers in Curator's queue when the scenario step begins, in order. */
   | { readonly kind: "line"; readonly sids: readonly number[] }
   /** The znode of server `gone` was deleted. `woken` were watching it; `asleep` counts the other queued servers. */
   | { readonly kind: "woken"; readonly gone: number; readonly woken: readonly number[]; readonly asleep: number }
   | { readonly kind: "first"; readonly sid: number; readonly since: number; readonly znode: string }
   /** Server `sid` is waiting in the queue directly behind server `behind`. */
   | { readonly kind: "behind"; readonly sid: number; readonly behind: number }
-  /** The leader gave up `since` ms into the step, after `silence` ms without hearing from ZooKeeper. */
+  /**
+   * Leader `sid` gave up leadership `since` ms into the scenario step, after `silence` ms without hearing from
+   * ZooKeeper.
+   */
   | { readonly kind: "stopped"; readonly sid: number; readonly since: number; readonly silence: number }
   /** A paused leader resumed and kept leading for `ms`, until its connection was reported as SUSPENDED. */
   | { readonly kind: "led-on"; readonly sid: number; readonly ms: number }
@@ -31,16 +37,19 @@ export type CuratorFact =
       readonly inTurns: RequeueMode;
     }
   | { readonly kind: "keeps" }
-  /** A note on when a LeaderLatch gives up leadership by itself. */
+  /** A closing note of the explanation, which says when a LeaderLatch gives up leadership by itself. */
   | { readonly kind: "policy" }
-  /** A note on when a LeaderSelector gives up leadership. `interrupted`: this happened in the run. */
+  /**
+   * A closing note of the explanation, which says when a LeaderSelector gives up leadership. `interrupted` is true if a
+   * leader was interrupted in this run.
+   */
   | { readonly kind: "listener"; readonly interrupted: boolean }
   | { readonly kind: "names"; readonly znode: string }
   | { readonly kind: "timeout"; readonly ms: number }
   | { readonly kind: "container" }
   | { readonly kind: "rounds"; readonly inTurns: RequeueMode };
 
-/** Whether a LeaderSelector rejoins the queue after its turn (autoRequeue). */
+/** Whether a LeaderSelector rejoins the queue after its turn as leader (autoRequeue), or leads only once. */
 export type RequeueMode = "again" | "once";
 
 export function optionsOf({ header }: CuratorTrace): CuratorOptions {
@@ -61,7 +70,7 @@ export interface QueuePlace {
   readonly znode: string;
 }
 
-/** Returns the first and the last state of the queue within the given events. */
+/** Returns Curator's queue of znodes as the first and the last `queue` event among the given events report it. */
 export function findQueues(events: CuratorTrace["events"]): {
   readonly before: readonly QueuePlace[];
   readonly after: readonly QueuePlace[];

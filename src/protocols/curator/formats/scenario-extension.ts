@@ -40,7 +40,8 @@ const shape = objectSchema(["objectSuchAs", "{ recipe: LeaderSelector }"], {
 });
 
 /**
- * Curator's scenario options and commands. Any cluster is valid, because the queue does not depend on a server's data.
+ * The options and commands that Curator adds to the scenario format. Any cluster is valid, because a server's place in
+ * the queue does not depend on its data.
  */
 export const curatorExtension: ProtocolExtension<CuratorOptions> = {
   schema: shape,

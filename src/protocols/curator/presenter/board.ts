@@ -1,4 +1,4 @@
-/** Curator's board, which shows the queue in ZooKeeper and which server watches which. */
+/** Renders Curator's election table, which shows the queue of znodes in ZooKeeper and which server watches which. */
 import type { BoardCell } from "../../../render/board/board.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import { type Range, type TraceView, viewOf } from "../../../trace/view/trace-view.ts";
@@ -17,7 +17,7 @@ import { shortExplanation } from "./short-explanation.ts";
 
 type View = TraceView<CuratorTrace["events"][number]>;
 
-/** Maximum number of queued servers shown in a cell. */
+/** Maximum number of queued servers that one cell of the election table lists. */
 const maxQueueLength = 6;
 
 export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, CuratorFact>["board"]> = (
@@ -46,7 +46,7 @@ export const renderCuratorBoard: NonNullable<Presenter<TracedCuratorEvent, Curat
   });
 };
 
-/** Returns the sids in the queue, in order, just before the event at `index`. */
+/** Returns the sids of the servers in Curator's queue, in order, just before the trace event at `index`. */
 function queueAt(view: View, index: number): readonly number[] {
   const queues = view.ofType("queue");
   const last = queues.findLast((queue) => queue.index < index) ?? queues[0];
@@ -69,8 +69,8 @@ function cellOf(
 }
 
 /**
- * Returns a row for each queue znode deleted by session expiry. A server that closes gets no row, because the next one
- * takes over immediately.
+ * Returns a row of the election table for each znode that was deleted from the queue because its session expired. A
+ * server that closes its latch gets no row, because the next server takes over immediately.
  */
 function rowsOf(view: View, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
   const gone = serviceEventsOfType(view, "znode", range).filter(

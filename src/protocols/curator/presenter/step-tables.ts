@@ -13,7 +13,10 @@ import {
 import type { CuratorTraceEvent } from "./en/explain-full.ts";
 import { messagesOf } from "./messages.ts";
 
-/** Renders one step as a table: the queue before and after (LeaderLatch), or the turns (LeaderSelector). */
+/**
+ * Renders one scenario step as a table. For LeaderLatch, it shows the queue before and after the step. For
+ * LeaderSelector, it shows when each server led.
+ */
 export function renderSection(
   { events }: Section<TracedCuratorEvent>,
   trace: CuratorTrace,
@@ -61,7 +64,10 @@ interface ZnodeHistory extends QueuePlace {
   readonly happenings: { readonly t: number; readonly happening: CuratorTraceEvent }[];
 }
 
-/** Returns one entry per queue znode, with its events. A server's events are attached to its newest znode. */
+/**
+ * Returns the history of each znode in Curator's queue. The events of a server are added to the history of its newest
+ * znode.
+ */
 function buildZnodeHistories(events: readonly TracedCuratorEvent[]): ZnodeHistory[] {
   const lines: ZnodeHistory[] = [];
   let places: readonly QueuePlace[] = [];

@@ -32,7 +32,10 @@ interface Draft {
   readonly effects: CuratorEffect[];
 }
 
-/** Handles one input and returns the contender's new state and effects. */
+/**
+ * Handles one input of a server that takes part in the election, such as a message or a timer. Returns the server's new
+ * state and the effects to carry out.
+ */
 export function contenderStep(contender: Contender, input: Input<CuratorMessage>): ContenderStep {
   if (input.kind === "initial-leader") return withLeader(contender, input.leader, input.up);
   const step = clientStep(contender.client, input);
@@ -75,8 +78,8 @@ function withLeader(contender: Contender, leader: number, up: readonly number[])
 
 function onSessionChange(draft: Draft, news: SessionNews): void {
   if (draft.contender.role === "OBSERVING") {
-    // A selector that was interrupted while disconnected deletes its znode only after it reconnects
-    // (LockInternals.deleteOurPathQuietly).
+    // This server has left the election. If it still has a znode, as a LeaderSelector does that was interrupted while
+    // disconnected, it deletes the znode once it reconnects (LockInternals.deleteOurPathQuietly).
     if (news === "reconnected") deleteZnode(draft);
     else if (news === "expired") draft.contender = { ...draft.contender, node: null };
     return;
@@ -91,7 +94,8 @@ function onSessionChange(draft: Draft, news: SessionNews): void {
       break;
     case "reconnected":
       if (draft.contender.creating) break;
-      // A latch keeps its place (LeaderLatch.handleStateChange). A selector was interrupted, so it queues again.
+      // After reconnecting, a LeaderLatch keeps its place in the queue (LeaderLatch.handleStateChange). A
+      // LeaderSelector was interrupted by the lost connection, so it queues again.
       if (selector) requeue(draft);
       else listQueue(draft);
       break;
@@ -156,7 +160,8 @@ function becomeLeader(draft: Draft): void {
   if (options.recipe === "LeaderLatch") return;
   draft.contender = { ...draft.contender, turns: turns + 1 };
   emitEvent(draft, { type: "turn", sid: draft.contender.sid, change: "begins" });
-  // Only the first turn in a step is timed. A second turn lasts until the next step, or the rotation would never end.
+  // Start the timer that ends the server's turn as leader, but only for its first turn in a scenario step. A second
+  // turn lasts until the next step, or the servers would take turns forever.
   if (turns === 0) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });
 }
 
@@ -167,8 +172,8 @@ function waitBehind(draft: Draft, owner: number | null): void {
 }
 
 /**
- * Ends the turn when takeLeadership returns: deletes the znode and, with autoRequeue, queues again
- * (LeaderSelector.doWork).
+ * Ends a LeaderSelector's turn as leader, when takeLeadership returns. Deletes its znode and, with autoRequeue, queues
+ * again (LeaderSelector.doWork).
  */
 function endTurn(draft: Draft): void {
   const { role, options } = draft.contender;
@@ -183,7 +188,10 @@ function requeue(draft: Draft): void {
   if (draft.contender.options.autoRequeue) createZnode(draft);
 }
 
-/** Resets the turn count at the start of a step. A leader that was holding its second turn now starts its timer. */
+/**
+ * Runs at the start of each scenario step and resets the count of the server's turns as leader. If the server is in its
+ * second turn, which has no timer yet, this starts the timer that ends it.
+ */
 function release(draft: Draft): void {
   const { role, options, turns } = draft.contender;
   draft.contender = { ...draft.contender, turns: 0 };

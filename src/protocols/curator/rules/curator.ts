@@ -41,11 +41,14 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
     return { state: role, leader: role === "LEADING" ? sid : null, behind: before?.owner ?? null };
   },
   quietMs({ options: { sessionTimeout, turnMs } }: Ensemble<CuratorOptions>) {
-    // An idle session expires within its timeout, and a returning client learns of the expiry at its next ping.
+    // Wait long enough for an idle session to expire, which happens within its timeout, and for a returning client to
+    // learn of the expiry at its next ping.
     return Math.max(sessionTimeout, turnMs) + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // A latch only waits for replies and watches. A selector is never at rest, because its turn ends on a timer.
+  // Tests whether nothing can change any more. With LeaderLatch that is so once the sessions are stable, because a
+  // latch only waits for replies and watches. With LeaderSelector it never is, because a timer ends each turn as
+  // leader.
   atRest(view, { options }, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -114,10 +117,11 @@ function nameOf(path: string): string {
 }
 
 /**
- * Determines the result. The leader is the running server that owns the first znode and considers itself leader.
+ * Determines the result of a Curator election. The leader is the running server that owns the first znode and considers
+ * itself leader.
  *
- * Among the servers that are running and can reach ZooKeeper, the first one in the queue is eligible. If none of them
- * is queued yet, all of them are.
+ * `eligible` lists who could be leader: of the servers that are running and can reach ZooKeeper, the first one in the
+ * queue, or all of them if none is queued yet.
  */
 function outcome(
   { states, running, reachable }: ClusterView<CuratorState>,

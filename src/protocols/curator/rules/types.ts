@@ -8,9 +8,9 @@ export interface CuratorOptions {
   readonly recipe: "LeaderLatch" | "LeaderSelector";
   /** The session timeout in ms, as granted by the ZooKeeper server. */
   readonly sessionTimeout: number;
-  /** Duration of takeLeadership in ms (LeaderSelector only). */
+  /** How long a server leads before it hands over, in ms: the duration of takeLeadership (LeaderSelector only). */
   readonly turnMs: number;
-  /** Whether a server rejoins the queue after its turn (LeaderSelector only). */
+  /** Whether a server rejoins the queue after its turn as leader (LeaderSelector only). */
   readonly autoRequeue: boolean;
 }
 
@@ -22,7 +22,10 @@ export const defaultSessionTimeoutMs = 40_000;
 
 export type CuratorMessage = Request | Reply;
 
-/** A contender's state. OBSERVING means that it has left the election: it was closed, or has had its only turn. */
+/**
+ * The state of a server in a Curator election. OBSERVING means that it has left the election: it was closed, or it has
+ * led once and does not rejoin the queue.
+ */
 export type Role = "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING" | "DOWN";
 
 /** The state of a server that runs a LeaderLatch or a LeaderSelector. */
@@ -38,7 +41,7 @@ export interface Contender {
   readonly creating: boolean;
   /** The preceding znode in the queue, which this server watches, and its owner. */
   readonly before: { readonly path: string; readonly owner: number | null } | null;
-  /** Number of turns that this server has started in the current step. */
+  /** Number of times that this server has become leader in the current scenario step (LeaderSelector only). */
   readonly turns: number;
 }
 
@@ -50,11 +53,14 @@ export interface Service {
 
 export type CuratorState = Contender | Service;
 
-/** The queue, in order. Emitted at the start of each step and whenever the queue changes. */
+/**
+ * A trace event that lists Curator's queue of znodes, in order. It is emitted at the start of each scenario step and
+ * whenever the queue changes.
+ */
 export interface QueueEvent {
   readonly type: "queue";
   readonly places: readonly { readonly sid: number; readonly znode: string }[];
-  /** Number of watches that ZooKeeper holds. */
+  /** Number of watches that are currently set in the ZooKeeper service. */
   readonly held: number;
 }
 

@@ -1,4 +1,6 @@
-/** Determines which rule was used to rank the candidates in a ping round. */
+/**
+ * Determines from a trace whether Elasticsearch's master candidates were ranked by cluster state version or only by id.
+ */
 import { oncePerTrace, viewOf } from "../../../trace/view/trace-view.ts";
 import { defaultOrder } from "../rules/options.ts";
 import type { ZenTrace } from "./collect-facts.ts";
@@ -7,7 +9,8 @@ import type { ZenTrace } from "./collect-facts.ts";
 export const ordersByStateVersion = oncePerTrace((trace: ZenTrace): boolean => {
   const given = trace.header.cluster["elasticsearch"];
   if (typeof given === "object" && given !== null && "order" in given) return given.order === "version";
-  // Version 0.1 ranked by id by default. Its traces are recognized by candidates that are not in version order.
+  // Detect a trace written by zk-elect 0.1, which ranked candidates by id by default. In such a trace, some candidates
+  // are not sorted by cluster state version.
   const isOld = viewOf(trace)
     .ofType("pinged")
     .some(({ event: { versions } }) => versions.some((version, at) => version > (versions[at - 1] ?? version)));

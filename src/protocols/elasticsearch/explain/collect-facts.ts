@@ -1,4 +1,7 @@
-/** Converts the events of a step into facts, each with the trace lines that prove it. */
+/**
+ * Converts the Elasticsearch events of a scenario step into the entries of the explanation, each with the trace lines
+ * that it is based on.
+ */
 
 import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
@@ -27,7 +30,10 @@ export function listZenEvents(
   return own;
 }
 
-/** Converts a range of events into facts, in order of first occurrence. Similar facts are merged. */
+/**
+ * Converts a range of trace events into entries of the explanation, in order of first occurrence. Entries that say the
+ * same about different nodes are merged.
+ */
 export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement[] {
   const told: ZenStatement[] = [];
   const start = trace.events[from]?.t ?? 0;
@@ -43,7 +49,10 @@ export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement
   return told;
 }
 
-/** Context of an event: ms since the step began, and the number of the node's unanswered pings. */
+/**
+ * Extra data for explaining a trace event: the ms since the scenario step began, and the number of the node's pings
+ * that went unanswered.
+ */
 interface EventContext {
   readonly afterMs: number;
   readonly tries: number;
@@ -97,12 +106,16 @@ function stateFact(
     case "not-in-cluster":
       return master === undefined ? undefined : { kind: "lost", sids: [sid], master, why: reason, ...counts };
     default:
-      // The reason is either reported by a separate event or unknown to this version.
+      // Other state changes get no explanation entry: their reason is either reported by a separate event or unknown to
+      // this version of zk-elect.
       return undefined;
   }
 }
 
-/** Appends a fact, or merges it into an earlier one that differs only in its nodes, time or repeat count. */
+/**
+ * Appends an entry to the explanation, or merges it into an earlier entry that differs only in its nodes, time or
+ * repeat count.
+ */
 function addOrMerge(told: ZenStatement[], fact: ZenFact, line: number): void {
   const at = told.findLastIndex((earlier) => mergeKey(earlier.fact) === mergeKey(fact));
   const earlier = told[at];
@@ -110,7 +123,10 @@ function addOrMerge(told: ZenStatement[], fact: ZenFact, line: number): void {
   else told.push({ fact, lines: [line] });
 }
 
-/** Returns a key for merging facts. It ignores the affected nodes, the time and the repeat count. */
+/**
+ * Returns a key that is equal for explanation entries that can be merged. It ignores the affected nodes, the time and
+ * the repeat count.
+ */
 function mergeKey(fact: ZenFact): string {
   return JSON.stringify({ ...fact, sids: null, nodes: null, times: null, afterMs: null });
 }

@@ -6,7 +6,10 @@ import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from ".
 import type { NotMaster, ZenFact } from "./facts.ts";
 import { findMasterOverlaps, sidesAt } from "./overlapping-masters.ts";
 
-/** Builds the explanation: the master and why it won, each step, why the others lost, and notes on current releases. */
+/**
+ * Builds the explanation of an Elasticsearch trace: the master and why it won, what happened in each scenario step, why
+ * the other nodes lost, and notes on current releases.
+ */
 export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {
   return {
     answer: answerOf(trace),
@@ -105,7 +108,10 @@ function overlapPart(trace: ZenTrace): Part<ZenFact>[] {
   return told.length > 0 ? [{ heading: { kind: "overlaps" }, told }] : [];
 }
 
-/** Returns the part that explains why each other node is not master. It is empty unless exactly one was elected. */
+/**
+ * Returns the section of the explanation that says why each of the other nodes is not master. It is omitted unless the
+ * trace ends with exactly one elected master.
+ */
 function othersPart(trace: ZenTrace): Part<ZenFact>[] {
   const [side, another] = sidesAt(trace, trace.events.length);
   const election = side && electionOf(trace, side.master);

@@ -1,4 +1,4 @@
-/** The language-independent facts that explain an Elasticsearch trace. */
+/** The data from which the sentences of an Elasticsearch explanation are formatted, independent of language. */
 import type { NodeRemovedEvent, PingRoundEvent, RetryEvent, SteppedDownEvent } from "../rules/events.ts";
 
 /** A master and the nodes that accept it, including the master itself. */
@@ -7,11 +7,11 @@ export interface Side {
   readonly nodes: readonly number[];
 }
 
-/** The result of a ping round, shared by all nodes in `sids`. */
+/** The data of a sentence about a ping round that ended with the same result for all nodes in `sids`. */
 export interface RoundFact extends Pick<PingRoundEvent, "sees" | "versions" | "masters" | "need" | "chosen" | "why"> {
   readonly kind: "round";
   readonly sids: readonly number[];
-  /** Number of rounds that ended with this result. */
+  /** Number of ping rounds that ended with this same result. */
   readonly times: number;
 }
 
@@ -22,7 +22,7 @@ export type NotMaster =
   | "data-only"
   | "higher-id"
   | "older-state"
-  /** The node joined when there already was a master. */
+  /** The node is not master because it joined the cluster when there already was one. */
   | "late"
   /** The master did not see the node during the election, and the node has not joined it. */
   | "unseen";
@@ -33,9 +33,9 @@ export type ZenFact =
       readonly kind: "master";
       readonly sid: number;
       readonly sees: readonly number[];
-      /** The cluster state version that made it win. Undefined if only its id decided. */
+      /** The cluster state version with which the master won. Undefined if only its id decided the election. */
       readonly newest: number | undefined;
-      /** True if versions are compared but all candidates had the same version. */
+      /** True if candidates are ranked by cluster state version, but all of them had the same version. */
       readonly alike: boolean;
       readonly have: number;
       readonly need: number;
@@ -44,7 +44,7 @@ export type ZenFact =
   | { readonly kind: "stays"; readonly sid: number; readonly nodes: readonly number[] }
   | { readonly kind: "two"; readonly sides: readonly Side[]; readonly need: number; readonly majority: number }
   | { readonly kind: "nobody"; readonly most: number; readonly need: number; readonly eligible: number }
-  /** The heading of a step. */
+  /** The heading of the explanation's section about one scenario step. */
   | {
       readonly kind: "step";
       readonly number: number;
@@ -119,5 +119,5 @@ export type ZenFact =
   /** The heading of the list of reasons why the other nodes are not master. */
   | { readonly kind: "others" }
   | { readonly kind: "not"; readonly why: NotMaster; readonly sid: number; readonly than: number }
-  /** Notes on how current releases differ, and on what the simulation omits. */
+  /** The explanation's closing notes: how current Elasticsearch releases differ, and what the simulation omits. */
   | { readonly kind: "today" | "default" | "left-out" };

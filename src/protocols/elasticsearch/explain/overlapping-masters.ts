@@ -8,7 +8,7 @@ import type { Side } from "./facts.ts";
 export interface Overlap {
   readonly masters: readonly number[];
   readonly from: number;
-  /** End time in ms, or null if the overlap lasts to the end of the trace. */
+  /** Time in ms at which the period with several masters ends, or null if it lasts to the end of the trace. */
   readonly to: number | null;
   readonly lines: readonly number[];
 }

@@ -7,7 +7,10 @@ import * as zhCN from "./zh-CN/index.ts";
 /** Returns Elasticsearch's messages in the given language. */
 export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
-/** Returns the messages of the full explanation, plus a `say` function that formats any fact. */
+/**
+ * Returns Elasticsearch's messages for the full explanation, plus a `say` function that formats any explanation entry
+ * as a sentence.
+ */
 export function fullMessagesOf(language: Language) {
   const { words } = messagesOf(language);
   return { ...words, say: (fact: ZenFact) => (words.facts as FactMessages<ZenFact>)[fact.kind](fact as never) };

@@ -12,7 +12,9 @@ import { sidesAt } from "../explain/overlapping-masters.ts";
 import type { ZenEvent } from "../rules/events.ts";
 import { fullMessagesOf, type ZenFactFormatter } from "./messages.ts";
 
-/** Renders one step: the events that caused the election, a table of ping rounds, and the resulting masters. */
+/**
+ * Renders one scenario step: the events that caused the election, a table of ping rounds, and the resulting masters.
+ */
 export function renderSection(
   part: Section<ZenEvent & { readonly t: number }>,
   trace: ZenTrace,
@@ -42,7 +44,10 @@ export function renderSection(
 
 const introductoryKinds: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "stepped-down", "another-master"]);
 
-/** Formats the master-eligible nodes seen in a round. If versions decided, lists them with versions, best first. */
+/**
+ * Formats the master-eligible nodes that were seen in a ping round. If their cluster state versions decided the
+ * ranking, lists each node with its version, best candidate first.
+ */
 function formatCandidates({ sees, versions }: RoundFact, trace: ZenTrace): string {
   if (!isDecidedByStateVersion(trace, versions)) return serverCell(sees);
   return sees.map((sid, at) => `S${sid} (v${versions[at]})`).join(",");

@@ -7,7 +7,10 @@ export type Reason =
   | "restart"
   | "elected"
   | "joined"
-  /** The master's connection broke. This and the next three reasons come from MasterFaultDetection. */
+  /**
+   * The node's connection to its master broke. Elasticsearch detects this in MasterFaultDetection, as it does
+   * `master-silent`, `no-longer-master` and `not-in-cluster`.
+   */
   | "master-crashed"
   | "master-silent"
   | "no-longer-master"
@@ -35,10 +38,13 @@ export interface PingRoundEvent {
   readonly versions: readonly number[];
   /** The masters that the answering nodes reported. */
   readonly masters: readonly number[];
-  /** The value of minimumMasterNodes. */
+  /** The minimumMasterNodes setting: how many master-eligible nodes must be seen to elect a master. */
   readonly need: number;
   readonly chosen: number | null;
-  /** `named`: other nodes reported `chosen` as master. `unreachable`: they did, but `chosen` itself did not answer. */
+  /**
+   * Why the node chose the master `chosen`, or none. `named`: other nodes reported it as master. `unreachable`: they
+   * did, but it did not answer. `first`: it is the best candidate. `too-few`: there are too few candidates.
+   */
   readonly why: "named" | "unreachable" | "first" | "too-few";
 }
 
@@ -102,7 +108,10 @@ export interface SteppedDownEvent {
   readonly type: "stepped-down";
   readonly sid: number;
   readonly why: "not-enough-nodes" | "failed-to-publish" | "older-state" | "told-to";
-  /** Number of master-eligible nodes that remain or that acknowledged, including the master. */
+  /**
+   * Number of master-eligible nodes, including the master, that remain in its cluster or that acknowledged its cluster
+   * state.
+   */
   readonly have: number;
   readonly need: number;
 }

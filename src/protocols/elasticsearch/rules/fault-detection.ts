@@ -62,7 +62,8 @@ export function onNodeTimeout(node: Node, from: number): ZenStep {
     const state: Node = { ...node, role: { ...role, unanswered: { ...role.unanswered, [from]: attempt } } };
     return { state, effects: [told, ...retryPing(node, from, attempt + 1)] };
   }
-  // A real node learns this from the reply to its own next ping (NodeDoesNotExistOnMasterException).
+  // Tell the silent node that it has been removed from the cluster. A real node learns this from the reply to its own
+  // next ping (NodeDoesNotExistOnMasterException).
   const message = { kind: "not-in-cluster" } as const;
   return chainSteps({ state: node, effects: [told, { kind: "send", to: from, message }] }, (state) =>
     evictNode(state, from, "silent"),

@@ -36,7 +36,10 @@ function actOnChoice(node: Node, { why, chosen }: ReturnType<typeof chooseMaster
   return chainSteps(refuseJoins(node), (state) => requestJoin(state, chosen));
 }
 
-/** Records the round's result and counts consecutive identical results, so that repeats can be marked redundant. */
+/**
+ * Records the result of a ping round and counts how many consecutive rounds had the same result. The simulation does
+ * not wait for rounds that only repeat a result.
+ */
 function recordRoundResult(node: Node, { sees, versions, masters, chosen }: PingRoundEvent): Node {
   const result = JSON.stringify([sees, node.options.order === "version" && versions, masters, chosen]);
   const times = node.last.result === result ? node.last.times + 1 : 1;

@@ -4,7 +4,10 @@
 interface Ping {
   readonly kind: "ping";
   readonly round: number;
-  /** Set if earlier rounds kept giving the same result. The ping and its reply then count as heartbeats. */
+  /**
+   * Set if the sender's earlier ping rounds kept giving the same result. The simulation then treats the ping and its
+   * reply as heartbeats, and does not wait for them.
+   */
   readonly vain?: true;
 }
 
@@ -44,7 +47,10 @@ interface Commit {
   readonly version: number;
 }
 
-/** A master checks that a node is alive (NodesFaultDetection). Only the first attempt counts as a heartbeat. */
+/**
+ * A master checks that a node is alive (NodesFaultDetection). The simulation treats the first attempt as a routine
+ * heartbeat, and retries as ordinary messages.
+ */
 interface NodePing {
   readonly kind: "node-ping";
   readonly version: number;

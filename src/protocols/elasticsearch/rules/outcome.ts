@@ -9,21 +9,21 @@ export function status(node: Node) {
 }
 
 /**
- * Returns how long the cluster must be quiet for a step to count as settled. This covers one fault detection interval
- * and one ping round. Longer timers are marked as awaited.
+ * Returns how many ms must pass without activity before the simulation ends a scenario step: one fault detection
+ * interval plus one ping round. Longer timers are marked `awaited`, so the simulation waits for them anyway.
  */
 export function quietMs({ options }: Ensemble<ZenOptions>): number {
   return options.faultDetection.interval + options.pingTimeout;
 }
 
 /**
- * Determines the result. `masters` lists all running masters.
+ * Determines the result of an Elasticsearch election. `masters` lists all running masters.
  *
  * The leader is a master that has enough reachable master-eligible followers, counting itself. If several qualify, the
  * one with the most followers wins, then the lowest id.
  *
- * Each side of a partition can have one eligible node: its current master, or else its best candidate if the side has
- * enough master-eligible nodes.
+ * `eligible` lists who could be leader, at most one node on each side of a network partition: the side's current
+ * master, or else its best candidate if the side has enough master-eligible nodes.
  */
 export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));

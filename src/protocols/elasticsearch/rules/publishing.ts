@@ -27,7 +27,10 @@ export function publish(node: Node, nodes: readonly number[]): ZenStep {
   return chainSteps({ state: { ...node, publication }, effects }, (state) => commitIfEnough(state, publication));
 }
 
-/** Handles an acknowledgement, and commits the state once there are enough. A late node gets its commit immediately. */
+/**
+ * Handles a node's acknowledgement of a published cluster state, and commits the state once enough nodes have
+ * acknowledged it. A node that acknowledges after the commit is sent its commit message immediately.
+ */
 export function onPublishAck(node: Node, from: number, version: number): ZenStep {
   const { publication } = node;
   if (publication?.version === version) {
@@ -37,7 +40,10 @@ export function onPublishAck(node: Node, from: number, version: number): ZenStep
   return { state: node, effects: [{ kind: "send", to: from, message: { kind: "commit", version } }] };
 }
 
-/** Handles a refusal by a node that has another master. The publication fails if too few eligible nodes remain. */
+/**
+ * Handles a node's refusal of a published cluster state, which means that it has another master. Publishing fails if
+ * too few master-eligible nodes are left to acknowledge.
+ */
 export function onPublishRefused(node: Node, from: number, version: number): ZenStep {
   if (node.publication?.version !== version) return idle(node);
   const publication = { ...node.publication, refused: [...node.publication.refused, from] };
@@ -89,8 +95,8 @@ export function stopFaultDetection(sids: readonly number[]): ZenEffect[] {
 }
 
 /**
- * Makes a master step down and look for another master (ZenDiscovery.rejoin). Real nodes learn this from the reply to
- * their next ping (MasterFaultDetection). Here the master notifies them, so those pings need not be simulated.
+ * Makes a master step down and look for another master (ZenDiscovery.rejoin). Real nodes learn of this from the reply
+ * to their next ping (MasterFaultDetection). Here the master notifies them, so those pings need not be simulated.
  */
 export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number): ZenStep {
   const { sid, options } = node;
@@ -150,7 +156,10 @@ export function resetMasterTimeout({ options }: Node): ZenEffect[] {
   return [{ kind: "timer", name: "master", ms: interval + timeout, awaited: true }];
 }
 
-/** Publishes a state without the lost node, or steps down if too few remain (NodeRemovalClusterStateTaskExecutor). */
+/**
+ * Makes a master publish a cluster state without the lost node, or step down if too few master-eligible nodes remain
+ * (NodeRemovalClusterStateTaskExecutor).
+ */
 export function removeNode(node: Node, gone: number): ZenStep {
   const nodes = members(node).filter((sid) => sid !== gone);
   const have = countEligible(node, nodes);

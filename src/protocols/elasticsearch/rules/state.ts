@@ -30,7 +30,7 @@ export interface Node {
   /** The sids of all master-eligible nodes. */
   readonly eligible: ReadonlySet<number>;
   readonly role: Role;
-  /** Number of ping rounds started so far. */
+  /** Number of ping rounds that this node has started so far. */
   readonly round: number;
   /** Version of the last applied cluster state. It is 0 after the process starts. */
   readonly version: number;
@@ -52,7 +52,7 @@ interface ClusterState {
 }
 
 export interface Publication extends ClusterState {
-  /** The nodes that have acknowledged the state, including the publisher. */
+  /** The nodes that have acknowledged the published cluster state, including the node that published it. */
   readonly acked: readonly number[];
   readonly refused: readonly number[];
 }
@@ -145,18 +145,24 @@ export function changeRole(node: Node, role: Role, reason: Reason, master?: numb
   return { state: next, effects: [{ kind: "event", event }] };
 }
 
-/** Runs `next` on the state that `step` produced, and concatenates their effects. */
+/**
+ * Runs the handler `next` on the node state that an earlier handler returned (`step`), and concatenates the effects of
+ * both.
+ */
 export function chainSteps(step: ZenStep, next: (node: Node) => ZenStep): ZenStep {
   const { state, effects } = next(step.state);
   return { state, effects: [...step.effects, ...effects] };
 }
 
-/** Returns a step with the given state and no effects. */
+/** Returns the result of a handler that has no effects: just the given node state. */
 export function idle(state: Node): ZenStep {
   return { state, effects: [] };
 }
 
-/** Whether more than two consecutive ping rounds had the same result. */
+/**
+ * Whether more than two consecutive ping rounds had the same result. The simulation does not wait for further such
+ * rounds.
+ */
 export function isRedundant({ last }: Node): boolean {
   return last.times > 2;
 }

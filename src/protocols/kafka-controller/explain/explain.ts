@@ -1,4 +1,7 @@
-/** Builds the explanation of a Kafka trace: the answer, followed by the facts of each step. */
+/**
+ * Builds the explanation of a Kafka trace: which broker is the controller and why, followed by what happened in each
+ * scenario step.
+ */
 import type { StepAction } from "../../../trace/format/events.ts";
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.ts";
@@ -19,7 +22,8 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
   const { steps } = viewOf(trace);
   const changes = leaderChanges(events);
-  // If the last step is a preferred leader election, that step also explains when Kafka runs one automatically.
+  // If the last scenario step is a preferred leader election, the note on when Kafka runs one automatically goes with
+  // that step instead of into the closing notes.
   const endsSo = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;
@@ -50,7 +54,7 @@ function isPreferredElection({ command }: StepAction): boolean {
   return typeof command === "object" && command !== null && "preferred-election" in command;
 }
 
-/** Returns a fact that describes the brokers and partitions before the first step. */
+/** Returns an explanation entry that describes the brokers and partitions before the first scenario step. */
 function initialStateFacts(trace: KafkaTrace): KafkaStatement[] {
   const [first] = viewOf(trace).ofType("partitions");
   if (!first) return [];

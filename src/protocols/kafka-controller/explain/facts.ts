@@ -1,9 +1,9 @@
-/** The language-independent facts that explain a Kafka trace. */
+/** The data from which the sentences of a Kafka explanation are formatted, independent of language. */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { PartitionChangeReason, PartitionKeptReason } from "../rules/model/events.ts";
 import type { Selector } from "../rules/model/partition-leader-selectors.ts";
 
-/** A group of partitions with the same outcome: their number and the first few names. */
+/** A group of partitions to which the same thing happened: how many there are, and the names of the first few. */
 export interface Alike {
   readonly count: number;
   readonly names: readonly string[];
@@ -35,7 +35,7 @@ export type KafkaFact =
       readonly partitions: number;
       readonly replicas: number;
     }
-  /** A broker's session ended `ms` into the step, which deleted its znodes. */
+  /** The session of broker `sid` ended `ms` milliseconds into the scenario step, which deleted its znodes. */
   | {
       readonly kind: "ended";
       readonly sid: number;
@@ -44,8 +44,8 @@ export type KafkaFact =
       readonly controller: boolean;
     }
   /**
-   * /controller was deleted, which fired `woken` watches; its re-creation fired `again` watches. For comparison,
-   * `followers` watches would fire if every follower watched its partition's leader.
+   * The znode /controller was deleted, which fired `woken` watches; creating it anew fired `again` watches. For
+   * comparison, `followers` watches would fire if every follower watched its partition's leader.
    */
   | {
       readonly kind: "woken";
@@ -65,8 +65,8 @@ export type KafkaFact =
   /** No broker considered itself the controller for `ms`. */
   | { readonly kind: "vacant"; readonly ms: number }
   /**
-   * Broker `sid` has been replaced as controller but does not know it. This lasts for `ms`, or until the later `step`.
-   * If both are null, it lasts to the end.
+   * Broker `sid` has been replaced as controller but does not know it. This lasts for `ms` milliseconds, or until the
+   * later scenario step with the number `step`. If both are null, it lasts to the end of the trace.
    */
   | {
       readonly kind: "stale";
@@ -97,7 +97,7 @@ export type KafkaFact =
       readonly reason: PartitionChangeReason;
       /** True if the new leader is not running, but its session has not expired yet. */
       readonly leaderStill: boolean;
-      /** The target replicas of a reassignment that are not running. */
+      /** If the partition is being reassigned, the brokers among its target replicas that are not running. */
       readonly missing: readonly number[];
     }
   | { readonly kind: "more"; readonly partitions: number }
@@ -117,7 +117,7 @@ export type KafkaFact =
       readonly leaderAndIsr: readonly number[];
       readonly updateMetadata: readonly number[];
       readonly stopReplica: readonly number[];
-      /** True if none of the RPCs had arrived by the end of the step. */
+      /** True if none of the controller's RPCs had arrived by the end of the scenario step. */
       readonly underway: boolean;
     }
   | {
@@ -142,11 +142,11 @@ export type KafkaFact =
   | {
       readonly kind: "written";
       readonly records: number;
-      /** Number of records committed within the step in which they were written. */
+      /** Number of the written records that were committed during the same scenario step. */
       readonly committed: number;
       readonly partitions: number;
       readonly twoLeaders: number;
-      /** Number of the remaining records that their leader commits in a later step. */
+      /** Number of the written records that their partition leader commits only in a later scenario step. */
       readonly later?: number;
     }
   | {
@@ -173,5 +173,8 @@ export type KafkaFact =
   | { readonly kind: "defaults" }
   | { readonly kind: "model" }
   | { readonly kind: "epochs" }
-  /** A note that Kafka restores preferred leaders automatically. `asked`: the scenario requests this explicitly. */
+  /**
+   * A note in the explanation that Kafka restores preferred leaders automatically. `asked` is true if the scenario
+   * requests a preferred leader election explicitly.
+   */
   | { readonly kind: "rebalance"; readonly asked: boolean };

@@ -1,4 +1,7 @@
-/** Facts about the partition changes in one step. Partitions with the same outcome share a fact. */
+/**
+ * Builds the explanation's entries about the changes to Kafka partitions in one scenario step. Partitions to which the
+ * same thing happened share an entry.
+ */
 
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
@@ -9,12 +12,17 @@ import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace-types.ts";
 
 type KafkaStatement = Statement<KafkaFact> & { readonly label?: string };
 
-/** With at most this many changes, each partition gets its own sentence. */
+/** If a scenario step has at most this many partition changes, the explanation gives each one its own sentence. */
 const maxSingle = 12;
-/** Maximum number of groups that are described. Partitions in further groups are only counted. */
+/**
+ * Maximum number of groups of similarly changed partitions that the explanation describes. Partitions in further groups
+ * are only counted.
+ */
 const maxGroups = 8;
 
-/** Returns facts about the controller's decisions on partition leaders in a range of events. */
+/**
+ * Returns the explanation's entries about the controller's decisions on partition leaders, for a range of trace events.
+ */
 export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
   const view = viewOf(trace);
   return [
@@ -23,7 +31,10 @@ export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number
   ];
 }
 
-/** Returns the trace lines of each partition's first decision. Empty if the cluster starts with a controller. */
+/**
+ * Returns the trace line numbers at which a controller first decides on each partition's leader. The set is empty if
+ * the cluster starts with a controller.
+ */
 function findFirstDecisions({ events, header }: KafkaTrace): ReadonlySet<number> {
   if (header.cluster.leader != null) return new Set();
   const decided = new Set<string>();
@@ -64,7 +75,10 @@ function changedFacts(
   return [...shown, { fact: { kind: "more", partitions }, lines: rest.flat().map(({ line }) => line) }];
 }
 
-/** Returns the target replicas of a reassignment. They are read from the znode, because the event lacks them. */
+/**
+ * Returns the brokers to which a partition is being reassigned. They are read from the partition's state znode, because
+ * the `partition` event lacks them.
+ */
 function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"partition">): readonly number[] {
   if (event.reason !== "reassigning") return [];
   const path = statePath(event.partition);
@@ -158,7 +172,7 @@ function offlineAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): Rea
   return found;
 }
 
-/** Returns facts about changes that partition leaders made to their in-sync replicas. */
+/** Returns the explanation's entries about changes that partition leaders made to their sets of in-sync replicas. */
 export function inSyncFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
   const found = viewOf(trace).ofType("isr", { from, to });
   const difference = (these: readonly number[], those: readonly number[]) =>

@@ -1,4 +1,7 @@
-/** Facts about /controller in one step: its loss, the watches that fire, and the race to create it again. */
+/**
+ * Builds the explanation's entries about the znode /controller in one scenario step: its deletion, the watches that
+ * fire, and the race to create it again.
+ */
 
 import { type Range, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";
@@ -24,7 +27,10 @@ export function raceFacts(trace: KafkaTrace, from: number, to: number): KafkaSta
   ];
 }
 
-/** Returns a fact for each session that ended, including whether it owned /controller. */
+/**
+ * Returns an explanation entry for each ZooKeeper session that ended, which also says whether the session owned
+ * /controller.
+ */
 function sessionEndFacts(view: KafkaView, step: Range, start: number): KafkaStatement[] {
   return view.ofType("session", step).flatMap(({ event, line }): KafkaStatement[] => {
     const { sid, session, change, t } = event;
@@ -78,7 +84,7 @@ function registrationFacts(view: KafkaView, step: Range): KafkaStatement[] {
   return [{ fact: { kind: "registered", sids }, lines: found.map(({ line }) => line) }];
 }
 
-/** Returns a fact for each broker that could not register because its previous session still existed. */
+/** Returns an explanation entry for each broker that could not register because its previous session still existed. */
 function failedStartFacts(view: KafkaView, step: Range): KafkaStatement[] {
   return view.ofType("state", step).flatMap(({ event, line }): KafkaStatement[] => {
     return event.reason === "already-registered"
@@ -87,7 +93,7 @@ function failedStartFacts(view: KafkaView, step: Range): KafkaStatement[] {
   });
 }
 
-/** Returns a fact for each controller election, with the brokers that tried to create /controller. */
+/** Returns an explanation entry for each controller election, with the brokers that tried to create /controller. */
 function electionFacts(view: KafkaView, step: Range, start: number): KafkaStatement[] {
   let attempts: { sid: number; line: number }[] = [];
   return view.ofType("controller", step).flatMap(({ event, line }): KafkaStatement[] => {

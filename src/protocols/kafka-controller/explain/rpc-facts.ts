@@ -1,4 +1,7 @@
-/** Facts about the RPCs that controllers send in one step, and about those that brokers reject. */
+/**
+ * Builds the explanation's entries about the RPCs that controllers send in one scenario step, and about those that
+ * brokers reject.
+ */
 
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
@@ -37,7 +40,7 @@ interface SentRpc {
   readonly epoch: number;
   readonly t: number;
   readonly line: number;
-  /** Whether the RPC arrived before the end of the step. */
+  /** Whether the RPC arrived before the end of the scenario step. */
   readonly arrived: boolean;
 }
 
@@ -77,7 +80,7 @@ function sentRpcFacts(part: readonly AnyEvent[], from: number): KafkaStatement[]
   });
 }
 
-/** Merges consecutive facts about RPCs from the same controller into one fact. */
+/** Merges consecutive explanation entries about RPCs from the same controller into one entry. */
 export function dropRepeatedRpcFacts<F extends Statement<KafkaFact>>(facts: readonly F[]): F[] {
   const once: F[] = [];
   for (const next of facts) {

@@ -6,8 +6,8 @@ import { hasUndecidedRecords, leaderChanges } from "./surviving-records.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 
 /**
- * Summarizes a trace for `compare`. To be comparable with the other recipes, it counts only the watches fired by the
- * deletion of /controller, and not those fired by its re-creation.
+ * Summarizes a Kafka trace for `compare`. To be comparable with the other protocols that elect through znodes, it
+ * counts only the watches fired by the deletion of /controller, and not those fired by its re-creation.
  */
 export function summarize(trace: KafkaTrace): Summary {
   const { events } = trace;

@@ -5,7 +5,7 @@ import type { AnyEvent, IndexedEvent } from "./trace-types.ts";
 /** A change of a partition's leader, with its effect on the partition's records. */
 export interface PartitionLeaderChange {
   readonly partition: string;
-  /** The new leader. */
+  /** The sid of the partition's new leader. */
   readonly sid: number;
   readonly was: number | null;
   /** Number of committed records that the new leader lacks. */
@@ -94,7 +94,7 @@ function changeOf(
   };
 }
 
-/** The records appended in one step, split by whether they were committed. */
+/** The records that partition leaders appended in one scenario step, split by whether they were committed. */
 export interface WrittenRecords {
   readonly appended: readonly IndexedEvent<"records">[];
   /** The appends that were committed. `proofs` holds the events that committed them. */
@@ -104,7 +104,10 @@ export interface WrittenRecords {
   readonly waiting: readonly IndexedEvent<"records">[];
 }
 
-/** Matches appends with their commits. If a partition has two leaders, each one's records are tracked separately. */
+/**
+ * Works out which appends of records were committed, by matching `appended` events with `committed` events. If a
+ * partition has two leaders, each one's records are tracked separately.
+ */
 export function findWrittenRecords(records: readonly IndexedEvent<"records">[]): WrittenRecords {
   const waiting = new Map<string, IndexedEvent<"records">[]>();
   const appended: IndexedEvent<"records">[] = [];
@@ -133,7 +136,10 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   return { appended, committed, proofs, waiting: [...waiting.values()].flat() };
 }
 
-/** Returns the `waiting` appends that their leader commits in the later events `after`. */
+/**
+ * Of the uncommitted appends in `waiting`, returns those that their partition leader commits in the later trace events
+ * `after`.
+ */
 export function findCommittedLater(
   waiting: readonly IndexedEvent<"records">[],
   after: readonly IndexedEvent<"records">[],

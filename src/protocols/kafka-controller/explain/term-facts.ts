@@ -5,12 +5,17 @@ import { initialEpoch } from "../rules/initial-leader.ts";
 import type { KafkaFact } from "./facts.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 
-/** Returns a step's facts about periods with no controller, and about replaced controllers that are still active. */
+/**
+ * Returns the explanation's entries for one scenario step about periods with no controller, and about replaced
+ * controllers that are still active.
+ */
 export function termFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   return [...vacantFacts(trace, step), ...staleFacts(trace, step)];
 }
 
-/** Returns a fact for each period without a controller that both begins and ends within the step. */
+/**
+ * Returns an explanation entry for each period without a controller that both begins and ends within the scenario step.
+ */
 function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFact>[] {
   const { leaderships, vacancies } = viewOf(trace);
   return vacancies.flatMap(({ began, ended }): Statement<KafkaFact>[] => {
@@ -20,7 +25,10 @@ function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFac
   });
 }
 
-/** Returns a fact for each overlap of two controllers. The one with the lower epoch is stale but does not know it. */
+/**
+ * Returns an explanation entry for each time that two brokers act as controller at once. The one with the lower epoch
+ * has been replaced but does not know it.
+ */
 function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   const { leaderships } = viewOf(trace);
   return leaderships.flatMap((newer, at) => {
@@ -29,7 +37,7 @@ function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
     const overlapping = leaderships.slice(0, at).filter(({ ended }) => !ended || ended.index > began.index);
     return overlapping.flatMap((older) => {
       const stale = epochOf(newer) < epochOf(older) ? newer : older;
-      // Ignore an overlap that ends in the same millisecond in which it began.
+      // Ignore an overlap of two controllers that ends in the same millisecond in which it began.
       return stale.ended?.event.t === began.event.t ? [] : [staleFact(trace, stale, began, step)];
     });
   });

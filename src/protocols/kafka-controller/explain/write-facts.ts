@@ -1,4 +1,7 @@
-/** Facts about the records in one step: which were written, committed, and kept or lost by a new leader. */
+/**
+ * Builds the explanation's entries about Kafka records in one scenario step: which were written, which were committed,
+ * and which a new leader kept or lost.
+ */
 
 import { lineOf, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Statement } from "../../api/presenter.ts";

@@ -1,4 +1,4 @@
-/** Kafka's scenario options and commands. The scenario's servers are the brokers. */
+/** The options and commands that Kafka adds to the scenario format. The scenario's servers are the brokers. */
 
 import * as v from "valibot";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
@@ -143,7 +143,10 @@ function options(data: unknown, cluster: Cluster): Options {
   };
 }
 
-/** Assigns replicas round-robin, as Kafka does. It starts at the controller, whereas AdminUtils starts at random. */
+/**
+ * Assigns the replicas of each partition to the brokers round-robin, as Kafka does. The assignment starts at the
+ * controller, whereas Kafka's AdminUtils starts at a random broker.
+ */
 function assignReplicas(
   count: number,
   factor: number,

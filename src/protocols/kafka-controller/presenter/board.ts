@@ -1,4 +1,7 @@
-/** Renders Kafka's board: which broker owns /controller, followed by a table of partition leaders. */
+/**
+ * Renders Kafka's election table, which shows which broker owns the znode /controller, followed by a table of partition
+ * leaders.
+ */
 import { type Range, type TraceView, viewOf } from "../../../trace/view/trace-view.ts";
 import type { Presenter } from "../../api/presenter.ts";
 import { renderProtocolBoard } from "../../board/board.ts";
@@ -24,7 +27,8 @@ export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["bo
   const own = messagesOf(language).short;
   const view = viewOf(trace);
   const before = trace.header.cluster.leader ?? null;
-  // Show epochs only if two controllers overlap, because the epoch then identifies the stale one.
+  // Show controller epochs only if two brokers are controller at once, because the epoch then tells which one has been
+  // replaced.
   const withEpochs = view.overlaps.length > 0;
   return renderProtocolBoard(trace, options, {
     leaderTitle: messagesOf(language).office,
@@ -53,7 +57,10 @@ export const renderKafkaBoard: NonNullable<Presenter<TracedEvent, KafkaFact>["bo
   });
 };
 
-/** Whether a fact gets a sentence below the board. Partition changes get one only if the leader changed. */
+/**
+ * Whether an entry of the explanation is printed as a sentence below the election table. A partition change is printed
+ * only if the partition's leader changed.
+ */
 function isShownInFooter(fact: KafkaFact): boolean {
   if (fact.kind === "changed") return fact.was !== fact.leader;
   return ["ended", "woken", "fenced", "dataLoss", "not-started", "notWritten", "rebalance"].includes(fact.kind);
@@ -67,7 +74,7 @@ function epochAt(view: TraceView<AnyEvent>, index: number): number {
   return Math.max(initialEpoch, ...elected);
 }
 
-/** Returns one row per replaced controller, marking the brokers that rejected its RPCs. */
+/** Returns one row of the election table for each replaced controller, marking the brokers that rejected its RPCs. */
 function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeBoardMessages): ProtocolRow[] {
   return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).flatMap((group) => {
     const [first] = group;

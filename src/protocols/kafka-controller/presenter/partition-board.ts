@@ -1,4 +1,4 @@
-/** The table of partition leaders after each step, which is shown below Kafka's board. */
+/** Renders the table of partition leaders after each scenario step, which is shown below Kafka's election table. */
 
 import { boardMessagesOf } from "../../../locales/index.ts";
 import type { Language } from "../../../locales/languages.ts";

@@ -1,4 +1,7 @@
-/** Renders one step of a Kafka trace as tables: the race for /controller, and the partitions before and after. */
+/**
+ * Renders one scenario step of a Kafka trace as tables: the race to create /controller, and the partitions before and
+ * after the step.
+ */
 
 import type { Language } from "../../../locales/languages.ts";
 import type { Block, Cell } from "../../../render/blocks.ts";
@@ -14,7 +17,9 @@ import { controllerPath } from "../rules/model/znodes.ts";
 import type { KafkaTableMessages } from "./en/table-messages.ts";
 import { messagesOf } from "./messages.ts";
 
-/** Maximum number of partitions that are all listed. With more, only the first `fewRows` are. */
+/**
+ * The partition table lists all partitions if there are at most this many. Otherwise it lists only the first `fewRows`.
+ */
 const maxRows = 12;
 const fewRows = 6;
 
@@ -105,14 +110,17 @@ function fencedLines(view: KafkaView, part: Range, words: KafkaTableMessages): B
 interface Row {
   readonly partition: string;
   readonly replicas: readonly number[];
-  /** The in-sync replicas before the step, followed by their value after each change. */
+  /**
+   * The history of the partition's in-sync replicas: the list before the scenario step, followed by the list after each
+   * change.
+   */
   readonly isrs: readonly (readonly number[])[];
   readonly leaders: readonly (number | null)[];
-  /** The reason for each change, in order. */
+  /** The reason for each change to the partition, in order. */
   readonly why: readonly string[];
 }
 
-/** Returns one row per partition, with its state before the step and its changes during the step. */
+/** Returns one table row per partition, with its state before the scenario step and its changes during the step. */
 function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Row[] {
   const rows = new Map<string, Row>();
   trace.events.slice(0, part.to).forEach((event, at) => {
@@ -152,7 +160,10 @@ function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTable
   return [...rows.values()];
 }
 
-/** Maximum number of changes shown in a cell. With more, only the first and last values are shown. */
+/**
+ * Maximum number of changes that one cell of the partition table shows. With more, it shows only the first and the last
+ * value.
+ */
 const maxChanges = 2;
 
 /** Formats a sequence of values, for example "3,1,2 → 1,2 → 4,1,2". */
@@ -196,7 +207,7 @@ function fewNames(names: readonly string[]): string {
   return names.length <= fewRows ? names.join(", ") : `${names.slice(0, fewRows).join(", ")} … (${names.length})`;
 }
 
-/** Builds a table of how many partitions each broker led before and after the step. */
+/** Builds a table of how many partitions each broker led before and after the scenario step. */
 function countsTable(rows: readonly Row[], words: KafkaTableMessages): Block {
   const led = ({ leaders }: Row) => leaders[0] ?? null;
   const leads = ({ leaders }: Row) => leaders.at(-1) ?? null;
@@ -211,7 +222,10 @@ function countsTable(rows: readonly Row[], words: KafkaTableMessages): Block {
   return { kind: "table", table: { head: words.counts, rows: cells, flexible: undefined } };
 }
 
-/** Returns lines that report how many records were written in the step, and how many new leaders kept or lost. */
+/**
+ * Returns lines of text that report how many records were written in the scenario step, and how many records new
+ * partition leaders kept or lost.
+ */
 function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Block[] {
   const records = viewOf(trace).ofType("records", part);
   const { appended, committed: done } = findWrittenRecords(records);

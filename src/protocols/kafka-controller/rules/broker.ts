@@ -57,8 +57,8 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
 }
 
 /**
- * Fast path for routine inputs that do not change the broker's state, which avoids creating a draft. Returns their
- * effects, or null if the input needs full handling.
+ * Handles routine inputs, such as pings, that do not change the broker's state. This is a fast path that avoids copying
+ * the state. Returns the effects, or null if the input needs full handling.
  */
 function heartbeatAnswers(broker: Broker, input: Input<KafkaMessage>): readonly KafkaEffect[] | null {
   if (input.kind === "timer") {
@@ -206,7 +206,8 @@ function onBrokerMessage(draft: Draft, from: number, message: BrokerMessage): vo
     case "FetchResponse":
       onFetchResponse(draft, from, message.partitions);
       break;
-    // No action is needed: a stale controller resigns when ZooKeeper reports that its session has expired.
+    // A broker has rejected this controller's RPC. No action is needed, because a replaced controller resigns when
+    // ZooKeeper reports that its session has expired.
     case "StaleControllerEpoch":
       break;
   }

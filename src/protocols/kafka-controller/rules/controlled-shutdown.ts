@@ -1,12 +1,16 @@
 /** The controlled shutdown of a broker (KafkaServer.controlledShutdown, doControlledShutdown). */
 import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/state.ts";
 
-/** Maximum number of shutdown requests (controlled.shutdown.max.retries). The delay below is retry.backoff.ms. */
+/**
+ * Maximum number of times that a broker asks the controller for a controlled shutdown
+ * (controlled.shutdown.max.retries). `retryMs` is the delay between them (retry.backoff.ms).
+ */
 const attempts = 3;
 const retryMs = 5000;
 
 /**
- * Asks the controller to move this broker's leaderships to other brokers. Waits and retries if there is no controller.
+ * Starts a broker's controlled shutdown by asking the controller to move the partitions that it leads to other brokers.
+ * Waits and retries if there is no controller.
  */
 export function requestControlledShutdown(draft: Draft): void {
   draft.leaving = { failed: 0, remaining: [], ...draft.leaving, waits: false };
@@ -15,7 +19,8 @@ export function requestControlledShutdown(draft: Draft): void {
 }
 
 /**
- * Handles the controller's reply: shuts down if no partitions remain, and otherwise waits before retrying.
+ * Handles the controller's reply to a shutdown request. The broker shuts down if it leads no more partitions, and
+ * otherwise waits before asking again.
  *
  * @param remaining the partitions that this broker still leads because no other replica is in sync
  */

@@ -60,7 +60,10 @@ function listBrokers(draft: Draft, task: Task): void {
   sendToZooKeeper(draft, (session) => ({ kind: "children", session, path: brokersPath, watch: true }));
 }
 
-/** Handles the list of brokers by reading each one's znode. Its czxid shows whether the broker has re-registered. */
+/**
+ * Handles the list of brokers under /brokers/ids by reading each broker's znode. The znode's czxid shows whether the
+ * broker has registered again.
+ */
 export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   const work = draft.controller?.work;
   if (!work?.awaited.get(brokersPath)) return;
@@ -98,7 +101,8 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
     readPartitions(draft, work.task);
     return;
   }
-  // A broker that re-registered is handled first as gone and then as new (Kafka 2.2 and later).
+  // Queue tasks for the brokers that have gone and for the new ones. A broker that has registered again counts first as
+  // gone and then as new (Kafka 2.2 and later).
   const live = new Map([...before].filter(([broker]) => !gone.includes(broker)));
   const tasks: Task[] = [];
   if (gone.length > 0) tasks.push({ kind: "gone", brokers: gone });
@@ -109,7 +113,7 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
   nextTask(draft);
 }
 
-/** Returns the names of the partitions that a task may affect. */
+/** Returns the names of the partitions that a task of the controller may affect. */
 function partitionsOf({ controller, options }: Draft, task: Task): string[] {
   const names = options.partitions.map(({ name }) => name);
   const having = (broker: number) => (name: string) => controller?.partitions.get(name)?.replicas.includes(broker);
@@ -210,7 +214,7 @@ function finishPartition(draft: Draft, path: string): void {
   if (awaited.size === 0) finishTask(draft);
 }
 
-/** Finishes the current task: notifies the brokers and starts the next task. */
+/** Finishes the controller's current task: notifies the brokers of the changes and starts the next task. */
 function finishTask(draft: Draft): void {
   const { controller, sid } = draft;
   if (!controller?.work) return;

@@ -13,7 +13,10 @@ import {
 import type { Controller, Decision, Task } from "./model/state.ts";
 import type { StoredPartition } from "./model/znodes.ts";
 
-/** Returns the partition's new state, or the reason for keeping it. Returns null if the task does not affect it. */
+/**
+ * Returns the state that the controller gives a partition, or its reason for leaving the partition unchanged. Returns
+ * null if the controller's task does not affect the partition.
+ */
 export function decidePartitionState(
   controller: Controller,
   task: Task,
@@ -58,7 +61,10 @@ function applyChoice(
   return { next: withChange(controller, stored, { leader: choice.leader, isr: choice.isr }), selector, reason };
 }
 
-/** Keeps a live leader, elects a new one, or takes the partition offline. Dead replicas are removed from the ISR. */
+/**
+ * Decides who leads a partition after brokers have come or gone: keeps a live leader, elects a new one, or takes the
+ * partition offline. Dead replicas are removed from the in-sync replicas (ISR).
+ */
 function decideOnline(
   controller: Controller,
   stored: StoredPartition,

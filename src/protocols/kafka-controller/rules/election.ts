@@ -105,7 +105,10 @@ export function onEpochRead(draft: Draft, znode: Znode | null): void {
   sendToZooKeeper(draft, (session) => ({ kind: "set", session, path, data: String(Number(znode.data) + 1), version }));
 }
 
-/** Becomes the controller after incrementing the epoch. If another broker did so first, deletes /controller again. */
+/**
+ * Handles the reply to incrementing /controller_epoch. On success, the broker becomes the controller. If another broker
+ * incremented the epoch first, this broker deletes its /controller znode.
+ */
 export function onEpochRaised(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
   const { sid } = draft;
   if (reply.kind === "failed" || reply.znode === null) {

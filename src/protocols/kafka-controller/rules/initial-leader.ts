@@ -44,7 +44,10 @@ export function initialStoredPartition(
   return { ...whole, ...withoutReplicas(whole, gone) };
 }
 
-/** Returns each broker's initial number of records, which is the counter of its zxid. */
+/**
+ * Returns the number of records that each broker starts with, by sid. It is the counter of the zxid that the scenario
+ * gives the broker.
+ */
 export function initialRecordCounts(servers: Ensemble<Options>["servers"]): Map<number, number> {
   return new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
 }
@@ -54,7 +57,7 @@ function initialLogEnd({ leader }: Partition, counts: ReadonlyMap<number, number
   return Math.min(counts.get(sid) ?? 0, counts.get(leader) ?? 0);
 }
 
-/** Returns the replicas on a broker's disk before the first step, by partition name. */
+/** Returns the replicas on a broker's disk before the first scenario step, by partition name. */
 export function initialReplicas(
   { partitions }: Options,
   counts: ReadonlyMap<number, number>,
@@ -105,7 +108,10 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
   };
 }
 
-/** Returns a replica's initial state. A leader knows its in-sync followers' offsets; a lagging follower will fetch. */
+/**
+ * Returns a replica's initial state in a scenario that starts with a controller. A partition leader knows the offsets
+ * of its in-sync followers, and a follower that lags behind is about to fetch.
+ */
 function replicaWithLeader(replica: Replica, partition: Partition, broker: Broker, up: readonly number[]): Replica {
   const { leader, leaderEpoch: epoch, isr, replicas, controllerEpoch } = initialStoredPartition(partition, up);
   const { log } = replica;

@@ -32,7 +32,10 @@ export function lagTimer({ options }: Pick<Broker, "options">, sid: number): Kaf
   return { kind: "timer", name: `lag-${sid}`, ms: options.replicaLagMs };
 }
 
-/** Advances the high watermark to the offset that all in-sync replicas have. During an ISR change, both lists count. */
+/**
+ * Advances a partition's high watermark to the offset that all in-sync replicas have reached. While a change of the
+ * in-sync replicas is pending, the replicas in both the old and the new list count.
+ */
 function advanceHighWatermark(draft: Draft, partition: string, replica: Replica): Replica {
   const { led, log, epoch } = replica;
   if (!led) return replica;
@@ -172,7 +175,8 @@ function setLed(draft: Draft, partition: string, replica: Replica, led: LeaderPa
 }
 
 /**
- * Handles the reply to an ISR update. `znode` is null if it was refused because the controller changed the partition.
+ * Handles ZooKeeper's reply to a partition leader's update of the in-sync replicas. `znode` is null if the update was
+ * refused because the controller had changed the partition.
  */
 export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Znode | null): void {
   const partition = partitionOf(path);

@@ -52,7 +52,8 @@ export const kafkaController: Protocol<Actor, KafkaMessage, KafkaEvent | StateEv
   wipe: (state) => (state.kind === "broker" ? wipedBroker(state) : state),
   status,
   takesWrites: (state) => state.kind === "broker" && state.role !== "DOWN",
-  // The longest waits are for a session to expire and for a follower to drop out of the ISR.
+  // How long the simulation waits for further activity before it ends a scenario step: long enough for a session to
+  // expire, and for a follower to drop out of the in-sync replicas.
   quietMs: ({ options }) => Math.max(options.sessionTimeout, options.replicaLagMs) + 1000,
   outcome,
   atRest: isAtRest,

@@ -4,8 +4,9 @@ import type { ActiveTask, Controller, Draft } from "./model/state.ts";
 import { statePath } from "./model/znodes.ts";
 
 /**
- * Sends a task's results: LeaderAndIsr to the replicas of changed partitions, and UpdateMetadata to all brokers. A
- * newly registered broker receives the state of all partitions, and so does every broker after a controller failover.
+ * Tells the brokers what the controller's task has changed: sends LeaderAndIsr to the replicas of changed partitions,
+ * and UpdateMetadata to all brokers. A newly registered broker receives the state of all partitions, and so does every
+ * broker after a controller failover.
  */
 export function notifyBrokers(draft: Draft, controller: Controller, work: ActiveTask): void {
   const { task, changed } = work;
@@ -34,7 +35,10 @@ export function notifyBrokers(draft: Draft, controller: Controller, work: Active
   if (task.kind === "shut-down") answerShutDown(draft, controller, task.broker);
 }
 
-/** Returns a partition's leader before the task changed it, or undefined if the task did not write it. */
+/**
+ * Returns a partition's leader from before the controller's task changed it, or undefined if the task did not write the
+ * partition's state.
+ */
 function ledBefore({ asked }: ActiveTask, partition: string): number | null | undefined {
   return asked.get(statePath(partition))?.was.leader;
 }

@@ -1,4 +1,7 @@
-/** Reconstructs a Raft run from its trace: the candidacies with their results, and each server's log at each step. */
+/**
+ * Reconstructs a Raft run from its trace: each attempt to be elected with its result, and each server's log before and
+ * after each scenario step.
+ */
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { ProtocolEvent, ProtocolTrace, RoleEvent } from "../../../trace/format/protocol-events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
@@ -41,7 +44,7 @@ export interface Step {
   readonly candidacies: readonly Candidacy[];
   readonly before: ReadonlyMap<number, Member>;
   readonly after: ReadonlyMap<number, Member>;
-  /** The servers that consider themselves leader at the end of the step, highest term first. */
+  /** The servers that consider themselves leader at the end of the scenario step, highest term first. */
   readonly leaders: readonly { readonly sid: number; readonly term: number }[];
 }
 
@@ -53,7 +56,10 @@ export interface RaftRun {
   readonly overlaps: readonly Overlap[];
 }
 
-/** Analyzes a trace. The result is cached, because it is needed again for each step. */
+/**
+ * Reconstructs a Raft run from its trace: the candidacies and the servers' logs in each scenario step. The result is
+ * cached per trace, because it is needed again for each step.
+ */
 export const analyzeRun = oncePerTrace(buildRun);
 
 function buildRun(trace: RaftTrace): RaftRun {
@@ -64,7 +70,8 @@ function buildRun(trace: RaftTrace): RaftRun {
   const steps = view.segments.map(({ from, to, start, events }): Step => {
     const before = new Map(members);
     const placed = events.map((_, at) => view.occurrence(from + at));
-    // Votes that arrive in a later step are reported there, so candidacies are collected per step.
+    // Collect the candidacies separately for each scenario step, because votes that arrive in a later step are reported
+    // in that later step.
     const candidacies: Candidacy[] = [];
     for (const one of placed) {
       recordCandidacyEvent(one, candidacies);
@@ -113,7 +120,10 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
   return members;
 }
 
-/** Returns the initial leader's term. Version 0.1 allowed term 0, which can be detected only from later events. */
+/**
+ * Returns the term of the initial leader. This is normally `term`, but zk-elect 0.1 allowed term 0, which only later
+ * events of the trace reveal.
+ */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {
     const tells = event.type === "append" || event.type === "commit" || (event.type === "candidate" && !event.pre);
@@ -123,7 +133,7 @@ export function firstTerm(events: readonly Event[], term: number, up: readonly n
   return first?.type === "append" || first?.type === "commit" ? Math.min(term, first.term) : term;
 }
 
-/** Returns the servers that run from the beginning: all except those that a step starts. */
+/** Returns the sids of the servers that run from the beginning: all except those that a scenario step starts. */
 export function initiallyRunning(servers: readonly { readonly sid: number }[], events: readonly Event[]): number[] {
   const late = events.flatMap((event) => (event.type === "state" && event.reason === "start" ? [event.sid] : []));
   return servers.map(({ sid }) => sid).filter((sid) => !late.includes(sid));
@@ -187,13 +197,14 @@ export function memberChangeOf(event: TimedRaftEvent | RoleEvent, { log, term }:
   }
 }
 
-/** Returns the step's events of the given type. */
+/** Returns the trace events of the given type that occur during a scenario step. */
 export function eventsOfType<T extends RaftEvent["type"]>(step: Step, type: T): Occurrence<RaftEventOf<T>>[] {
   return step.events.filter((one): one is Occurrence<RaftEventOf<T>> => one.event.type === type);
 }
 
 /**
- * Lists the leaders, highest term first. Terms come from `members`, because no event gives the initial leader's term.
+ * Lists the given leaders with their Raft terms, highest term first. The terms are taken from the servers' states in
+ * `members`, because no trace event gives the initial leader's term.
  */
 function leadersIn(members: ReadonlyMap<number, Member>, leaderships: readonly Leadership[]): Step["leaders"] {
   const leaders = leaderships.map(({ sid }) => ({ sid, term: members.get(sid)?.term ?? 0 }));

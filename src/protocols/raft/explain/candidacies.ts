@@ -5,7 +5,10 @@ import { type RepeatedFailedTerms, roundsOf, sortBySid, votesOf } from "./rounds
 
 type RaftStatement = Statement<RaftFact>;
 
-/** Returns facts about a step's candidacies and their votes, term by term. */
+/**
+ * Returns the explanation's entries about the candidates in one scenario step and the votes that they received, term by
+ * term.
+ */
 export function buildElectionFacts(step: Step, story: RaftRun): RaftStatement[] {
   const { shown, likewise, rest } = roundsOf(step, story);
   const rounds = (list: typeof shown) =>

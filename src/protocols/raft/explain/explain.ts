@@ -20,7 +20,10 @@ import { explainLosses } from "./why-not-leader.ts";
 
 type RaftStatement = Statement<RaftFact>;
 
-/** Builds the explanation of a Raft trace as facts, each with the trace lines that prove it. */
+/**
+ * Builds the explanation of a Raft trace: who leads and why, and what happened in each scenario step. Each entry lists
+ * the trace lines that it is based on.
+ */
 export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
   const story = analyzeRun(trace);
   const steps = story.steps.filter(({ events }) => events[0]?.event.type === "step");
@@ -83,7 +86,8 @@ function answerOf({ header, events, result }: RaftTrace, story: RaftRun): RaftSt
 
 function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): RaftStatement {
   const { event, end, won, line, ballots } = candidacy;
-  // With pre-vote, the timeout belongs to the earlier pre-vote candidacy, not to the winning one.
+  // Find the candidacy that the winner's election timeout started. With pre-vote, this is the earlier pre-vote and not
+  // the candidacy that won.
   const asked = step.candidacies.findLast(
     (one) => one.event.sid === event.sid && one.event.cause === "timeout" && one.line <= line,
   );
@@ -112,7 +116,10 @@ function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): RaftStatem
   };
 }
 
-/** Returns the answer for a leader that requested its votes in an earlier step than the one in which it won. */
+/**
+ * Returns the explanation's main answer for a leader that requested its votes in an earlier scenario step than the one
+ * in which it won.
+ */
 function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: Step, story: RaftRun): RaftStatement {
   const { sid: leader, term, votes } = event;
   const granted = eventsOfType(step, "ballot").filter(
@@ -151,7 +158,8 @@ function partOf(step: Step, number: number, of: number, story: RaftRun): Part<Ra
     ...resumedLeaderFacts(step, story),
     ...buildLogFacts(step, story),
   ];
-  // Sort chronologically. Facts without trace lines come last.
+  // Sort the entries of the explanation chronologically, by their first trace line. Entries without trace lines come
+  // last.
   const when = ({ lines: [first = Number.POSITIVE_INFINITY] }: RaftStatement) => first;
   told.sort((a, b) => (when(a) === when(b) ? 0 : when(a) - when(b)));
   if (told.length === 0) {
@@ -170,7 +178,10 @@ function leaderLossFacts(step: Step, { voters }: RaftRun): RaftStatement[] {
   });
 }
 
-/** Returns a fact for each resumed leader that kept leading alongside its successor until it saw the higher term. */
+/**
+ * Returns an explanation entry for each paused leader that resumed and kept leading alongside its successor until it
+ * saw the higher term.
+ */
 function resumedLeaderFacts({ from, to, before }: Step, { overlaps }: RaftRun): RaftStatement[] {
   return overlaps.flatMap(({ leaderships, began, ended }): RaftStatement[] => {
     if (began?.index !== from || !ended || ended.index >= to) return [];
@@ -185,7 +196,8 @@ function resumedLeaderFacts({ from, to, before }: Step, { overlaps }: RaftRun): 
 }
 
 /**
- * Returns facts about leaders that stepped down for a higher term, and about stale leaders that have not yet done so.
+ * Returns the explanation's entries about leaders that stepped down on seeing a higher term, and about replaced leaders
+ * that have not stepped down yet.
  */
 function stepDownFacts(step: Step): RaftStatement[] {
   const stepDownLines = new Map<string, number>();

@@ -4,13 +4,13 @@ import type { End } from "../rules/log.ts";
 
 /** The answer that one or more voters gave to a candidate. */
 export interface Answer {
-  /** The voters that gave this answer. */
+  /** The sids of the voters that gave this same answer to the candidate. */
   readonly sids: readonly number[];
   readonly why: BallotReason;
-  /** The last entry of the voter's log. */
+  /** The term and index of the last entry in the voter's log. */
   readonly end: End;
   readonly term: number;
-  /** The last entry of the candidate's log. */
+  /** The term and index of the last entry in the candidate's log. */
   readonly candidate: End;
   readonly votedFor: number | undefined;
   readonly leader: number | undefined;
@@ -30,7 +30,10 @@ export interface Slow {
 }
 
 export type RaftFact =
-  /** `leader` won the election. `ms` is the time from the start of the step until its election timeout expired. */
+  /**
+   * Server `leader` won the election. `ms` is the time from the start of the scenario step until its election timeout
+   * expired.
+   */
   | {
       readonly kind: "leads";
       readonly leader: number;
@@ -39,14 +42,14 @@ export type RaftFact =
       readonly of: number;
       readonly ms: number;
       readonly end: End;
-      /** True if no other candidacy preceded it in this step. */
+      /** True if the winner was the first candidate in this scenario step. */
       readonly first: boolean;
-      /** The earlier candidates that were refused because their logs were behind. */
+      /** The candidates before the winner that were refused votes because their logs were behind. */
       readonly behind: readonly number[];
       /** Number of earlier terms that ended in a split vote. */
       readonly split: number;
     }
-  /** `leader` won with votes that it had requested in an earlier step. */
+  /** Server `leader` won with votes that it had requested in an earlier scenario step. */
   | {
       readonly kind: "leads-late";
       readonly leader: number;
@@ -82,7 +85,7 @@ export type RaftFact =
       readonly slow: Slow | undefined;
     }
   | { readonly kind: "unknown" }
-  /** The heading of a step. */
+  /** The heading of the explanation's section about one scenario step. */
   | {
       readonly kind: "step";
       readonly number: number;
@@ -96,7 +99,7 @@ export type RaftFact =
       readonly kind: "leader-gone";
       readonly leader: number;
       readonly term: number;
-      /** True if no other voter is running. */
+      /** True if no other voter is running after the leader went down. */
       readonly alone: boolean;
     }
   | {
@@ -115,7 +118,7 @@ export type RaftFact =
       readonly need: number;
       readonly of: number;
       readonly won: boolean;
-      /** True if this is the first candidacy in the step. */
+      /** True if this is the first candidacy in the scenario step. */
       readonly first: boolean;
       /** The other candidates in the same term. */
       readonly rivals: readonly number[];
@@ -129,18 +132,18 @@ export type RaftFact =
       readonly unanswered: boolean;
       readonly need: number;
     }
-  /** Vote requests that were sent in an earlier step arrived in this one. */
+  /** A candidate's vote requests, sent in an earlier scenario step, arrived only in the current step. */
   | {
       readonly kind: "late";
       readonly candidate: number;
       readonly pre: boolean;
       readonly first: number;
       readonly last: number;
-      /** The voters that granted the last of these requests. `no` lists the refusals. */
+      /** The voters that granted the last of the candidate's delayed vote requests. `no` lists the refusals. */
       readonly yes: readonly number[];
       readonly no: readonly Answer[];
     }
-  /** A candidate from an earlier step reached a majority in this step. */
+  /** A candidate that requested its votes in an earlier scenario step reached a majority in the current step. */
   | {
       readonly kind: "won-late";
       readonly sid: number;
@@ -161,7 +164,7 @@ export type RaftFact =
       readonly term: number;
       readonly index: number;
       readonly commits: number | undefined;
-      /** The step (numbered from 1) in which the entry is committed, if that is a later step. */
+      /** If the new leader's no-op entry is committed only in a later scenario step, that step's number (from 1). */
       readonly later?: number;
       readonly on: readonly number[];
       readonly of: number;
@@ -174,9 +177,9 @@ export type RaftFact =
       readonly on: readonly number[];
       readonly of: number;
       readonly need: number;
-      /** Whether the entries were committed within the step in which they were written. */
+      /** Whether the written log entries were committed during the scenario step in which they were written. */
       readonly committed: boolean;
-      /** The step (numbered from 1) in which the entries are committed, if that is a later step. */
+      /** If the written log entries are committed only in a later scenario step, that step's number (from 1). */
       readonly later?: number;
     }
   /** Clients wrote while there was no leader to accept the write. */
@@ -206,7 +209,7 @@ export type RaftFact =
       readonly beside: readonly number[];
       readonly ms: number;
     }
-  /** The server does not lead because it is down. The statement's label is the server's sid. */
+  /** A server is not the leader because it is down. Its sid is in the `label` of the explanation entry. */
   | { readonly kind: "down" }
   /** The server was down during the election, but is running now. */
   | { readonly kind: "not-up"; readonly leader: number }
@@ -227,7 +230,7 @@ export type RaftFact =
   | { readonly kind: "follows"; readonly leader: number }
   | { readonly kind: "contrast" }
   | { readonly kind: "contrast-none" }
-  /** A note on the use of pre-vote in current implementations. */
+  /** A closing note of the explanation, about the use of pre-vote in current Raft implementations. */
   | { readonly kind: "pre-vote-today"; readonly preVote: boolean }
   | { readonly kind: "left-out" };
 

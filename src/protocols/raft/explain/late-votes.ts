@@ -5,7 +5,10 @@ import { eventsOfType, type RaftEventOf, type RaftRun, type Step } from "./analy
 import { groupRefusals } from "./candidacies.ts";
 import type { LateFact, WonLateFact } from "./facts.ts";
 
-/** Finds vote requests from earlier steps that are answered only now, because the voter was unreachable or paused. */
+/**
+ * Finds vote requests that were sent in an earlier scenario step but are answered only in the given step, because the
+ * voter was unreachable or paused.
+ */
 export function findLateRequests(step: Step): Statement<LateFact>[] {
   const own = new Set(step.candidacies.flatMap(({ ballots }) => ballots.map(({ line }) => line)));
   const ballots = eventsOfType(step, "ballot").filter(({ line }) => !own.has(line));
@@ -25,7 +28,10 @@ export function findLateRequests(step: Step): Statement<LateFact>[] {
   });
 }
 
-/** Returns a fact for each candidate from an earlier step that reaches a majority in this step. */
+/**
+ * Returns an explanation entry for each candidate that requested its votes in an earlier scenario step and reaches a
+ * majority in the given step.
+ */
 export function buildLateWinFacts(step: Step, story: RaftRun): Statement<WonLateFact>[] {
   return findLateWins(step).map(({ event, line }): Statement<WonLateFact> => {
     const { sid, term, votes } = event;
@@ -33,7 +39,7 @@ export function buildLateWinFacts(step: Step, story: RaftRun): Statement<WonLate
   });
 }
 
-/** Finds the elections won in this step by candidates that requested their votes in an earlier step. */
+/** Finds the elections won in the given scenario step by candidates that requested their votes in an earlier step. */
 export function findLateWins(step: Step): Occurrence<RaftEventOf<"won">>[] {
   return eventsOfType(step, "won").filter(({ line }) => !step.candidacies.some(({ won }) => won?.line === line));
 }

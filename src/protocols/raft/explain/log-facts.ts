@@ -16,7 +16,10 @@ import type { RaftFact } from "./facts.ts";
 
 type RaftStatement = Statement<RaftFact>;
 
-/** Returns a step's facts about log entries: which were appended, replicated and discarded. */
+/**
+ * Returns the sentences of the explanation about Raft log entries in one scenario step: which were appended, replicated
+ * and discarded.
+ */
 export function buildLogFacts(step: Step, story: RaftRun): RaftStatement[] {
   return [
     ...rejectedWriteFacts(step),
@@ -77,7 +80,10 @@ function appendFacts(step: Step, story: RaftRun): RaftStatement[] {
   });
 }
 
-/** Returns the later step (numbered from 1) in which any server commits the entry, or undefined if none does. */
+/**
+ * Returns the number (from 1) of the first later scenario step in which any server commits the given log entry, or
+ * undefined if none does.
+ */
 function committedAfter(step: Step, { index, term }: End, { steps }: RaftRun): number | undefined {
   const later = steps.slice(steps.indexOf(step) + 1);
   const found = later.find((one) =>
@@ -115,14 +121,17 @@ function discardFacts(step: Step, story: RaftRun): RaftStatement[] {
   });
 }
 
-/** Returns the servers whose disks were wiped before this step. */
+/** Returns the sids of the servers whose disks were wiped before the given scenario step. */
 function wipedBefore(step: Step, { steps }: RaftRun): number[] {
   const earlier = steps.slice(0, steps.indexOf(step)).flatMap(({ events }) => events);
   const wiped = earlier.flatMap(({ event }) => (event.type === "step" ? parseSidList(event.action["wipe"]) : []));
   return sortUnique(wiped);
 }
 
-/** Returns a fact about the servers that caught up on entries that the leader already had before this step. */
+/**
+ * Returns a sentence of the explanation about the servers that caught up, in this scenario step, on log entries that
+ * the leader had before the step.
+ */
 function catchUpFacts(step: Step, { voters, learners }: RaftRun): RaftStatement[] {
   const [leader] = step.leaders;
   const log = leader && step.after.get(leader.sid)?.log;

@@ -4,7 +4,7 @@ import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { Candidacy, RaftRun, Step } from "./analyze-run.ts";
 
-/** The candidacies for one term, or the pre-votes that precede it. */
+/** One round of voting in Raft: the candidacies for one term, or the pre-votes that precede that term. */
 export interface Round {
   readonly term: number;
   readonly pre: boolean;
@@ -18,18 +18,21 @@ export interface RepeatedFailedTerms {
   readonly first: number;
   readonly last: number;
   readonly candidates: readonly number[];
-  /** True if no candidate received answers from a majority. */
+  /** True if no candidate in these failed terms received answers from a majority. */
   readonly unanswered: boolean;
   readonly lines: readonly number[];
 }
 
-/** With more failed rounds than this, only the first few are described individually. */
+/**
+ * If more rounds of voting than this fail in a row, only the first few are described individually and the others are
+ * summarized.
+ */
 const maxFailedRounds = 4;
 const shownFailedRounds = 2;
 
 /**
- * Groups a step's candidacies into rounds. A long series of failed rounds is split into the first few (`shown`), a
- * summary (`likewise`) and the remaining rounds (`rest`).
+ * Groups the candidacies of a scenario step into rounds of voting. A long series of failed rounds is split into the
+ * first few (`shown`), a summary of the similar ones that follow (`likewise`), and the remaining rounds (`rest`).
  */
 export function roundsOf(
   step: Step,
@@ -51,7 +54,10 @@ export function roundsOf(
   };
 }
 
-/** Groups candidacies by term. A server can ask for pre-votes in one term repeatedly; its nth attempt is in the nth round. */
+/**
+ * Groups candidacies into rounds of voting, by term. A server can ask for pre-votes for the same term repeatedly; its
+ * nth attempt goes into the nth round for that term.
+ */
 function groupIntoRounds(candidacies: readonly Candidacy[]): Round[] {
   const rounds = new Map<string, Round & { readonly candidacies: Candidacy[] }>();
   const attempts = new Map<string, number>();

@@ -6,8 +6,8 @@ import type { Slow } from "./facts.ts";
 const network = v.looseObject({ latency: v.union([v.number(), v.tuple([v.number(), v.number()])]) });
 
 /**
- * Detects a network in which an election timeout can expire before the votes arrive. Raft requires the broadcast time
- * to be far below the election timeout (§5.6).
+ * Detects a network so slow that an election timeout can expire before the votes arrive. Raft requires the broadcast
+ * time to be far below the election timeout (Raft paper §5.6).
  */
 export function detectSlowNetwork({ cluster }: RaftTrace["header"]): Slow | undefined {
   const given = v.safeParse(network, cluster["network"]);

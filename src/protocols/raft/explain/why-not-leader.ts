@@ -63,7 +63,8 @@ function explainLoss(
 }
 
 /**
- * Whether two servers were on the same side of a network partition, with neither paused, at the end of step `until`.
+ * Whether two servers were on the same side of a network partition, with neither paused, at the end of the scenario
+ * step `until`.
  */
 function areOnSameSide(one: number, other: number, until: Step, story: RaftRun): boolean {
   const begins = story.steps.filter(({ from }) => from <= until.from).map(({ events }) => events[0]?.event);

@@ -13,7 +13,7 @@ import {
   wipeLogs,
 } from "./analyze-run.ts";
 
-/** Entries that no leader has committed yet: those in `log` from index `first` onwards. */
+/** Raft log entries that no leader has committed yet: those in `log` from index `first` onwards. */
 interface Pending {
   readonly log: Log;
   readonly first: number;
@@ -28,8 +28,9 @@ interface Decided {
 }
 
 /**
- * Determines what happened to the entries that were uncommitted when their leader was lost. A later leader either
- * commits or overwrites them (§5.4). Entries from the scenario count only if it has an initial leader.
+ * Determines what happened to the log entries that were uncommitted when their leader was lost. A later leader either
+ * commits or overwrites them (Raft paper §5.4). Entries that the servers start with count only if the scenario has an
+ * initial leader.
  */
 export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   const begun = initialEntries(trace);
@@ -78,8 +79,8 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
 }
 
 /**
- * Returns the pending and committed entries before the first step. Both are empty without an initial leader, because it
- * is then unknown which entries are committed.
+ * Returns the uncommitted (`pending`) and committed (`decided`) log entries before the first scenario step. Both are
+ * empty without an initial leader, because it is then unknown which entries are committed.
  */
 function initialEntries({ header, events }: RaftTrace): { pending: Pending[]; decided: Decided } {
   const { leader, servers } = header.cluster;
@@ -105,8 +106,9 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
 }
 
 /**
- * Compares pending entries with the decided log. They count as kept or lost only if a later leader decided that log.
- * `rest` holds the entries that are still pending.
+ * Determines whether uncommitted log entries were kept or lost, by comparing them with the log that is known to be
+ * committed (`decided`). They count as kept or lost only if a later leader committed that log. `rest` holds the entries
+ * whose outcome is still open.
  */
 function classifyPending(
   { log, first, term }: Pending,

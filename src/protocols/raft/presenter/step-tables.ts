@@ -30,7 +30,7 @@ interface Context {
   readonly signs: Symbols;
 }
 
-/** Renders one step as tables: the candidacies in each term, their results, and the changes to the logs. */
+/** Renders one scenario step as tables: the candidacies in each term, their results, and the changes to the logs. */
 export function renderSection(
   { from }: Section<TimedRaftEvent>,
   trace: RaftTrace,
@@ -82,7 +82,10 @@ function roundBlocks(round: Round, context: Context): Block[] {
   ];
 }
 
-/** Returns the note for a round's heading: whose timeout expired and when, or whose pre-vote succeeded. */
+/**
+ * Returns the note next to the heading of a round of voting: whose election timeout expired and when, or whose pre-vote
+ * succeeded.
+ */
 function noteOf({ candidacies }: Round, { step, texts }: Context): string {
   const [first] = candidacies;
   if (!first) return "";
@@ -142,7 +145,10 @@ function repeatedTermsBlock(
   return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, story.majority) };
 }
 
-/** Describes the vote requests from earlier steps that are answered or won in this step. */
+/**
+ * Describes the vote requests that were sent in earlier scenario steps but are answered, or win the election, only in
+ * the current step.
+ */
 function lateLines({ step, story, texts }: Context): PositionedBlocks[] {
   const said = [
     ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
@@ -151,7 +157,10 @@ function lateLines({ step, story, texts }: Context): PositionedBlocks[] {
   return said.map(({ text, lines }) => ({ line: lines[0] ?? 0, blocks: [{ kind: "line", text }] }));
 }
 
-/** Renders a table of each server's log before and after the step. Unchanged servers are omitted. */
+/**
+ * Renders a table of each server's log before and after the scenario step. Servers whose log did not change are
+ * omitted.
+ */
 function replicationBlocks({ step, texts, signs }: Context): Block[] {
   const changed = changedLogs(step);
   if (changed.length === 0) return [];
@@ -226,7 +235,7 @@ function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
   });
 }
 
-/** Describes the leader at the end of the step, and any stale leaders. */
+/** Describes who leads at the end of the scenario step, and any replaced leaders that still believe that they lead. */
 function endBlocks({ step, story, texts }: Context): Block[] {
   const said: string[] = [];
   const [leader, ...stale] = step.leaders;

@@ -9,7 +9,10 @@ type StateReason = Extract<RaftEvent, { type: "state" }>["reason"];
 export class Turn {
   server: Server;
   readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
-  /** Whether the input comes from repeated failed attempts. The resulting effects are then marked as redundant. */
+  /**
+   * Whether the input was caused by election attempts that keep failing. The resulting messages and events are then
+   * marked `redundant`, so that the simulation does not wait for them.
+   */
   #redundant: boolean;
 
   constructor(server: Server, redundant: boolean) {
@@ -41,7 +44,9 @@ export class Turn {
     else this.effects.push({ kind: "send", to, message });
   }
 
-  /** Sends a heartbeat message, which does not keep the step from settling. */
+  /**
+   * Sends a message as a routine heartbeat. The simulation can end a scenario step without waiting for such messages.
+   */
   sendRoutine(to: Address, message: RaftMessage): void {
     this.effects.push({ kind: "send", to, message, heartbeat: true });
   }
@@ -50,7 +55,7 @@ export class Turn {
     return this.#redundant || isRetryingWithoutProgress(this.server);
   }
 
-  /** Restarts a voter's election timer with a new random timeout (§5.2). */
+  /** Restarts a voter's election timer with a new random timeout (Raft paper §5.2). */
   resetElection(): void {
     if (isVoter(this.server)) this.setTimer("election", this.server.config.options.electionTimeout);
   }

@@ -106,7 +106,10 @@ function withSid(sids: readonly number[], sid: number): readonly number[] {
   return sids.includes(sid) ? sids : [...sids, sid];
 }
 
-/** Adopts the message's term and becomes a follower if that term is higher than the current one (§5.1). */
+/**
+ * Adopts a message's term and becomes a follower if that term is higher than the server's current one (Raft paper
+ * §5.1).
+ */
 export function learnTerm(turn: Turn, from: number, { term, kind }: { term: number; kind: string }): void {
   const { sid, currentTerm: was } = turn.server;
   if (term <= was) return;

@@ -4,13 +4,16 @@ import type { Log } from "./log.ts";
 /** Why a vote was given or refused. */
 export type BallotReason =
   | "granted"
-  /** The candidate's term is older than the voter's (§5.1). */
+  /** The vote was refused because the candidate's term is older than the voter's (Raft paper §5.1). */
   | "older-term"
-  /** The voter has already voted for another candidate in this term (§5.2). */
+  /** The vote was refused because the voter has already voted for another candidate in this term (Raft paper §5.2). */
   | "already-voted"
-  /** The voter's log is more up to date than the candidate's (§5.4.1). */
+  /** The vote was refused because the voter's log is more up to date than the candidate's (Raft paper §5.4.1). */
   | "log-behind"
-  /** Pre-vote only: the voter is the leader, or heard from one within the minimum election timeout (thesis §9.6). */
+  /**
+   * A pre-vote was refused because the voter is the leader, or heard from one within the minimum election timeout
+   * (Ongaro's thesis §9.6).
+   */
   | "leader-alive";
 
 /** The trace events of a Raft server, in addition to those shared by all protocols. */
@@ -30,7 +33,7 @@ export type RaftEvent =
       readonly sid: number;
       readonly term: number;
       readonly pre: boolean;
-      /** The trigger: an election timeout, or a successful pre-vote. */
+      /** What made the server a candidate: its election timeout, or a successful pre-vote. */
       readonly cause: "timeout" | "pre-vote";
       readonly lastLogTerm: number;
       readonly lastLogIndex: number;
@@ -78,10 +81,10 @@ export type RaftEvent =
       readonly first: number;
       readonly last: number;
       readonly entries: Log;
-      /** Set for the empty entry that a leader appends at the start of its term (§8). */
+      /** Set for the empty log entry that a leader appends at the start of its term (Raft paper §8). */
       readonly noop?: true;
     }
-  /** A follower discards entries that conflict with the leader's log (§5.3). */
+  /** A follower discards log entries that conflict with the leader's log (Raft paper §5.3). */
   | {
       readonly type: "discard";
       readonly sid: number;

@@ -45,7 +45,10 @@ function answer(turn: Turn, to: number, result: { success: boolean; index: numbe
   turn.send(to, { kind: "AppendEntriesResult", term: turn.server.currentTerm, ...result });
 }
 
-/** Accepts the leader of the current term: a candidate steps down (§5.2), and the election timeout restarts. */
+/**
+ * Accepts a server as the leader of the current term. A candidate steps down (Raft paper §5.2), and the election
+ * timeout restarts.
+ */
 function acceptLeader(turn: Turn, leader: number): void {
   if (turn.server.role !== "follower") stepDown(turn, "leader");
   const { options } = turn.server.config;

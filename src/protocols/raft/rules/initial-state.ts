@@ -7,7 +7,8 @@ import { type Config, createDownServer, type Disk, type RaftOptions, type Server
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
   const common = commonCounters(servers);
   const logs = new Map(servers.map((server) => [server.sid, logOf(server, common)]));
-  // A majority elected the leader that created the newest entry, so no server can win that term or an earlier one.
+  // Find the term of the newest log entry; every server starts in at least this term. A majority elected the leader
+  // that created the entry, so no server can win that term or an earlier one.
   const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
   const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
     term: Math.max(epoch, newest),
@@ -60,8 +61,8 @@ function beforeLog([first = 1n]: readonly bigint[]): bigint {
 }
 
 /**
- * Returns the initial leader's commit index. An entry is committed if a majority has it and no electable server lacks
- * it (§5.4.2).
+ * Returns the initial leader's commit index. A log entry is committed if a majority has it and no server that could be
+ * elected lacks it (Raft paper §5.4.2).
  */
 export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
@@ -76,8 +77,8 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
 /**
  * Returns the initial leader's term, which is normally the highest term of the running servers.
  *
- * A leader has all entries of its term, so the next term is used if another server has more of them. The result is at
- * least 1, because a candidate always increments its term (§5.2).
+ * A leader has all log entries of its term, so the next term is used if another server has more of them. The result is
+ * at least 1, because a candidate always increments its term (Raft paper §5.2).
  */
 export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
   const own = disks.get(leader)?.log ?? emptyLog;

@@ -5,8 +5,8 @@ export interface TermRun {
 }
 
 /**
- * An immutable log, indexed from 1. It is run-length encoded, because there may be too many entries to list. Entries
- * have no content: index and term identify them (§5.3, Log Matching).
+ * An immutable Raft log, indexed from 1. It is run-length encoded, because there may be too many entries to list.
+ * Entries have no content: index and term identify them (Raft paper §5.3, Log Matching).
  */
 export type Log = readonly TermRun[];
 
@@ -95,7 +95,10 @@ export function firstOfTerm(log: Log, index: number): number {
   return index;
 }
 
-/** Whether log `one` is at least as up to date as `other` (§5.4.1). The higher last term wins, then the longer log. */
+/**
+ * Whether log `one` is at least as up to date as `other` (Raft paper §5.4.1). The higher last term wins, then the
+ * longer log.
+ */
 export function isUpToDate(one: End, other: End): boolean {
   return one.term === other.term ? one.index >= other.index : one.term > other.term;
 }

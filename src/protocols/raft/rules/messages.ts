@@ -4,11 +4,16 @@ import type { Log } from "./log.ts";
 interface Common {
   /** The sender's currentTerm. In a PreVote, it is the term that the sender would start. */
   readonly term: number;
-  /** Set if the sender keeps retrying without progress. The message and its replies then count as redundant. */
+  /**
+   * Set if the sender keeps starting elections without progress. The simulation then does not wait for this message or
+   * its replies.
+   */
   readonly vain?: true;
 }
 
-/** The RequestVote RPC (figure 2), or the non-binding PreVote that precedes it (thesis §9.6). */
+/**
+ * The RequestVote RPC (figure 2 of the Raft paper), or the non-binding PreVote that precedes it (Ongaro's thesis §9.6).
+ */
 export interface VoteRequest extends Common {
   readonly kind: "RequestVote" | "PreVote";
   readonly lastLogTerm: number;
@@ -22,7 +27,7 @@ export interface VoteResult extends Common {
   readonly voteGranted: boolean;
 }
 
-/** The AppendEntries RPC (figure 2). Without entries, it is a heartbeat. */
+/** The AppendEntries RPC (figure 2 of the Raft paper). Without entries, it is a heartbeat. */
 export interface AppendEntries extends Common {
   readonly kind: "AppendEntries";
   readonly prevLogIndex: number;
@@ -36,7 +41,10 @@ export interface AppendEntriesResult extends Common {
   readonly success: boolean;
   /** The index up to which the log now matches the leader's. On failure, it is the request's prevLogIndex. */
   readonly index: number;
-  /** On failure, the index that the leader should try next. This skips a whole conflicting term (end of §5.3). */
+  /**
+   * If AppendEntries failed, the log index that the leader should try next. This skips a whole conflicting term (Raft
+   * paper, end of §5.3).
+   */
   readonly retry?: number;
 }
 

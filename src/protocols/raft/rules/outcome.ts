@@ -10,8 +10,9 @@ export function status(server: Server) {
 }
 
 /**
- * Determines the result. The leader is followed by a majority that it can reach; if several qualify, the highest term
- * wins. A server is eligible if it would get a majority of the votes, were its timeout the next to expire.
+ * Determines the result of a Raft run. The leader is followed by a majority that it can reach; if several qualify, the
+ * highest term wins. A server could be leader (`eligible`) if it would get a majority of the votes, were its timeout
+ * the next to expire.
  */
 export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Outcome {
   const all = [...view.states.values()];

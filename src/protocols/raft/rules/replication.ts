@@ -14,14 +14,16 @@ export function becomeLeader(turn: Turn): void {
   turn.become("leader", "elected", { leader: sid, progress, hold: null });
   turn.cancel("election");
   turn.setTimer("heartbeat", turn.server.config.options.heartbeat);
-  // Entries of earlier terms commit only together with one of the current term (§5.4.2), so append a no-op (§8).
+  // Append a no-op entry (Raft paper §8), because entries of earlier terms can be committed only together with one of
+  // the current term (§5.4.2).
   appendOwn(turn, 1, true);
   for (const other of others(turn)) sendEntries(turn, other);
   advanceCommit(turn);
 }
 
 /**
- * Appends `count` client entries and replicates them. If `reach` is given, only those servers get them in this step.
+ * Makes the leader append `count` client entries to its log and replicate them. If `reach` is given, only the servers
+ * that it lists receive the entries until the next scenario step.
  */
 export function appendClientEntries(turn: Turn, count: number, reach: readonly number[] | undefined): void {
   if (turn.server.role !== "leader") return;
@@ -32,7 +34,10 @@ export function appendClientEntries(turn: Turn, count: number, reach: readonly n
   advanceCommit(turn);
 }
 
-/** Sends the held-back entries to all servers. Replies are counted on a timer, so a paused leader commits nothing. */
+/**
+ * Sends all servers the log entries that a scenario's `write` step had limited to some of them. Their replies are
+ * counted only when a timer fires, so that a paused leader commits nothing.
+ */
 export function releaseHeldEntries(turn: Turn): void {
   if (turn.server.role !== "leader" || turn.server.hold === null) return;
   turn.set({ hold: null });
@@ -40,7 +45,10 @@ export function releaseHeldEntries(turn: Turn): void {
   turn.setTimer("answers", 0);
 }
 
-/** Advances the commit index using the replies that arrived while entries were held back. */
+/**
+ * Advances the leader's commit index using the replies that arrived while a scenario's `write` step limited new entries
+ * to some servers.
+ */
 export function countAnswers(turn: Turn): void {
   if (turn.server.role === "leader") advanceCommit(turn);
 }
@@ -92,7 +100,8 @@ export function onAppendEntriesResult(turn: Turn, from: number, result: AppendEn
   if (turn.server.role !== "leader" || result.term < turn.server.currentTerm) return;
   const { match, next, probing } = progressOf(turn, from);
   if (!result.success) {
-    // Accept a probe's rejection even below the match index, because the follower may have returned with an empty disk.
+    // Ignore a rejection that answers an outdated request. While the leader is still probing for where the logs match,
+    // a rejection counts even below the match index, because the follower may have returned with an empty disk.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));
@@ -119,7 +128,10 @@ export function onPeerDisconnected(turn: Turn, from: number): void {
   setProgress(turn, from, { match, next: match + 1, probing: true });
 }
 
-/** Commits up to the newest entry that a majority has, provided that this entry is from the current term (§5.4.2). */
+/**
+ * Commits up to the newest log entry that a majority has, provided that this entry is from the current term (Raft paper
+ * §5.4.2).
+ */
 function advanceCommit(turn: Turn): void {
   const { sid, config, log, hold, commitIndex: was, currentTerm: term } = turn.server;
   const reached = config.voters.map((voter) => (voter === sid ? endOf(log).index : progressOf(turn, voter).match));

@@ -10,7 +10,7 @@ export interface RaftOptions {
   readonly preVote: boolean;
 }
 
-/** The contents of a server's disk before the first step. */
+/** The contents of a Raft server's disk before the first scenario step. */
 export interface Disk {
   readonly term: number;
   readonly log: Log;
@@ -27,7 +27,7 @@ export interface Config {
   readonly disks: ReadonlyMap<number, Disk>;
 }
 
-/** A leader's knowledge of another server's log (nextIndex and matchIndex in figure 2). */
+/** A leader's knowledge of another server's log (nextIndex and matchIndex in figure 2 of the Raft paper). */
 export interface Progress {
   readonly match: number;
   readonly next: number;
@@ -35,16 +35,19 @@ export interface Progress {
   readonly probing: boolean;
 }
 
-/** Client entries that only the servers in `reach` receive until the next step. */
+/** New log entries from a scenario's `write` step that, until the next step, only the servers in `reach` receive. */
 export interface HeldEntries {
-  /** Index of the last entry that all servers receive. */
+  /** Index of the last log entry that all servers may receive. Later entries go only to the servers in `reach`. */
   readonly index: number;
   readonly reach: readonly number[];
 }
 
 export type Role = "down" | "follower" | "pre-candidate" | "candidate" | "leader";
 
-/** The state of a Raft server. The first three fields are stored on disk (persistent state in figure 2). */
+/**
+ * The state of a Raft server. Its term, vote and log are stored on disk (persistent state in figure 2 of the Raft
+ * paper).
+ */
 export interface Server {
   readonly currentTerm: number;
   readonly votedFor: number | null;
@@ -61,18 +64,27 @@ export interface Server {
   /** The servers that voted for this candidate, including itself. `answered` also includes those that refused. */
   readonly votes: readonly number[];
   readonly answered: readonly number[];
-  /** Number of election attempts in this step. `unanswered` counts consecutive ones without replies from a majority. */
+  /**
+   * Number of elections that this server has started in the current scenario step. `unanswered` counts the consecutive
+   * ones without replies from a majority.
+   */
   readonly tries: number;
   readonly unanswered: number;
   readonly progress: ReadonlyMap<number, Progress>;
   readonly hold: HeldEntries | null;
 }
 
-/** Limits on `tries` and `unanswered` above which further election attempts count as redundant. */
+/**
+ * After more election attempts than `maxTries`, or more consecutive unanswered ones than `maxUnanswered`, the
+ * simulation no longer waits for a server's further attempts.
+ */
 const maxTries = 10;
 const maxUnanswered = 2;
 
-/** Whether the server keeps retrying without progress. Without this check, a step with no majority would never end. */
+/**
+ * Whether the server keeps starting elections without progress. The simulation does not wait for such a server, because
+ * a scenario step in which no majority is running would otherwise never end.
+ */
 export function isRetryingWithoutProgress({ tries, unanswered }: Server): boolean {
   return tries > maxTries || unanswered > maxUnanswered;
 }
@@ -97,7 +109,10 @@ export function createDownServer(sid: number, config: Config, { term, log }: Dis
   };
 }
 
-/** Returns a server's state after a crash. Its term, vote and log survive, but its commit index does not (figure 2). */
+/**
+ * Returns a server's state after a crash. Its term, vote and log survive, but its commit index does not (figure 2 of
+ * the Raft paper).
+ */
 export function crash(server: Server): Server {
   const { sid, config, currentTerm, votedFor, log } = server;
   return { ...createDownServer(sid, config, { term: currentTerm, log }), votedFor };

@@ -83,7 +83,8 @@ function raceFacts(tally: Tally): Statement<RaceFact>[] {
 }
 
 /**
- * Returns a fact for each server that became leader of partition 1 by finding its own znode from an earlier session.
+ * Returns an explanation entry for each server that became leader of partition 1 by finding its own znode from an
+ * earlier session.
  */
 function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {

@@ -10,7 +10,8 @@ type Traced<T extends RaceEvent["type"]> = Extract<TracedRaceEvent, { readonly t
 export type RaceFact =
   | SessionFact
   /**
-   * `leader` owns the znode of partition 1. `tried` counts the replicas in the last race, or is 0 if there was none.
+   * Server `leader` leads because it owns the znode of partition 1. `tried` counts the replicas in the last race to
+   * create that znode, or is 0 if there was no race.
    */
   | {
       readonly kind: "leads";
@@ -28,7 +29,10 @@ export type RaceFact =
       readonly before: number;
       readonly after: number;
     }
-  /** One race for partition 1. `order` lists the servers in the order in which ZooKeeper received their requests. */
+  /**
+   * One race to create the leader znode of partition 1. `order` lists the servers in the order in which ZooKeeper
+   * received their requests.
+   */
   | { readonly kind: "race"; readonly order: readonly number[]; readonly winner: number | null }
   /** The server found its own znode from an earlier session, so it considers itself the leader. */
   | { readonly kind: "own-znode"; readonly sid: number }
@@ -56,9 +60,9 @@ export type RaceFact =
   | { readonly kind: "choice" }
   | { readonly kind: "kafka" };
 
-/** Counts of what happened in one step. */
+/** Statistics for one scenario step of the znode race: the watches, the attempts to create znodes, and the messages. */
 export interface Tally {
-  /** Number of watches that ZooKeeper held before the step. `after` is the number at its end. */
+  /** Number of watches that were set in ZooKeeper before the scenario step. `after` is the number at its end. */
   readonly before: number;
   readonly after: number;
   readonly fired: number;
@@ -66,9 +70,12 @@ export interface Tally {
   readonly woken: readonly number[];
   readonly tried: number;
   readonly refused: number;
-  /** Number of partitions won, by sid. */
+  /** For each server (by sid), the number of partitions whose leader znode it created in this scenario step. */
   readonly won: ReadonlyMap<number, number>;
-  /** The races for partition 1, each with its requests in order of arrival. Each deletion starts a new race. */
+  /**
+   * The races to create the leader znode of partition 1, each with its requests in order of arrival. Each deletion of
+   * the znode starts a new race.
+   */
   readonly races: readonly Race[];
   readonly messages: number;
   /** For each partition with a new leader, the first and the last replica to learn of it. */
@@ -84,7 +91,7 @@ export interface View {
   readonly last: { readonly sid: number; readonly t: number; readonly line: number };
 }
 
-/** Counts the watches, requests and messages in a step. */
+/** Counts the watches, requests and messages in one scenario step. */
 export function tallyOf({ events, lineOf }: Section<TracedRaceEvent>): Tally {
   let before = 0;
   let after = 0;
@@ -143,7 +150,10 @@ export function tallyOf({ events, lineOf }: Section<TracedRaceEvent>): Tally {
   return { before, after, fired, woken: [...woken], tried, refused, won, races: run, messages, views, firedLines };
 }
 
-/** Records when a replica learns of a partition's leader. Only the most recent leader in the step is tracked. */
+/**
+ * Records when a replica learns who leads a partition. Only the partition's most recent leader in the scenario step is
+ * tracked.
+ */
 function recordView(views: Map<number, View>, { sid, partition, leader, t }: Traced<"view">, line: number): void {
   if (leader === null) return;
   const moment = { sid, t, line };

@@ -1,5 +1,6 @@
 /**
- * The znode-race board, which shows the znode's owner, the servers woken by its deletion, and the race that follows.
+ * Renders the election table of the znode race, which shows the leader znode's owner, the servers woken by its
+ * deletion, and the race to create it again.
  */
 import { viewOf } from "../../../trace/view/trace-view.ts";
 import { defaultLeaderTitle, type Presenter } from "../../api/presenter.ts";
@@ -14,7 +15,10 @@ import { leaderPath } from "../rules/types.ts";
 import { messagesOf } from "./messages.ts";
 import { shortExplanation } from "./short-explanation.ts";
 
-/** Whether a fact gets a sentence below the board. An expired session gets one only if it owned znodes. */
+/**
+ * Whether an entry of the explanation is printed as a sentence below the election table. An expired session is printed
+ * only if it owned znodes.
+ */
 function isShownInFooter(fact: RaceFact): boolean {
   return fact.kind === "expired" ? fact.znodes > 0 : ["herd", "spread", "fence"].includes(fact.kind);
 }

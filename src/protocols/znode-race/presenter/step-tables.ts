@@ -15,7 +15,7 @@ interface Line {
   readonly row: Row;
 }
 
-/** Renders one step as two tables: the events of the first partition, and the totals for all partitions. */
+/** Renders one scenario step as two tables: the events of the first partition, and the totals for all partitions. */
 export function renderSection(
   part: Section<TracedRaceEvent>,
   trace: RaceTrace,

@@ -82,7 +82,8 @@ function onReply(draft: Draft, reply: Reply): void {
       sendRequest(draft, readRequest(draft, partition));
       break;
     case "failed":
-      // If the create failed, read who won. If the read failed, the znode was deleted again, so start a new race.
+      // If creating the leader znode failed, read it to learn who won. If reading it failed, it has been deleted again,
+      // so try to create it.
       sendRequest(draft, reply.request === "create" ? readRequest(draft, partition) : createRequest(draft, partition));
       break;
     case "znode":

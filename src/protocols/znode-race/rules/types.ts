@@ -37,11 +37,16 @@ export interface ViewEvent {
   readonly sid: number;
   readonly partition: number;
   readonly leader: number | null;
-  /** The cause: the replica created the znode, read the znode, had its watch fire, or lost its session. */
+  /**
+   * Why the replica's view of the partition's leader changed: it created the znode, read the znode, had its watch fire,
+   * or lost its session.
+   */
   readonly why: "created" | "read" | "watch" | "session-expired";
 }
 
-/** The number of watches that ZooKeeper holds. Emitted at the start of each step. */
+/**
+ * A trace event with the number of watches that are set in ZooKeeper. It is emitted at the start of each scenario step.
+ */
 export interface WatchCountEvent {
   readonly type: "holds";
   readonly watches: number;

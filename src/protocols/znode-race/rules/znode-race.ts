@@ -46,11 +46,13 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     return { state: roleOf(state), leader: state.leaders[0] ?? null, leads };
   },
   quietMs({ options: { sessionTimeout } }: Ensemble<RaceOptions>) {
-    // An idle session expires within its timeout, and a returning client learns of the expiry at its next ping.
+    // Wait long enough for an idle session to expire, which happens within its timeout, and for a returning client to
+    // learn of the expiry at its next ping.
     return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Replicas wait only for replies and watches, so the cluster is at rest when its sessions are stable.
+  // Tests whether nothing can change any more. That is so once the sessions are stable, because replicas wait only for
+  // replies and watches.
   atRest(view, _, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -87,8 +89,9 @@ function withLeader(
 }
 
 /**
- * Determines the result from the first partition. The leader owns its znode, can reach ZooKeeper and considers itself
- * leader. A server that cannot reach ZooKeeper is neither leader nor eligible, because it will lose its session.
+ * Determines the result of the znode race from the first partition. The leader owns that partition's znode, can reach
+ * ZooKeeper and considers itself leader. A server that cannot reach ZooKeeper cannot be the leader, because it will
+ * lose its session.
  */
 function outcome({ states, running, reachable }: ClusterView<RaceState>): Outcome {
   const service = states.get("zookeeper");

@@ -1,4 +1,7 @@
-/** Facts shared by the protocols that use the ZooKeeper service: session expiry, overlapping leaders and gaps. */
+/**
+ * The explanation entries shared by the protocols that use the ZooKeeper service: expired sessions, two leaders at
+ * once, and periods without a leader.
+ */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Leadership } from "../../../trace/view/leaderships.ts";
@@ -10,7 +13,10 @@ export type Timed<E> = E & { readonly t: number };
 
 export type SessionFact =
   | { readonly kind: "step"; readonly number: number; readonly of: number; readonly action: StepAction }
-  /** A session expired. `since` is the time in ms since the server crashed, or else since the step began. */
+  /**
+   * The session of server `sid` expired. `since` is the time in ms since the server crashed or, if it did not, since
+   * the scenario step began.
+   */
   | {
       readonly kind: "expired";
       readonly sid: number;
@@ -20,11 +26,12 @@ export type SessionFact =
       /** Number of ephemeral znodes that were deleted with the session. */
       readonly znodes: number;
     }
-  /** The server learned that its session had expired, `since` ms after the step began. */
+  /** Server `sid` learned that its session had expired, `since` ms after the scenario step began. */
   | { readonly kind: "learned"; readonly sid: number; readonly since: number; readonly led: boolean }
   /**
-   * Two servers were leader at once for `ms`, which is null if this lasts to the end of the trace. `cut`: the trace is
-   * truncated. `until`: the later step in which the overlap ended, or null.
+   * Two servers were leader at once for `ms` milliseconds, which is null if this lasts to the end of the trace. `cut`
+   * is true if the trace is truncated. `until` is the number of the later scenario step in which the overlap ended, or
+   * null.
    */
   | {
       readonly kind: "two";
@@ -34,14 +41,14 @@ export type SessionFact =
       readonly cut: boolean;
       readonly until: number | null;
     }
-  /** A note on how fencing protects other systems from two leaders. */
+  /** A note in the explanation on how fencing protects other systems when two servers are leader at once. */
   | { readonly kind: "fence" }
   /** No server considered itself leader for `ms`, until `next` took over. */
   | { readonly kind: "gap"; readonly ms: number; readonly next: number }
   | { readonly kind: "nothing" }
   | { readonly kind: "simulated" };
 
-/** Returns a fact for each session that expired in the step, in order. */
+/** Returns an explanation entry for each ZooKeeper session that expired in the scenario step, in order. */
 export function sessionExpiryFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -63,7 +70,10 @@ export function sessionExpiryFacts<E extends OwnEvent>(
   });
 }
 
-/** Returns the index of the event in which the session's server crashed, possibly in an earlier step, or -1. */
+/**
+ * Returns the index of the trace event in which the session's server crashed, possibly in an earlier scenario step, or
+ * -1 if it did not crash.
+ */
 function crashIn<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: number, session: number): number {
   const opened = events.findLastIndex(
     (event) =>
@@ -86,8 +96,8 @@ function crashIn<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: n
 }
 
 /**
- * Returns a fact for each server that learned in this step that its session had expired. Such a server is recognized by
- * opening a new session without having just started.
+ * Returns an explanation entry for each server that learned in this scenario step that its session had expired. Such a
+ * server is recognized by opening a new session without having just started.
  */
 export function expiryNoticeFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
@@ -112,17 +122,20 @@ export function expiryNoticeFacts<E extends OwnEvent>(
   });
 }
 
-/** Sorts facts chronologically. Facts without trace lines, and facts about two leaders, come last. */
+/**
+ * Sorts the entries of an explanation chronologically. Entries without trace lines, and those about two leaders at
+ * once, come last.
+ */
 export function sortFacts<F extends { readonly kind: string }>(told: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
-    // Sort an expiry by its last line, because its first line may be the earlier crash.
+    // Sort an entry about an expired session by its last trace line, because its first line may be the earlier crash.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
     return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
   };
   return [...told].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
 }
 
-/** Returns a fact for each overlap of two leaders that begins in this step. */
+/** Returns an explanation entry for each period with two leaders at once that begins in this scenario step. */
 export function leaderOverlapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -133,7 +146,7 @@ export function leaderOverlapFacts<E extends OwnEvent>(
     if (!began || !isIn(step, began.index)) return [];
     return leaderships.slice(0, at).flatMap((older) => {
       const ended = earlier(older.ended, newer.ended);
-      // Ignore an overlap that ends in the same millisecond in which it began.
+      // Ignore an overlap of two leaders that ends in the same millisecond in which it began.
       if (older.sid === newer.sid || (ended && ended.event.t <= began.event.t)) return [];
       const [one = older.sid, other = newer.sid] = [older.sid, newer.sid].sort((a, b) => a - b);
       const ms = ended ? ended.event.t - began.event.t : null;
@@ -145,7 +158,10 @@ export function leaderOverlapFacts<E extends OwnEvent>(
   });
 }
 
-/** Returns the step's facts about overlapping leaders, followed by a note on fencing if there are any. */
+/**
+ * Returns the explanation's entries about two leaders at once in this scenario step, followed by a note on fencing if
+ * there are any.
+ */
 export function overlapAndFencingFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -166,7 +182,9 @@ function linesOf({ began, ended }: Leadership): number[] {
   return [began, ended].flatMap((moment) => (moment ? [moment.line] : []));
 }
 
-/** Returns a fact for each period between two leaders that ends in this step. */
+/**
+ * Returns an explanation entry for each period without a leader, between two leaders, that ends in this scenario step.
+ */
 export function leaderlessGapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,

@@ -7,8 +7,8 @@ import type { TraceView } from "../../../trace/view/trace-view.ts";
 export type Absence = "off" | "down" | "stopped" | "paused" | "cut-off";
 
 /**
- * Returns why a server cannot take part just before the event at `index`, or undefined if it is running and can reach
- * ZooKeeper.
+ * Returns why a server cannot take part in the election just before the trace event at `index`, or undefined if it is
+ * running and can reach ZooKeeper.
  */
 export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): Absence | undefined {
   const status = view.servers.of(sid, index);
@@ -18,7 +18,10 @@ export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, i
   return presence === "failed" ? "down" : presence;
 }
 
-/** Whether a server can reach ZooKeeper. During a partition only the largest side can, or the first one on a tie. */
+/**
+ * Whether a server can reach the ZooKeeper service. During a network partition, only the servers on the largest side
+ * can (the first side, if there is a tie).
+ */
 function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): boolean {
   const change = view.steps.findLast(({ from, step: { action } }) => from < index && (action.partition || action.heal));
   const sides = change?.step.action.partition;

@@ -1,6 +1,7 @@
 /**
- * The client side of a ZooKeeper session (ClientCnxn), which connects, pings and detects a silent server. A recipe
- * passes every input to `clientStep` first, and then applies its own rules to the returned news and replies.
+ * The client side of a ZooKeeper session (ClientCnxn), which connects, pings and detects a silent server. An election
+ * protocol passes every input to `clientStep` first, and then applies its own rules to the session changes and replies
+ * that it returns.
  */
 import type { Effect, Input, Message } from "../../../simulation/actors/protocol.ts";
 import type { Reply, Request } from "./messages.ts";
@@ -12,7 +13,10 @@ export interface Client {
   readonly session: number | null;
   /** True after two thirds of the session timeout without a message from ZooKeeper. The session may still be alive. */
   readonly suspended: boolean;
-  /** Replies received while suspended. They are delivered only after ZooKeeper confirms that the session is alive. */
+  /**
+   * Replies that the client received while its connection was suspended. They are delivered only after ZooKeeper
+   * confirms that the session is alive.
+   */
   readonly late: readonly Reply[];
 }
 
@@ -25,7 +29,10 @@ export interface ClientStep {
   readonly client: Client;
   readonly effects: readonly ClientEffect[];
   readonly news: SessionNews | null;
-  /** The replies to deliver to the recipe, in order. Session changes are reported in `news` instead. */
+  /**
+   * ZooKeeper's replies that the election protocol using this client must now handle, in order. Session changes are
+   * reported in `news` instead.
+   */
   readonly replies: readonly Reply[];
 }
 
@@ -35,7 +42,8 @@ export function newClient(timeoutMs: number): Client {
 }
 
 /**
- * Creates a client with an existing session. Its last successful ping was at a random time within one ping interval.
+ * Creates a ZooKeeper client that already has a session, for a scenario that starts with a leader. Its last successful
+ * ping was at a random time within one ping interval.
  */
 export function clientWithLeader(timeoutMs: number, session: number): Omit<ClientStep, "news" | "replies"> {
   const together = pingTimerKey(session);
@@ -46,7 +54,10 @@ export function clientWithLeader(timeoutMs: number, session: number): Omit<Clien
   return { client: { ...newClient(timeoutMs), session }, effects };
 }
 
-/** Handles the inputs that concern the session. Other inputs leave the client unchanged. */
+/**
+ * Handles an input that concerns the client's ZooKeeper session, such as a ping timer or a reply. Other inputs leave
+ * the client unchanged.
+ */
 export function clientStep<M extends Message>(client: Client, input: Input<M>): ClientStep {
   switch (input.kind) {
     case "start":

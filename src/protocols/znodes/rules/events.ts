@@ -11,7 +11,7 @@ export type ZnodeEvent =
       readonly sid: number;
       readonly session: number;
       readonly change: "opened" | "disconnected" | "expired" | "closed";
-      /** Number of watches that were dropped. */
+      /** Number of the session's watches that ZooKeeper dropped in this event. */
       readonly dropped: number;
       readonly held: number;
     }
@@ -19,12 +19,12 @@ export type ZnodeEvent =
       readonly type: "znode";
       readonly path: string;
       readonly change: "created" | "deleted" | "changed";
-      /** The sid that owns an ephemeral znode, or null for a persistent znode. The same applies to `session`. */
+      /** The sid of the server that owns an ephemeral znode. It is null for a persistent znode, and so is `session`. */
       readonly owner: number | null;
       readonly session: number | null;
       readonly data: string;
       readonly version: number;
-      /** The cause of the change: a request from the client `by`, or the end of the owning session. */
+      /** Why the znode changed: a request from the client `by`, or the end of the session that owned it. */
       readonly why: "request" | "session-expired" | "session-closed";
       readonly by: number | null;
     }
@@ -48,6 +48,6 @@ export type ZnodeEvent =
       readonly request: "create" | "set" | "delete" | "get" | "children";
       readonly path: string;
       readonly reason: "exists" | "none" | "version" | "children";
-      /** The owner of the existing ephemeral znode, or null if there is none. */
+      /** If the refused request concerns an existing ephemeral znode, the sid of its owner. Otherwise null. */
       readonly owner: number | null;
     };

@@ -1,5 +1,5 @@
 /**
- * The messages between clients and the ZooKeeper service that the election recipes need (ZooKeeper.java, DataTree,
+ * The messages between clients and the ZooKeeper service that the election protocols need (ZooKeeper.java, DataTree,
  * WatchManager, SessionTrackerImpl). Watches fire once. The service expires a session, and deletes its ephemeral
  * znodes, when the client has been silent for the session timeout.
  */

@@ -18,8 +18,8 @@ export function readTimeoutMs(timeoutMs: number): number {
 }
 
 /**
- * Returns the range of time that may remain on a timer started by a client's last ping, which was at most one ping
- * interval ago. Timers that share a `pingTimerKey` refer to the same ping.
+ * Returns the least and the most time that may remain, at the start of a scenario, on a timer started by a client's
+ * last ping. That ping was at most one ping interval ago. Timers that share a `pingTimerKey` refer to the same ping.
  *
  * @param interval the timer's full duration in ms, which must be at least the ping interval
  */

@@ -26,11 +26,15 @@ export type StoreEffect = Effect<Reply, ZnodeEvent>;
 
 export type StoreStep = Step<Store, Reply, ZnodeEvent>;
 
-/** A mutable copy of the store that collects effects while one input is handled. */
+/**
+ * A mutable copy of the ZooKeeper service's state, used while the service handles one input. It also collects the
+ * resulting effects, such as replies and timers.
+ */
 export type Draft = { -readonly [K in keyof Store]: Store[K] } & { readonly effects: StoreEffect[] };
 
 /**
- * Creates a mutable copy of the store. Listing every field is many times faster in V8 than a spread or rest pattern.
+ * Creates a mutable copy of the ZooKeeper service's state. Listing every field is many times faster in V8 than a spread
+ * or rest pattern.
  */
 export function draftOf(store: Store): Draft {
   const { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid } = store;

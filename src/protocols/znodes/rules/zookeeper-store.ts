@@ -1,7 +1,7 @@
 /**
- * The ZooKeeper service as its clients see it: a single actor that is always up. Its ensemble and elections are not
- * modelled. Neither is SessionTrackerImpl's rounding, which lets a real session outlast its timeout by up to one
- * tickTime.
+ * The ZooKeeper service as its clients see it: a single simulated process that is always up. Its ensemble and elections
+ * are not modelled. Neither is SessionTrackerImpl's rounding, which lets a real session outlast its timeout by up to
+ * one tickTime.
  */
 import type { Input, Message } from "../../../simulation/actors/protocol.ts";
 import type { Request } from "./messages.ts";
@@ -20,7 +20,7 @@ import { draftOf, finishDraft, type Store, type StoreEffect, type StoreStep } fr
 import { addWatch, addZnode } from "./tree.ts";
 import { noWatches } from "./watches.ts";
 
-/** Creates a store without sessions. `paths` lists its persistent znodes, parents first. */
+/** Creates the state of a ZooKeeper service without sessions. `paths` lists its persistent znodes, parents first. */
 export function emptyStore(paths: readonly string[] = []): Store {
   const draft = draftOf({
     sessions: new Map(),
@@ -36,7 +36,10 @@ export function emptyStore(paths: readonly string[] = []): Store {
   return finishDraft(draft).state;
 }
 
-/** Returns a client's session id in a scenario with an initial leader: its position in `up`, starting at 1. */
+/**
+ * Returns a client's session id in a scenario with an initial leader: its position among the running servers `up`,
+ * starting at 1.
+ */
 export function initialSession(up: readonly number[], sid: number): number {
   return up.indexOf(sid) + 1;
 }

@@ -10,7 +10,10 @@ import type { ZenBoardMessages } from "../en/board.ts";
 import { messagesOf } from "../messages.ts";
 import { buildAttemptRows, describeChoice } from "./rows.ts";
 
-/** Renders the board of a master election: one row per attempt, followed by the reasons for the result. */
+/**
+ * Renders the election table for Elasticsearch, with one row per attempt to elect a master, followed by the reasons for
+ * the result.
+ */
 export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] {
   const words = messagesOf(options.language).board;
   const eligible = countEligibleNodes(trace);
@@ -42,7 +45,8 @@ export function renderZenBoard(trace: ZenTrace, options: BoardOptions): Block[] 
 }
 
 /**
- * Returns the sentences below the board: why masters were chosen, stepped down or overlapped. Each rule appears once.
+ * Returns the sentences below the election table: why masters were chosen, stepped down or overlapped. Each election
+ * rule is stated only once.
  */
 function renderReasons(trace: ZenTrace, shown: ReadonlySet<number>, { reasons: say }: ZenBoardMessages): Block[] {
   const told = new Set<string>();

@@ -6,12 +6,18 @@ import { listZenEvents, type ZenTrace } from "../../explain/collect-facts.ts";
 import type { PingRoundEvent } from "../../rules/events.ts";
 import type { ZenBoardMessages } from "../en/board.ts";
 
-/** Ping rounds of different nodes that end within this many ms count as one attempt. */
+/**
+ * Ping rounds of different nodes that end within this many ms count as one election attempt, and share a row of the
+ * election table.
+ */
 const sameAttemptMs = 1_000;
 
 type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;
 
-/** Builds one row per attempt, showing each node's choice of master. Consecutive identical attempts share a row. */
+/**
+ * Builds one row of the election table for each attempt to elect a master, showing which master each node chose.
+ * Consecutive identical attempts share a row.
+ */
 export function buildAttemptRows(
   trace: ZenTrace,
   range: Range,

@@ -34,7 +34,10 @@ export type PartitionKeptReason =
 
 export type KafkaEvent =
   | ZnodeEvent
-  /** The initial partitions and each broker's number of records. Emitted once, before the first step. */
+  /**
+   * A trace event that lists the initial partitions and each broker's number of records. It is emitted once, before the
+   * first scenario step.
+   */
   | {
       readonly type: "partitions";
       readonly partitions: readonly PartitionEntry[];
@@ -46,13 +49,13 @@ export type KafkaEvent =
       readonly type: "controller";
       readonly sid: number;
       /**
-       * `attempt`: the broker tries to create /controller. `resigned`: it stops being the controller, or (with the
-       * reason `epoch-raised`) fails to become it.
+       * What happened in the controller election. `attempt`: the broker tries to create /controller. `resigned`: it
+       * stops being the controller, or (with the reason `epoch-raised`) fails to become it.
        */
       readonly change: "attempt" | "lost-race" | "elected" | "resigned";
       /** The broker's controller epoch, or null if it has none. */
       readonly epoch: number | null;
-      /** The owner of /controller. Present only for `lost-race`. */
+      /** The sid of the broker that won the race and owns /controller. Present only if `change` is `lost-race`. */
       readonly winner?: number | null;
       readonly reason?: "session-expired" | "epoch-raised" | "shut-down";
     }
@@ -78,7 +81,10 @@ export type KafkaEvent =
       readonly isrWas: readonly number[];
       /** The partition's leader epoch. */
       readonly epoch: number;
-      /** The selector that chose the leader, or null if only the replica lists changed. */
+      /**
+       * The rule (Kafka's PartitionLeaderSelector) that chose the partition's leader, or null if only the replica lists
+       * changed.
+       */
       readonly selector: Selector | null;
       readonly reason: PartitionChangeReason;
     }

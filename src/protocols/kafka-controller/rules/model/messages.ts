@@ -13,7 +13,7 @@ export interface AnnouncedPartition {
   readonly replicas: readonly number[];
   readonly version: number;
   readonly controllerEpoch: number;
-  /** The target replicas of a reassignment in progress, or null. */
+  /** The brokers to which the partition is being reassigned, or null if no reassignment is in progress. */
   readonly target: readonly number[] | null;
 }
 
@@ -68,7 +68,10 @@ export type BrokerMessage =
       readonly refused: readonly string[];
     };
 
-/** The reason for a controller's write of a partition state. It is used only for the trace; ZooKeeper ignores it. */
+/**
+ * The reason why the controller writes a partition's state to ZooKeeper. It is sent along only so that the trace can
+ * report it; ZooKeeper ignores it.
+ */
 export interface StateWriteReason {
   readonly selector: Selector | null;
   readonly reason: PartitionChangeReason;

@@ -1,7 +1,7 @@
-/** A partition's state before the first step. */
+/** A Kafka partition's state before the first scenario step. */
 export interface Partition {
   readonly name: string;
-  /** Assigned replicas, the preferred leader first. */
+  /** The brokers that hold a replica of the partition, preferred leader first. */
   readonly replicas: readonly number[];
   /** The in-sync replicas, in the same order as `replicas`. */
   readonly isr: readonly number[];
@@ -11,10 +11,14 @@ export interface Partition {
 /** Kafka's scenario options. Times are in ms. */
 export interface Options {
   readonly partitions: readonly Partition[];
-  /** Kafka's `unclean.leader.election.enable` setting. */
+  /**
+   * Whether a replica that is out of sync may become a partition's leader (Kafka's `unclean.leader.election.enable`).
+   */
   readonly uncleanElection: boolean;
-  /** Kafka's `zookeeper.session.timeout.ms` setting. */
+  /** Timeout of a broker's ZooKeeper session, in ms (Kafka's `zookeeper.session.timeout.ms`). */
   readonly sessionTimeout: number;
-  /** Kafka's `replica.lag.time.max.ms` setting. */
+  /**
+   * How long a follower may go without fetching before it is out of sync, in ms (Kafka's `replica.lag.time.max.ms`).
+   */
   readonly replicaLagMs: number;
 }

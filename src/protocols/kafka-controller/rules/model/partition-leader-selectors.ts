@@ -5,11 +5,11 @@
  */
 
 export interface PartitionState {
-  /** Assigned replicas, the preferred leader first. */
+  /** The brokers that hold a replica of the partition, preferred leader first. */
   readonly replicas: readonly number[];
   /** The in-sync replicas, in the same order as `replicas`. */
   readonly isr: readonly number[];
-  /** The leader, or null if the partition is offline. */
+  /** The sid of the partition's leader, or null if the partition is offline. */
   readonly leader: number | null;
 }
 

@@ -19,7 +19,7 @@ export interface Replica {
   readonly epoch: number;
   /** Whether this follower is waiting for a fetch response from its leader. */
   readonly waiting: boolean;
-  /** The leader's extra state, or null if this replica is not the leader. */
+  /** The extra state that this replica keeps while it is the partition's leader, or null if it is not the leader. */
   readonly led: LeaderPartitionState | null;
 }
 
@@ -27,7 +27,10 @@ export interface Replica {
 export interface LeaderPartitionState {
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
-  /** The new ISR while its write to ZooKeeper is pending. Until the reply arrives, both lists count for commits. */
+  /**
+   * The new in-sync replicas that the leader has asked ZooKeeper to store, or null if no such write is pending. Until
+   * the reply arrives, a commit needs the replicas in both the old and the new list.
+   */
   readonly asked: readonly number[] | null;
   readonly controllerEpoch: number;
   readonly target: readonly number[] | null;
@@ -58,14 +61,17 @@ export interface ActiveTask {
   readonly task: Task;
   /** The paths for which a reply from ZooKeeper is outstanding. */
   readonly awaited: ShardedMap<true>;
-  /** The brokers found so far, each with the czxid of its registration. */
+  /**
+   * The brokers that the controller has found in ZooKeeper during this task, each with the czxid of its registration
+   * znode.
+   */
   readonly found: ReadonlyMap<number, number>;
   /** The partition states that the controller has asked ZooKeeper to write, by path. */
   readonly asked: ShardedMap<PendingStateWrite>;
-  /** The replicas that this task removed from each partition. */
+  /** The replicas that this task of the controller removed from each partition. */
   readonly dropped: readonly { readonly partition: string; readonly brokers: readonly number[] }[];
   readonly changed: readonly string[];
-  /** The partitions that the no-op selector left unchanged. */
+  /** The partitions that this task of the controller left unchanged because their leader is still alive. */
   readonly kept: readonly string[];
 }
 
@@ -95,11 +101,14 @@ export type Writer = "controller" | number;
 
 /** The progress of a broker's controlled shutdown. */
 export interface ShutdownState {
-  /** Number of attempts that have failed so far. */
+  /** Number of the broker's controlled shutdown requests that have failed so far. */
   readonly failed: number;
-  /** The partitions that the broker still led after the last attempt. */
+  /** The partitions that the broker still led after its last controlled shutdown request. */
   readonly remaining: readonly string[];
-  /** Whether the broker is waiting for the retry delay, and not for the controller's reply. */
+  /**
+   * True while the broker waits to retry its controlled shutdown request, and false while it waits for the controller's
+   * reply.
+   */
   readonly waits: boolean;
 }
 
@@ -115,11 +124,17 @@ export interface Broker {
   /** The highest controller epoch seen in an RPC. */
   readonly epoch: number;
   readonly replicas: ReadonlyMap<string, Replica>;
-  /** The only followers that receive records until the next step, or null for all followers. */
+  /**
+   * If the scenario's `write` step limits which followers receive the new records, their sids. The limit ends at the
+   * next scenario step. Null means all followers.
+   */
   readonly reach: readonly number[] | null;
   /** Followers that have not fetched for replicaLagMs. */
   readonly lagging: ReadonlySet<number>;
-  /** For each path, the senders of this broker's pending partition state writes, oldest first. */
+  /**
+   * For each znode path, the role (controller or partition leader) in which this broker sent each partition state write
+   * that is still unanswered, oldest first.
+   */
   readonly writers: ShardedMap<readonly Writer[]>;
   readonly controller: Controller | null;
   /** Each broker's initial number of records, by sid. */
@@ -155,7 +170,10 @@ export function downBroker(
 
 export type KafkaEffect = Effect<KafkaMessage, KafkaEvent | StateEvent>;
 
-/** A mutable copy of a broker that collects effects while one input is handled. */
+/**
+ * A mutable copy of a broker's state, used while the broker handles one input. It also collects the resulting effects,
+ * such as messages and timers.
+ */
 export type Draft = { -readonly [K in keyof Broker]: Broker[K] } & { readonly effects: KafkaEffect[] };
 
 /** Adds an event to the trace. */
@@ -186,7 +204,10 @@ export function requestStateWrite(
   return true;
 }
 
-/** Removes and returns the oldest pending writer of `path`. ZooKeeper's current reply belongs to that writer. */
+/**
+ * Returns the role (controller or partition leader) in which the broker sent its oldest unanswered write to `path`, and
+ * removes it from the pending writes. ZooKeeper's current reply answers that write.
+ */
 export function takeWriter(draft: Draft, path: string): Writer | undefined {
   const [first, ...rest] = draft.writers.get(path) ?? [];
   draft.writers = rest.length > 0 ? draft.writers.with(path, rest) : draft.writers.without(path);

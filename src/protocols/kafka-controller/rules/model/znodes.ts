@@ -30,7 +30,7 @@ export function brokerOf(path: string): number | null {
 export interface StoredPartition extends PartitionState {
   readonly leaderEpoch: number;
   readonly controllerEpoch: number;
-  /** The target replicas of a reassignment in progress. */
+  /** The brokers to which the partition is being reassigned. Absent if no reassignment is in progress. */
   readonly target?: readonly number[];
 }
 

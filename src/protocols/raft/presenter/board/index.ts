@@ -10,7 +10,7 @@ import type { RaftBoardMessages } from "../en/board.ts";
 import { messagesOf } from "../messages.ts";
 import { buildTermRows } from "./rows.ts";
 
-/** Renders Raft's board: one row per term, followed by the reasons for the result. */
+/** Renders Raft's election table, with one row per term, followed by the reasons for the result. */
 export function renderRaftBoard(trace: RaftTrace, options: BoardOptions): Block[] {
   return renderProtocolBoard(trace, options, createBoardExtension(trace, messagesOf(options.language).board, options));
 }
@@ -54,8 +54,8 @@ function createBoardExtension(
 }
 
 /**
- * Returns the sentences below the board: why terms were won or not, and what happened to entries. Each rule appears
- * once.
+ * Returns the sentences below the election table: why each term did or did not produce a leader, and what happened to
+ * log entries. Each rule of Raft is stated only once.
  */
 function renderReasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: RaftBoardMessages): Block[] {
   const told = new Set<string>();

@@ -11,10 +11,16 @@ interface Context {
   readonly check: string;
 }
 
-/** If failed terms need more rows than this, all but the first are merged into one row. */
+/**
+ * If the terms without a winner need more rows of the election table than this, all but the first are merged into one
+ * row.
+ */
 const maxFailedRows = 3;
 
-/** Builds one row per term, showing the candidates and the votes. Consecutive identical terms share a row. */
+/**
+ * Builds one row of the election table per Raft term, showing the candidates and the votes. Consecutive identical terms
+ * share a row.
+ */
 export function buildTermRows(step: Step, context: Context): ProtocolRow[] {
   const { shown, likewise, rest } = roundsOf(step, context.story);
   const alike: Round[][] = [];
@@ -42,7 +48,7 @@ function labelOf(rounds: readonly Round[], words: RaftBoardMessages): string {
   return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
 }
 
-/** Returns a key that is equal for rounds whose rows would look the same. */
+/** Returns a key that is equal for two rounds of voting if their rows in the election table would look the same. */
 function rowKeyOf(round: Round, { story, words }: Context): string {
   const { cells, most, wins } = answersOf([round], story, words);
   const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
@@ -62,7 +68,8 @@ function rowOf(rounds: readonly Round[], step: Step, { story, words, check }: Co
 }
 
 /**
- * Returns the trace line on which the candidate's timeout expired. Its `state` event precedes its `candidate` event.
+ * Returns the trace line on which a candidate's election timeout expired. This is its `state` event, which precedes its
+ * `candidate` event, or else the `candidate` event itself.
  */
 function timeoutLineOf({ event, line }: Candidacy, { events }: Step): number {
   const state = events.findLast((one) => one.line < line && one.event.type === "state" && one.event.sid === event.sid);
@@ -78,7 +85,10 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftB
   return { cells, most, wins: candidacies.some(({ won, event }) => won || (event.pre && most >= majority)) };
 }
 
-/** Writes the voters' answers into `cells`. A granted vote takes precedence over refusals of other candidates. */
+/**
+ * Writes each voter's answer to a candidate into the cells of a table row. If a voter granted one candidate its vote
+ * and refused others, the cell shows the granted vote.
+ */
 function addAnswerCells({ event, ballots }: Candidacy, cells: Map<number, BoardCell>, words: RaftBoardMessages): void {
   for (const { event: ballot } of ballots) {
     if (ballot.granted) cells.set(ballot.sid, { text: event.pre ? words.would : words.votesFor(event.sid) });

@@ -6,8 +6,8 @@ import { absenceOf } from "../../explain/why-server-is-absent.ts";
 import type { ZnodeBoardMessages } from "../en/board.ts";
 
 /**
- * Returns the board cell of a running server, or undefined to use the default cell. A server that is cut off from
- * ZooKeeper is still shown as leader while it considers itself one.
+ * Returns a running server's cell in the election table, or undefined to use the default cell. A server that is cut off
+ * from ZooKeeper is still shown as leader while it considers itself one.
  *
  * @param own the protocol's text for a leader and its cell for a follower
  */

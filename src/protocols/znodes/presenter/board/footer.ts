@@ -2,9 +2,9 @@ import type { Block } from "../../../../render/blocks.ts";
 import type { Fact, ProtocolExplanation, ShortFactMessages } from "../../../api/presenter.ts";
 
 /**
- * Renders selected sentences of the short explanation below a board, one per line and without duplicates.
+ * Renders selected sentences of the short explanation below the election table, one per line and without duplicates.
  *
- * @param steps the numbers of the steps to include
+ * @param steps the numbers of the scenario steps to include
  */
 export function renderFooterSentences<F extends Fact>(
   { parts }: ProtocolExplanation<F>,

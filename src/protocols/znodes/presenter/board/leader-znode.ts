@@ -1,4 +1,7 @@
-/** Board rows about a leader znode: its owner, the servers woken by its deletion, and the race to create it again. */
+/**
+ * Builds the election table's rows about a leader znode: its owner, the servers woken by its deletion, and the race to
+ * create it again.
+ */
 import type { BoardCell } from "../../../../render/board/board.ts";
 import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
 import type { Range, TraceView } from "../../../../trace/view/trace-view.ts";
@@ -40,7 +43,7 @@ export function ownerAt<E extends AnyEvent>(
   return last.event.change === "created" ? last.event.owner : null;
 }
 
-/** Builds a row for each deletion of the znode at `path`, and for each race to create it. */
+/** Builds a row of the election table for each deletion of the znode at `path`, and for each race to create it. */
 export function buildZnodeRows<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
@@ -54,7 +57,7 @@ export function buildZnodeRows<E extends AnyEvent>(
   });
 }
 
-/** Builds the row for a znode's deletion, marking the servers whose watches fired. */
+/** Builds the election table's row for the deletion of a znode, marking the servers whose watches fired. */
 export function buildDeletionRow<E extends AnyEvent>(
   view: TraceView<E>,
   { event, index }: IndexedEvent<"znode">,
@@ -68,7 +71,10 @@ export function buildDeletionRow<E extends AnyEvent>(
   return { index: first, at: last + 1, label: words.ends(event.owner ?? 0, event.why), cells: new Map(woken) };
 }
 
-/** Returns the indexes of the first and last event in the same millisecond and step as the event at `index`. */
+/**
+ * Returns the indexes of the first and last trace event in the same millisecond and scenario step as the event at
+ * `index`.
+ */
 function momentOf<E extends AnyEvent>(
   view: TraceView<E>,
   index: number,
@@ -82,7 +88,8 @@ function momentOf<E extends AnyEvent>(
 }
 
 /**
- * Builds the row that shows which server created the znode and which were too late. Returns no row if only one tried.
+ * Builds the election table's row that shows which server created the znode and which were too late. Returns no row if
+ * only one server tried.
  */
 function raceRow<E extends AnyEvent>(
   view: TraceView<E>,
