@@ -10,11 +10,11 @@ import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxTasks } from "../src/deployment/compose-project.ts";
 import { maxConfig, maxHeadLines } from "../src/diagnose/input/file-head.ts";
 import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";
-import { maxWriters } from "../src/logs/identity/server-of-line.ts";
+import { maxServersPerLog } from "../src/logs/identity/server-of-line.ts";
 import { maxRun } from "../src/logs/model/shorten-repeated-characters.ts";
 import { maxReversed } from "../src/logs/repair/repair-log.ts";
 import { maxLineBytes } from "../src/logs/scan/line-scanner.ts";
-import { windowOfAll, windowOfOne } from "../src/logs/timeline/timeline.ts";
+import { readAheadPerLog, totalReadAhead } from "../src/logs/timeline/timeline.ts";
 import { maxAliases } from "../src/parsers/yaml.ts";
 import { maxName, maxPartitions } from "../src/protocols/kafka-controller/formats/scenario-extension.ts";
 import { maxTimeout } from "../src/protocols/raft/formats/scenario-extension.ts";
@@ -70,8 +70,8 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "text searched for commands, answers and configurations next to a log": [maxHeadLines, maxConfig],
   "size of an export that is one JSON or YAML document, or one table": [maxExportBytes],
   "size of a log with the newest line first": [maxReversed],
-  "servers told apart in one file": [maxWriters],
-  "election lines read ahead to find members and clock skew": [windowOfOne, windowOfAll],
+  "servers told apart in one file": [maxServersPerLog],
+  "election lines read ahead to find members and clock skew": [readAheadPerLog, totalReadAhead],
   "size of a configuration file": [maxConfig],
   "bytes before the first text": [maxBytesWithoutText],
   "unpacked size": [alwaysAllowedBytes, maxRatio],

@@ -139,12 +139,12 @@ export class Archive {
     let isFirst = true;
     const bytes = decompressWithLimit(bytesOf(file), shown, ["unpacksToMore", this.command]);
     try {
-      for await (const piece of withMinFirstChunk(bytes, 512)) {
+      for await (const chunk of withMinFirstChunk(bytes, 512)) {
         // A nested archive cannot be read until the user unpacks the outer one.
-        if (isFirst && detectCompression(piece))
+        if (isFirst && detectCompression(chunk))
           throw new InputError([{ file: shown, fault: ["innerArchive", this.command] }]);
         isFirst = false;
-        yield piece;
+        yield chunk;
       }
       if (file.isCut) throw new BrokenArchiveError();
     } catch (error) {

@@ -42,13 +42,13 @@ export class SequentialReader {
   at = 0;
   isBroken = false;
   readonly #raw: ByteSource | undefined;
-  #pieces: AsyncIterator<Uint8Array>;
-  #piece: Uint8Array = new Uint8Array(0);
+  #chunks: AsyncIterator<Uint8Array>;
+  #chunk: Uint8Array = new Uint8Array(0);
 
   /** @param from a seekable source, or a stream of chunks, in which skipping has to read every byte */
   constructor(from: ByteSource | AsyncIterable<Uint8Array>) {
     this.#raw = "part" in from ? from : undefined;
-    this.#pieces = ("part" in from ? from.part(0) : from)[Symbol.asyncIterator]();
+    this.#chunks = ("part" in from ? from.part(0) : from)[Symbol.asyncIterator]();
   }
 
   /** Returns a copy of the next `count` bytes. `Buffer.slice` would not copy them. */
@@ -60,24 +60,24 @@ export class SequentialReader {
 
   async skip(count: number): Promise<void> {
     const { length } = this.#raw ?? {};
-    if (this.#raw && length !== undefined && count > this.#piece.length + blockBytes) {
+    if (this.#raw && length !== undefined && count > this.#chunk.length + blockBytes) {
       await this.close();
       this.at = Math.min(this.at + count, length);
-      this.#piece = new Uint8Array(0);
-      this.#pieces = this.#raw.part(this.at)[Symbol.asyncIterator]();
+      this.#chunk = new Uint8Array(0);
+      this.#chunks = this.#raw.part(this.at)[Symbol.asyncIterator]();
     } else for await (const _ of this.next(count));
   }
 
   async close(): Promise<void> {
-    await this.#pieces.return?.();
+    await this.#chunks.return?.();
   }
 
   /** Streams the next `count` bytes. Each chunk is valid only until the next one is requested. */
   async *next(count: number): AsyncGenerator<Uint8Array> {
     for (let left = count; left > 0; ) {
-      if (this.#piece.length === 0 && !(await this.#fill())) return;
-      const part = this.#piece.subarray(0, left);
-      this.#piece = this.#piece.subarray(part.length);
+      if (this.#chunk.length === 0 && !(await this.#fill())) return;
+      const part = this.#chunk.subarray(0, left);
+      this.#chunk = this.#chunk.subarray(part.length);
       this.at += part.length;
       left -= part.length;
       yield part;
@@ -86,10 +86,10 @@ export class SequentialReader {
 
   async #fill(): Promise<boolean> {
     try {
-      while (this.#piece.length === 0) {
-        const next = await this.#pieces.next();
+      while (this.#chunk.length === 0) {
+        const next = await this.#chunks.next();
         if (next.done) return false;
-        this.#piece = next.value;
+        this.#chunk = next.value;
       }
       return true;
     } catch (error) {

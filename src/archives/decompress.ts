@@ -4,15 +4,15 @@ import { BrokenArchiveError } from "./byte-source.ts";
 import { looksLikeGzip } from "./detect-format.ts";
 
 /** Decompresses a stream if it starts with gzip's magic bytes, and otherwise passes it through. */
-export async function* decompress(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* decompress(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let gunzip: Gunzip | undefined;
   let isFirst = true;
   try {
-    for await (const piece of withMinFirstChunk(pieces, 2)) {
-      if (isFirst && looksLikeGzip(piece)) gunzip = await startGunzip();
+    for await (const chunk of withMinFirstChunk(chunks, 2)) {
+      if (isFirst && looksLikeGzip(chunk)) gunzip = await startGunzip();
       isFirst = false;
-      if (gunzip && piece.length > 0) yield* gunzip.unpack(piece);
-      else yield piece;
+      if (gunzip && chunk.length > 0) yield* gunzip.unpack(chunk);
+      else yield chunk;
     }
     if (gunzip) yield* gunzip.end();
   } finally {
@@ -21,11 +21,11 @@ export async function* decompress(pieces: AsyncIterable<Uint8Array>): AsyncGener
 }
 
 /** Decompresses raw deflate data, as stored in a zip archive. */
-export async function* inflateRawStream(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* inflateRawStream(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const { createInflateRaw } = await import("node:zlib");
   const inflate = wrapZlibStream(createInflateRaw({ chunkSize }));
   try {
-    for await (const piece of pieces) yield* inflate.unpack(piece);
+    for await (const chunk of chunks) yield* inflate.unpack(chunk);
     yield* inflate.end();
   } finally {
     inflate.stop();
@@ -33,7 +33,7 @@ export async function* inflateRawStream(pieces: AsyncIterable<Uint8Array>): Asyn
 }
 
 interface Gunzip {
-  unpack(piece: Uint8Array): AsyncGenerator<Uint8Array>;
+  unpack(chunk: Uint8Array): AsyncGenerator<Uint8Array>;
   end(): AsyncGenerator<Uint8Array>;
   stop(): void;
 }
@@ -74,11 +74,11 @@ function wrapZlibStream(gunzip: ReturnType<typeof createGunzip>): Gunzip {
     if (broken) throw new BrokenArchiveError();
   }
   return {
-    async *unpack(piece) {
-      for (let at = 0; at < piece.length; at += inputChunkBytes) {
+    async *unpack(chunk) {
+      for (let at = 0; at < chunk.length; at += inputChunkBytes) {
         await new Promise<void>((done) => {
           goOn = done;
-          gunzip.write(piece.subarray(at, at + inputChunkBytes), () => done());
+          gunzip.write(chunk.subarray(at, at + inputChunkBytes), () => done());
         });
         yield* take();
       }

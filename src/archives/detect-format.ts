@@ -10,7 +10,7 @@ import { looksLikeTar } from "./tar-headers.ts";
 /**
  * The magic bytes of compression formats other than gzip, each with the format's name and the command that unpacks it.
  */
-const packed: readonly (readonly [magic: string, kind: string, command: string])[] = [
+const compressionFormats: readonly (readonly [magic: string, kind: string, command: string])[] = [
   ["fd377a585a00", "xz", "xz -dk"],
   ["425a68", "bzip2", "bzip2 -dk"],
   ["28b52ffd", "zstd", "zstd -d"],
@@ -48,7 +48,7 @@ const images: readonly (readonly [begin: RegExp, kind: string])[] = [
  * The magic bytes of ZooKeeper's data files: FileTxnLog.TXNLOG_MAGIC, FileSnap.SNAP_MAGIC, and Snappy-compressed
  * snapshots.
  */
-const data: readonly (readonly [begin: RegExp, which: "log" | "snapshot"])[] = [
+const dataFileFormats: readonly (readonly [begin: RegExp, which: "log" | "snapshot"])[] = [
   [/^ZKLG/, "log"],
   [/^ZKSN|^\x82SNAPPY\0/, "snapshot"],
 ];
@@ -90,21 +90,21 @@ export async function* rejectUnreadableFormats(
   bytes: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<Uint8Array> {
   let isFirst = true;
-  for await (const piece of withMinFirstChunk(bytes, headLength)) {
-    const fault = isFirst ? unreadable(file, piece) : undefined;
+  for await (const chunk of withMinFirstChunk(bytes, headLength)) {
+    const fault = isFirst ? unreadableFormatError(file, chunk) : undefined;
     if (fault) throw new InputError([{ file, fault }]);
     isFirst = false;
-    yield piece;
+    yield chunk;
   }
 }
 
-function unreadable(file: string, bytes: Uint8Array): ErrorCode | undefined {
+function unreadableFormatError(file: string, bytes: Uint8Array): ErrorCode | undefined {
   const head = latin(bytes);
   const program = documentOf(bytes);
   if (program !== undefined) return ["isDocument", program];
   const [, image] = images.find(([begin]) => begin.test(head)) ?? [];
   if (image !== undefined) return ["isImage", image];
-  const [, which] = data.find(([begin]) => begin.test(head)) ?? [];
+  const [, which] = dataFileFormats.find(([begin]) => begin.test(head)) ?? [];
   if (which !== undefined) return ["isData", which];
   const [kind, command] = detectCompression(bytes) ?? [];
   return kind === undefined || command === undefined ? undefined : ["packed", kind, formatUnpackCommand(command, file)];
@@ -114,7 +114,7 @@ function unreadable(file: string, bytes: Uint8Array): ErrorCode | undefined {
 export function detectCompression(bytes: Uint8Array): readonly [kind: string, command: string] | undefined {
   if (looksLikeTar(bytes)) return ["tar", "tar xf"];
   const start = hex(bytes);
-  const [, kind, command] = packed.find(([magic]) => start.startsWith(magic)) ?? [];
+  const [, kind, command] = compressionFormats.find(([magic]) => start.startsWith(magic)) ?? [];
   return kind === undefined || command === undefined ? undefined : [kind, command];
 }
 

@@ -35,12 +35,12 @@ export class MemoryBudget {
 }
 
 /** Buffers a pipe in memory, so that it can be read at any offset. */
-export async function bufferInMemory(file: string, pieces: AsyncIterable<Uint8Array>): Promise<ByteSource> {
+export async function bufferInMemory(file: string, chunks: AsyncIterable<Uint8Array>): Promise<ByteSource> {
   const parts: Uint8Array[] = [];
   let length = 0;
-  for await (const piece of pieces) {
-    if (piece.length > 0) parts.push(new Uint8Array(piece));
-    length += piece.length;
+  for await (const chunk of chunks) {
+    if (chunk.length > 0) parts.push(new Uint8Array(chunk));
+    length += chunk.length;
     if (length > maxBytes) throw new InputError([{ file, fault: ["longPipe", maxMegabytes] }]);
   }
   return {

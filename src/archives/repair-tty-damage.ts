@@ -12,7 +12,7 @@ const messages = /^(?:tar: [^\n]{1,300}\n)+/;
  * An archive counts as damaged by a terminal only if it has at least this many line feeds, and a carriage return
  * precedes them all.
  */
-const fewLines = 4;
+const minDamagedLines = 4;
 /** The length of a tar archive is always a multiple of this. */
 const blockBytes = 512;
 
@@ -38,20 +38,20 @@ export function detectTtyChanges(head: Uint8Array, length: number): Changes | un
   // Text files inside an uncompressed tar may have their own CRLF line ends. So assume that a terminal added them only
   // if the length is not a multiple of the tar block size.
   const isOdd = !isTar || (length - said) % blockBytes !== 0;
-  const hasReturns = isOdd && lines.length > fewLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));
+  const hasReturns = isOdd && lines.length > minDamagedLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));
   return said > 0 || hasReturns ? { said, hasReturns } : undefined;
 }
 
 /** Restores the original bytes of an archive that a terminal has changed. */
 export async function* undoTtyChanges(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   { said, hasReturns }: Changes,
 ): AsyncGenerator<Uint8Array> {
   let left = said;
   let isReturn = false;
-  for await (const piece of pieces) {
-    const bytes = piece.subarray(left);
-    left = Math.max(0, left - piece.length);
+  for await (const chunk of chunks) {
+    const bytes = chunk.subarray(left);
+    left = Math.max(0, left - chunk.length);
     if (!hasReturns) {
       yield bytes;
       continue;

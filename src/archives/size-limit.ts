@@ -10,7 +10,7 @@ import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./unpack-limit.t
  * This many decompressed bytes are always delivered at once, whatever the compression ratio, because many callers need
  * only the start of a file.
  */
-const passedAtOnce = 256 << 10;
+const unbufferedBytes = 256 << 10;
 const stepBytes = 16 << 10;
 /**
  * The maximum decompressed output that is buffered while a file looks like a decompression bomb. More is discarded, and
@@ -35,10 +35,10 @@ export async function* decompressWithLimit(
   fault: ErrorCode,
   unpack: typeof decompress = decompress,
 ): AsyncGenerator<Uint8Array> {
-  const input = new PackedInput(packed, unpack !== decompress);
+  const input = new RestartableInput(packed, unpack !== decompress);
   let made = 0;
-  const count = (piece: Uint8Array) => {
-    made += piece.length;
+  const count = (chunk: Uint8Array) => {
+    made += chunk.length;
     if (exceedsSizeLimit(made, input.taken)) throw new InputError([{ file, fault }]);
   };
   // Decompressed output that is buffered while the compression ratio is suspiciously high. Parsing it could take much
@@ -48,18 +48,18 @@ export async function* decompressWithLimit(
   let isDiscarding = false;
   try {
     try {
-      for await (const piece of unpack(input.steps())) {
-        count(piece);
+      for await (const chunk of unpack(input.steps())) {
+        count(chunk);
         if (isDiscarding) {
           if (input.taken > decidingBytes) break;
           continue;
         }
-        held.push(piece);
+        held.push(chunk);
         const isDecided = input.isPacked === false || input.taken > decidingBytes;
         if (isDecided) input.forget();
         // Deliver the buffered output if the compression ratio is acceptable. The last block of input is left out of
         // the ratio, because it may not be decompressed yet.
-        if (isDecided || made <= passedAtOnce || made <= (input.taken - stepBytes) * maxRatio) {
+        if (isDecided || made <= unbufferedBytes || made <= (input.taken - stepBytes) * maxRatio) {
           delivered = made;
           yield* held.splice(0);
         } else if (made - delivered > maxHeldBytes) {
@@ -79,10 +79,10 @@ export async function* decompressWithLimit(
     // Second pass: the file is within the size limit so far, so decompress it again and deliver the output that was
     // discarded.
     made = 0;
-    for await (const piece of unpack(input.steps())) {
+    for await (const chunk of unpack(input.steps())) {
       input.forget();
-      count(piece);
-      if (made > delivered) yield piece.subarray(Math.max(0, piece.length - (made - delivered)));
+      count(chunk);
+      if (made > delivered) yield chunk.subarray(Math.max(0, chunk.length - (made - delivered)));
     }
   } finally {
     await input.close();
@@ -93,20 +93,20 @@ export async function* decompressWithLimit(
  * Feeds compressed bytes to a decompressor in small blocks, so that the compression ratio is known early. It keeps the
  * first blocks so that decompression can be restarted.
  */
-class PackedInput {
+class RestartableInput {
   /** The number of compressed bytes fed to the decompressor since decompression last started. */
   taken = 0;
   /** Whether the input is compressed. Undefined until its first bytes have arrived. */
   isPacked: boolean | undefined;
-  readonly #pieces: AsyncIterator<Uint8Array>;
+  readonly #chunks: AsyncIterator<Uint8Array>;
   readonly #kept: Uint8Array[] = [];
   /** The part of the current input chunk that has not been fed to the decompressor yet. */
   #rest: Uint8Array = new Uint8Array(0);
   #isKeeping = true;
   #failure: unknown;
 
-  constructor(pieces: AsyncIterable<Uint8Array>, isKnownPacked: boolean) {
-    this.#pieces = pieces[Symbol.asyncIterator]();
+  constructor(chunks: AsyncIterable<Uint8Array>, isKnownPacked: boolean) {
+    this.#chunks = chunks[Symbol.asyncIterator]();
     this.isPacked = isKnownPacked || undefined;
   }
 
@@ -139,7 +139,7 @@ class PackedInput {
 
   async #fill(): Promise<boolean> {
     try {
-      const next = await this.#pieces.next();
+      const next = await this.#chunks.next();
       if (next.done) return false;
       this.#rest = next.value;
     } catch (error) {
@@ -151,7 +151,7 @@ class PackedInput {
   }
 
   async close(): Promise<void> {
-    await this.#pieces.return?.();
+    await this.#chunks.return?.();
   }
 }
 

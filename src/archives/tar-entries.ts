@@ -87,7 +87,7 @@ interface BufferedFile {
   readonly length: number;
 }
 
-const nothing = deflateRawSync(new Uint8Array(0));
+const emptyDeflated = deflateRawSync(new Uint8Array(0));
 const partBytes = 1 << 20;
 
 /**
@@ -105,8 +105,8 @@ async function bufferFile(
   const begin = await bytes.take(Math.min(all, headLengthFor(name)));
   const isGzip = looksLikeGzip(begin);
   const packed = (part: Uint8Array) => room.keep(deflateRawSync(part, { level: isGzip ? 0 : 1 }));
-  const head = begin.length > 0 ? packed(begin) : nothing;
-  if (head.length === 0) return { head: nothing, more: [], length: 0 };
+  const head = begin.length > 0 ? packed(begin) : emptyDeflated;
+  if (head.length === 0) return { head: emptyDeflated, more: [], length: 0 };
   const more: Uint8Array[] = [];
   let { length } = begin;
   const isLog = isAll && (isGzip || looksLikeText(begin) || begin.every((byte) => byte === 0));

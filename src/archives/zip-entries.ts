@@ -97,8 +97,8 @@ function inflateHead(packed: Uint8Array): { readonly bytes: Uint8Array; readonly
 
 async function* skipBytes(skipped: number, bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let left = skipped;
-  for await (const piece of bytes) {
-    if (piece.length > left) yield piece.subarray(left);
-    left = Math.max(0, left - piece.length);
+  for await (const chunk of bytes) {
+    if (chunk.length > left) yield chunk.subarray(left);
+    left = Math.max(0, left - chunk.length);
   }
 }

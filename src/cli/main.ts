@@ -40,7 +40,7 @@ function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)
   return asked ? [asked] : Object.values(commands);
 }
 
-const nowhere: Sink = { write: () => {}, isTTY: false, columns: undefined };
+const nullSink: Sink = { write: () => {}, isTTY: false, columns: undefined };
 
 /**
  * Runs the program and returns its exit code (see `exitCode`). All input and output goes through the given platform.
@@ -49,7 +49,7 @@ const nowhere: Sink = { write: () => {}, isTTY: false, columns: undefined };
  */
 export async function main(words: readonly string[], world: Platform): Promise<number> {
   const { argv, isQuiet, env } = moveCommandFirst(words);
-  const io = protectInputs({ ...world, env: { ...world.env, ...env }, notes: isQuiet ? nowhere : world.stderr });
+  const io = protectInputs({ ...world, env: { ...world.env, ...env }, notes: isQuiet ? nullSink : world.stderr });
   let code = 0;
   const program = new Command("zk-elect")
     .version(manifest.version, "-V, --version")

@@ -111,7 +111,7 @@ export async function readCompose(
       version: parseImageVersion(imageOf(service), () => imageLine),
       profiles: profilesOf(fields),
       ...(hasKnownPorts && { forwarded: parsePortMappings(fields["ports"]) }),
-      ...(isOpen(service) && { isOpen: true }),
+      ...(hasOutsideConfig(service) && { isOpen: true }),
       ...(isUnlisted && { unlisted: variables.top }),
       ...(isScaled && { scaled: { as: "service", name } }),
       ...(neighbours && { miscalled: findHostPortConnections(name, fields["ports"], settings) }),
@@ -171,7 +171,7 @@ function findOutsideSources(service: ComposeService): Unevaluated[] {
   return sources;
 }
 
-function isOpen(service: ComposeService): boolean {
+function hasOutsideConfig(service: ComposeService): boolean {
   const { fields } = service;
   return findOutsideSources(service).length > 0 || "configs" in fields || mayHoldConfig(fields["volumes"]);
 }
@@ -179,7 +179,7 @@ function isOpen(service: ComposeService): boolean {
 /** Returns whether a service runs a known image, and neither a variable nor anything else can give it a server list. */
 function cannotGetServerList(service: ComposeService): boolean {
   const { list } = variablesOfImage(imageOf(service)) ?? {};
-  if (list === undefined || isOpen(service)) return false;
+  if (list === undefined || hasOutsideConfig(service)) return false;
   const isList = (name: string) => serverListVariables.some((variable) => name.includes(variable));
   return list === "" || !service.variables.all.some(({ name }) => isList(name));
 }

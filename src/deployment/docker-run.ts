@@ -37,7 +37,7 @@ export function parseDockerRunCommands(text: string): ComposeServer[] {
 }
 
 /** Marks servers that have no server list although their ids or names are numbered. */
-function markUnlisted(servers: readonly Started[]): Started[] {
+function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] {
   const bare = servers.filter(
     ({ setup, ignored, isMounted }) => setup && !setup.isListSet && !isMounted && !ignored[0],
   );
@@ -49,7 +49,7 @@ function markUnlisted(servers: readonly Started[]): Started[] {
   );
 }
 
-interface Started extends ComposeServer {
+interface StartedContainer extends ComposeServer {
   /** Whether the `docker run` command has a volume or env file that may configure the server. */
   readonly isMounted: boolean;
   /** Whether the `docker run` command sets a variable with the server id or the server list. */
@@ -68,7 +68,7 @@ interface Word {
  * @param first the number of the first line
  * @param isJoined whether `docker network connect` adds containers to a network later
  */
-function parseCommand(lines: readonly string[], first: number, isJoined: boolean): Started | undefined {
+function parseCommand(lines: readonly string[], first: number, isJoined: boolean): StartedContainer | undefined {
   const words = lines.flatMap((line, at) => splitShellWords(line).map((text): Word => ({ text, line: first + at })));
   const begin = words.findIndex(({ text }) => text === "run") + 1;
   const variables = new Map<string, Variable>();

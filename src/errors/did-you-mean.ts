@@ -12,7 +12,7 @@ export function findClosestWord(word: string, known: readonly string[]): string 
   let best: string | undefined;
   let fewest = Math.max(1, Math.floor(typed.length / 3)) + 1;
   for (const candidate of known) {
-    const edits = distance(typed, candidate.toLowerCase());
+    const edits = editDistance(typed, candidate.toLowerCase());
     if (edits < fewest) [best, fewest] = [candidate, edits];
   }
   return best;
@@ -52,7 +52,7 @@ const synonyms: Readonly<Record<string, string>> = {
 };
 
 /** Maps systems that are not simulated to the protocol they use for elections. */
-const electsBy: Readonly<Record<string, string>> = { kraft: "raft", etcd: "raft", consul: "raft" };
+const protocolOfSystem: Readonly<Record<string, string>> = { kraft: "raft", etcd: "raft", consul: "raft" };
 
 /** Abbreviations of protocol names. */
 const shortNames: Readonly<Record<string, string>> = {
@@ -66,12 +66,12 @@ const shortNames: Readonly<Record<string, string>> = {
 /** Resolves an abbreviation or a system's name to a protocol name. Other words are returned unchanged. */
 export function resolveProtocolAlias(word: string): string {
   const name = word.trim().toLowerCase();
-  return electsBy[name] ?? shortNames[name] ?? word;
+  return protocolOfSystem[name] ?? shortNames[name] ?? word;
 }
 
 /** Builds the error for an unknown name. It suggests similar names, or lists the known ones if none is similar. */
 export function unknownNameErrorCode(kind: UnknownNameKind, word: string, known: readonly string[]): ErrorCode {
-  const protocol = kind === "protocol" ? electsBy[word.toLowerCase()] : undefined;
+  const protocol = kind === "protocol" ? protocolOfSystem[word.toLowerCase()] : undefined;
   if (protocol !== undefined && known.includes(protocol)) return ["electsBy", quote(word), protocol];
   const near = known.find((name) => isSynonym(word, name)) ?? findClosestWord(word, known);
   const meant = near === undefined ? findPartialMatches(word, known) : [near];
@@ -101,7 +101,7 @@ function findPartialMatches(word: string, known: readonly string[]): string[] {
  * Returns the edit distance between two words: the number of insertions, deletions, substitutions and swaps of
  * neighbours (optimal string alignment).
  */
-function distance(a: string, b: string): number {
+function editDistance(a: string, b: string): number {
   let before: number[] = [];
   let above = Array.from({ length: b.length + 1 }, (_, column) => column);
   for (let row = 1; row <= a.length; row++) {

@@ -71,10 +71,10 @@ async function* gunzip(
   };
   feed().catch((error: unknown) => writer.abort(error).catch(() => {}));
   try {
-    for await (const piece of readable) {
-      unpacked += piece.length;
+    for await (const chunk of readable) {
+      unpacked += chunk.length;
       if (exceedsSizeLimit(unpacked, packed)) break;
-      yield piece;
+      yield chunk;
     }
   } catch {
     warn({ file, kind: "broken-archive", args: [] });

@@ -13,7 +13,7 @@ import { maxDepth } from "../text/json-depth.ts";
  * Records the offset of every value in a JSON text, for error locations. It uses parallel arrays, which take much less
  * memory than one object per value.
  */
-class Places {
+class ValueOffsets {
   /** For each JSON value, in text order: its field name or array index within its parent. */
   readonly #names: (string | number)[] = [];
   readonly #offsets: number[] = [];
@@ -95,15 +95,15 @@ const anyToken = /"[^"\n]*"?|[\w.+-]+|\S|$/uy;
  * @throws {JsonSyntaxError} if the text is not valid
  */
 export function readJson(text: string): ParsedJson {
-  const reader = new Reader(text);
+  const reader = new JsonReader(text);
   const data = reader.document();
   const { places, repeated, bigints } = reader;
   return { data, repeated, bigints, offset: (path, key) => places.nearestOffset(path, key) };
 }
 
 /** A recursive descent parser for one text. `at` is the current offset. */
-class Reader {
-  places = new Places();
+class JsonReader {
+  places = new ValueOffsets();
   readonly repeated: ParsedJson["repeated"] = [];
   readonly bigints: ParsedJson["bigints"] = [];
   private readonly text: string;
@@ -129,7 +129,7 @@ class Reader {
   /** Parses a sequence of top-level objects, such as JSON Lines, as an array. */
   private objects(): unknown[] {
     for (const found of [this.repeated, this.bigints]) found.length = 0;
-    this.places = new Places();
+    this.places = new ValueOffsets();
     const root = this.places.open(0);
     this.at = 0;
     this.match(blank);

@@ -115,7 +115,7 @@ function tableText(whole: Table, style: TableStyle): string {
   const { flexible } = table;
   const room = flexible === undefined ? 0 : style.width - (totalWidth(widths) - (widths[flexible] ?? 0));
   if (flexible !== undefined) widths[flexible] = flexibleColumnWidth(table, flexible, room, widths[flexible] ?? 0);
-  squeeze(widths, table, useShort, style.width);
+  narrowColumns(widths, table, useShort, style.width);
   const heads = table.head.map((text, column) => wrapCell(text, widths[column] ?? 0));
   const cliTable = new CliTable({
     head: heads.map((lines) => lines.map((text) => style.chalk.dim(text)).join("\n")),
@@ -135,7 +135,7 @@ function tableText(whole: Table, style: TableStyle): string {
 }
 
 /** Narrows the widest columns in place until the table fits, but never below a column's longest word. */
-function squeeze(widths: number[], table: Table, short: boolean, width: number): void {
+function narrowColumns(widths: number[], table: Table, short: boolean, width: number): void {
   if (totalWidth(widths) <= width) return;
   const least = widths.map((_, column) => minColumnWidth(table, column, short));
   while (totalWidth(widths) > width) {
@@ -198,7 +198,7 @@ function columnWidths(table: Table, short: boolean): number[] {
  * narrower if they must wrap.
  */
 function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
-  // Keep the natural width if there is too little room to shrink only this column. `squeeze` then narrows all columns.
+  // Keep the natural width if there is too little room to shrink only this column. `narrowColumns` then narrows all columns.
   if (room < minFlexible) return natural;
   if (room < natural) {
     return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, minColumnWidth(table, column, false));

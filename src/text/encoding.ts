@@ -8,33 +8,33 @@ const headLength = 4096;
  * UTF-8 is decoded as GBK or Big5 if its bytes are common characters in that encoding. Other invalid bytes become
  * U+FFFD, so this never throws.
  *
- * @param pieces the chunks; each is consumed before the next is requested
+ * @param chunks the input; each is consumed before the next is requested
  */
-export async function* decodeStream(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+export async function* decodeStream(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   const strict = new TextDecoder("utf-8", { fatal: true });
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let isFirst = true;
   /** The end of the previous chunk, if it is an incomplete character. */
   let open: Uint8Array = new Uint8Array(0);
-  for await (const piece of withMinFirstChunk(pieces, 2)) {
-    const wide = isFirst ? detectUtf16(piece) : undefined;
+  for await (const chunk of withMinFirstChunk(chunks, 2)) {
+    const wide = isFirst ? detectUtf16(chunk) : undefined;
     if (wide) decoder = new TextDecoder(wide);
     isFirst = false;
     if (!decoder) {
       try {
-        const text = strict.decode(piece, { stream: true });
-        const latest = concatBytes(open, piece);
+        const text = strict.decode(chunk, { stream: true });
+        const latest = concatBytes(open, chunk);
         open = latest.subarray(incompleteCharOffset(latest));
         yield text;
         continue;
       } catch {
-        const bytes = concatBytes(open, piece);
+        const bytes = concatBytes(open, chunk);
         decoder = new TextDecoder(detectChineseEncoding(bytes) ?? "utf-8");
         yield decoder.decode(bytes, { stream: true });
         continue;
       }
     }
-    yield decoder.decode(piece, { stream: true });
+    yield decoder.decode(chunk, { stream: true });
   }
   const rest = decoder ? decoder.decode() : new TextDecoder().decode(open);
   if (rest !== "") yield rest;
@@ -124,9 +124,9 @@ function concatBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
 }
 
 /** Checks whether a chunk has line breaks and few control bytes. */
-export function looksLikeText(piece: Uint8Array): boolean {
-  if (!piece.includes(10)) return false;
-  const some = piece.subarray(-4096);
+export function looksLikeText(chunk: Uint8Array): boolean {
+  if (!chunk.includes(10)) return false;
+  const some = chunk.subarray(-4096);
   const others = some.filter((byte) => byte < 32 && byte !== 27 && (byte < 9 || byte > 13));
   // Also accept a chunk whose only control bytes are zeros, as in UTF-16 text.
   return others.length * 20 < some.length || others.every((byte) => byte === 0);

@@ -107,8 +107,8 @@ export async function sniffArchive(
  * Peeks at the start of a pipe, and returns it with a stream of all the bytes. For text, it waits only for the first
  * line.
  */
-async function peekStream(pieces: AsyncIterable<Uint8Array>) {
-  const rest = pieces[Symbol.asyncIterator]();
+async function peekStream(chunks: AsyncIterable<Uint8Array>) {
+  const rest = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
   let head = Buffer.alloc(0);
   while (head.length < sniffBytes && (isCompressed(head) || !head.includes("\n"))) {
@@ -128,6 +128,6 @@ async function peekStream(pieces: AsyncIterable<Uint8Array>) {
   return { head, all: all() };
 }
 
-async function* withoutPauses(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  for await (const piece of pieces) if (piece.length > 0) yield piece;
+async function* withoutPauses(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  for await (const chunk of chunks) if (chunk.length > 0) yield chunk;
 }

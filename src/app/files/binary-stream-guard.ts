@@ -12,13 +12,13 @@ export const maxBytesWithoutText = 64 << 20;
  *
  * @throws {NotTextError} if no text appears within the limit
  */
-export async function* guardAgainstBinary(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* guardAgainstBinary(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let read = 0;
   let isText = false;
-  for await (const piece of pieces) {
-    isText ||= looksLikeText(piece);
-    read += piece.length;
+  for await (const chunk of chunks) {
+    isText ||= looksLikeText(chunk);
+    read += chunk.length;
     if (!isText && read > maxBytesWithoutText) throw new NotTextError();
-    yield piece;
+    yield chunk;
   }
 }

@@ -46,7 +46,7 @@ export function describesCluster({ seed, latency, loss, ...others }: ScenarioFla
 }
 
 /** How long to wait for data on standard input if the user did not pass `-`, in ms. */
-const pipeMs = 2000;
+const pipeTimeoutMs = 2000;
 
 /**
  * Chooses the input: the named one, else a pipe, else the default example. Returns undefined if the flags describe the cluster.
@@ -61,9 +61,9 @@ export async function resolveInputName(
 ): Promise<string | undefined> {
   if (scenario !== undefined) return scenario;
   if (flags.servers !== undefined) return undefined;
-  const begins = io.stdinIsPiped ? await io.stdinBegins(pipeMs) : "silent";
+  const begins = io.stdinIsPiped ? await io.stdinBegins(pipeTimeoutMs) : "silent";
   if (begins === "text" || (begins === "end" && needsPipe)) return "-";
-  if (begins === "silent" && io.stdinIsPiped) notify({ kind: "silent-pipe", seconds: pipeMs / 1000 });
+  if (begins === "silent" && io.stdinIsPiped) notify({ kind: "silent-pipe", seconds: pipeTimeoutMs / 1000 });
   return describesCluster(flags) ? undefined : defaultScenario;
 }
 
@@ -93,7 +93,7 @@ export async function loadDescription(name: string, io: Io): Promise<Description
 }
 
 /** Extensions of scenario files, tried when a name does not exist. */
-const endings: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
+const scenarioExtensions: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
 /**
  * The error codes which show that an argument was meant as an inline scenario. They are reported instead of "unknown
@@ -147,7 +147,7 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
       .replace(/^(?:@|file:\/\/)/, "")
       .replace(/^["'“](.*)["'”]$/, "$1")
       .replaceAll("\\", "/");
-    const near = [plain, ...endings.map((ending) => plain.replace(/(?:\.\w+)?$/, ending))].find(
+    const near = [plain, ...scenarioExtensions.map((ending) => plain.replace(/(?:\.\w+)?$/, ending))].find(
       (other) => other !== name && find(other, io) === "file",
     );
     if (near !== undefined) throw new InputError([{ fault: ["noScenarioNear", quote(name), [near]] }]);

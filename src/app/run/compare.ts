@@ -53,7 +53,7 @@ export async function loadComparedProtocols(
       const { decides, measured } = await loadProtocol(name);
       systems.push({ name, decides, ...measured(own) });
     } catch (error) {
-      if (asked.has(name) || !(error instanceof InputError) || error.faults.some(isMistake)) throw error;
+      if (asked.has(name) || !(error instanceof InputError) || error.faults.some(isInputMistake)) throw error;
       leftOut(name, error.faults);
     }
   }
@@ -63,7 +63,7 @@ export async function loadComparedProtocols(
 /** Error codes which mean that a protocol cannot run the cluster. Any other code is a mistake in the input. */
 const cannotRun: readonly string[] = ["noInSync", "tooFewEligible"] satisfies ErrorCode[0][];
 
-function isMistake({ fault }: LocatedError): boolean {
+function isInputMistake({ fault }: LocatedError): boolean {
   return !cannotRun.includes(fault[0]);
 }
 

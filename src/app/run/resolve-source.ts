@@ -58,13 +58,13 @@ export async function resolveSource(
   if (isLog || others.length > 0 || isDirectoryOrPattern(name, io)) return inLogs();
   const known = await resolveBuiltin(name, io);
   if (known) return cluster(known);
-  const { isTrace, text: pieces } = await detectTrace(readInputChunks(name, io));
+  const { isTrace, text: chunks } = await detectTrace(readInputChunks(name, io));
   if (isTrace) {
     checkFlags(flags, options);
-    const source = await openTrace(name, pieces, options.brief === true, (gap) => notify({ kind: "trace-gap", gap }));
+    const source = await openTrace(name, chunks, options.brief === true, (gap) => notify({ kind: "trace-gap", gap }));
     return { source, arguments: isPipe(name) ? undefined : toInputArgument(name) };
   }
-  const rest = pieces[Symbol.asyncIterator]();
+  const rest = chunks[Symbol.asyncIterator]();
   let text = String((await rest.next()).value ?? "");
   if (looksLikeLog(text)) return inLogs(bytesOf(text, rest));
   for (let next = await rest.next(); !next.done && text.length <= maxLength; next = await rest.next())

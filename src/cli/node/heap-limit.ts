@@ -14,16 +14,16 @@ let bytesRead = 0;
 let isCapped = false;
 
 /** Passes chunks through unchanged. Once enough bytes have been read, it tunes V8 for short-lived objects. */
-export async function* limitHeapGrowth(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  for await (const piece of pieces) {
-    if (bytesRead + piece.length > tuningThresholdBytes) {
+export async function* limitHeapGrowth(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  for await (const chunk of chunks) {
+    if (bytesRead + chunk.length > tuningThresholdBytes) {
       // Load node:v8 only for large input, because loading it takes several milliseconds.
       v8 ??= await import("node:v8");
       if (bytesRead > tuningThresholdBytes) capYoungGeneration(v8);
       else collectSooner(v8);
     }
-    bytesRead += piece.length;
-    yield piece;
+    bytesRead += chunk.length;
+    yield chunk;
   }
 }
 

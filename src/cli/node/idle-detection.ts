@@ -4,8 +4,8 @@ const idleMs = 1500;
 /**
  * Passes chunks through and adds an empty chunk whenever the stream is idle, so that readers can report on a live log.
  */
-export async function* markIdlePeriods(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const rest = pieces[Symbol.asyncIterator]();
+export async function* markIdlePeriods(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const rest = chunks[Symbol.asyncIterator]();
   try {
     for (;;) {
       const next = rest.next();

@@ -77,10 +77,10 @@ async function askForChoice({ choices }: QuizQuestion, session: PromptSession): 
 }
 
 /** Yields typed input line by line, including a last line that has no newline. */
-export async function* readTypedLines(pieces: AsyncIterable<string>): AsyncGenerator<string> {
+export async function* readTypedLines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
   let rest = "";
-  for await (const piece of pieces) {
-    const lines = (rest + piece).split(/\r?\n/);
+  for await (const chunk of chunks) {
+    const lines = (rest + chunk).split(/\r?\n/);
     rest = lines.pop() ?? "";
     yield* lines;
   }

@@ -42,7 +42,9 @@ export function csvToJsonLines(text: string, separator: string): { lines: string
     number,
   ];
   const lines = rows.map(({ cells }) => {
-    const others = names.flatMap((name, at) => (at === said || at === time ? [] : [[name, labelsOr(cells[at] ?? "")]]));
+    const others = names.flatMap((name, at) =>
+      at === said || at === time ? [] : [[name, parseJsonCell(cells[at] ?? "")]],
+    );
     const record = { ...Object.fromEntries(others), timestamp: cells[time] ?? "", message: cells[said] ?? "" };
     return `${cells[time] ?? ""} ${JSON.stringify(record)}`;
   });
@@ -50,7 +52,7 @@ export function csvToJsonLines(text: string, separator: string): { lines: string
 }
 
 /** Parses a cell that holds a JSON object, such as labels. Other cells are returned unchanged. */
-function labelsOr(cell: string): unknown {
+function parseJsonCell(cell: string): unknown {
   return (cell.startsWith("{") ? parseShallowJson(cell) : undefined) ?? cell;
 }
 

@@ -27,9 +27,9 @@ export interface ExportedRecords {
 
 /** Buffers a stream up to `maxLength`. If it is longer, `isWhole` is false and `rest` yields the remaining chunks. */
 export async function readWholeText(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
 ): Promise<{ readonly held: Buffer; readonly isWhole: boolean; readonly rest: AsyncIterator<Uint8Array> }> {
-  const rest = pieces[Symbol.asyncIterator]();
+  const rest = chunks[Symbol.asyncIterator]();
   const held: Buffer[] = [];
   let length = 0;
   while (length <= maxLength) {
@@ -86,7 +86,7 @@ interface Found {
 function* walk(value: unknown, around: Fields, depth: number): Generator<Found> {
   if (typeof value !== "object" || value === null || depth > maxNesting) return;
   if (Array.isArray(value)) {
-    const own = pairOf(value) ?? fieldsOf(value);
+    const own = parseLokiEntry(value) ?? parseCloudWatchRow(value);
     if (own) yield* walk(own, around, depth + 1);
     else {
       for (const each of value) {
@@ -97,7 +97,7 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
     return;
   }
   const fields = value as Fields;
-  const table = rowsOf(fields);
+  const table = parseAzureRows(fields);
   const entries = Object.entries(table ? { rows: table } : fields);
   // A wrapper around records may have its own message, such as "success", so look for nested records first.
   const labels = Object.fromEntries(entries.filter(([, each]) => !containsRecords(each)));
@@ -118,7 +118,7 @@ function containsRecords(value: unknown): boolean {
 }
 
 /** Parses a Loki entry: `["1795341210612000000", "the line"]`. */
-function pairOf(value: readonly unknown[]): Fields | undefined {
+function parseLokiEntry(value: readonly unknown[]): Fields | undefined {
   const [time, line, ...more] = value;
   const isTime = /^(?:\d{10,19}|\d{4}-\d\d-\d\dT.*)$/.test(String(time));
   return isTime && typeof line === "string" && more.every((each) => typeof each === "object")
@@ -127,14 +127,14 @@ function pairOf(value: readonly unknown[]): Fields | undefined {
 }
 
 /** Parses a row of a CloudWatch query result: `[{ field: "@message", value: "…" }, …]`. */
-function fieldsOf(value: readonly unknown[]): Fields | undefined {
+function parseCloudWatchRow(value: readonly unknown[]): Fields | undefined {
   const all = value as readonly { readonly field?: unknown; readonly value?: unknown }[];
   const isRow = all.length > 0 && all.every((one) => typeof one?.field === "string" && "value" in one);
   return isRow ? Object.fromEntries(all.map((one) => [String(one.field), one.value])) : undefined;
 }
 
 /** Parses an Azure query result: `{ columns: [{ name: "LogMessage" }, …], rows: [[…], …] }`. */
-function rowsOf({ columns, rows }: Fields): Fields[] | undefined {
+function parseAzureRows({ columns, rows }: Fields): Fields[] | undefined {
   if (!Array.isArray(columns) || !Array.isArray(rows)) return undefined;
   const names = columns.map((column) => String((column as Fields)?.["name"] ?? column));
   return rows.map((row) => Object.fromEntries(names.map((name, at) => [name, (row as unknown[])?.[at]])));

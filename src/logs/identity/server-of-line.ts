@@ -10,7 +10,7 @@ import { serverLabelFromName, sidFromName } from "./id-from-name.ts";
  * The maximum number of servers tracked in one log. If there seem to be more, the line prefixes are not real server
  * names.
  */
-export const maxWriters = 1000;
+export const maxServersPerLog = 1000;
 
 /** A log line's timestamp: as written (`at`), in ms since 1970 (`ms`), and its resolution in ms (`tickMs`). */
 export interface LineTime {
@@ -20,7 +20,7 @@ export interface LineTime {
 }
 
 /** The state kept for one server that writes lines to a log. The same object is used after the server restarts. */
-export interface Writer {
+export interface LoggingServer {
   /**
    * A number that identifies this server's lines in this log (`LogRecord.stream`). Undefined while the lines may still
    * turn out to be from the server that wrote the preceding lines.
@@ -50,7 +50,7 @@ export interface Writer {
    * The server that wrote the preceding lines, if this server's lines began at a process start or where two logs were
    * concatenated.
    */
-  readonly before: Writer | undefined;
+  readonly before: LoggingServer | undefined;
   /**
    * True if this server cannot be the one that wrote the preceding lines, because its process started before the last
    * of those lines.
@@ -59,20 +59,20 @@ export interface Writer {
   /**
    * Set once lines from an unidentified server turn out to come from an already known server: points to that server.
    */
-  same: Writer | undefined;
+  same: LoggingServer | undefined;
 }
 
 /**
  * The servers whose lines in a log have the same prefix, such as a container name. `current` wrote the most recent
  * line.
  */
-interface Group {
+interface PrefixGroup {
   readonly prefix: string;
   readonly pod: boolean;
-  readonly writers: Writer[];
-  current: Writer;
+  readonly writers: LoggingServer[];
+  current: LoggingServer;
   /** The servers with this line prefix that appeared later in the log and whose id is still unknown. */
-  nameless: Writer[];
+  nameless: LoggingServer[];
 }
 
 /**
@@ -109,10 +109,10 @@ const fileHeading = /^==> (\S.*) <==$/;
 export const fileHeadingKeywords: readonly string[] = [".log <==", ".out <==", ".log.1 <=="];
 
 /** Tracks the servers that write to one log, and attributes each line to one of them. */
-export class Writers {
-  private readonly groups = new Map<string, Group>();
+export class ServerAttribution {
+  private readonly groups = new Map<string, PrefixGroup>();
   private count = 0;
-  private loose: Writer | undefined;
+  private loose: LoggingServer | undefined;
   /**
    * The file name in the last `==> name <==` line, which `head` and `tail` print when they concatenate several logs.
    */
@@ -131,17 +131,17 @@ export class Writers {
    * Returns the server that wrote a log line: the one whose id the line shows, or else the one that wrote the last line
    * with the same prefix. Lines before the first id are attributed to the server with that id.
    */
-  of(line: Line): Writer {
+  of(line: Line): LoggingServer {
     const group = this.groupOf(line);
     const sid = line.myid ?? idIn(line.message) ?? idOfThread(`${line.thread} ${line.message}`);
-    if (sid === undefined && group.current.sid === undefined) noteCalled(group.current, line.message);
+    if (sid === undefined && group.current.sid === undefined) recordFailedConnection(group.current, line.message);
     if (sid === undefined || group.current.sid === sid) return group.current;
     if (group.current.sid === undefined) {
       this.name(group, sid);
       return group.current;
     }
     const known = group.writers.find((writer) => writer.sid === sid);
-    if (!known && this.count >= maxWriters) return group.current;
+    if (!known && this.count >= maxServersPerLog) return group.current;
     group.current = known ?? this.add(sid);
     if (!known) group.writers.push(group.current);
     return group.current;
@@ -155,13 +155,13 @@ export class Writers {
    * @param writer the server that `of` returned for this line
    * @param ms the line's time, if it has one
    */
-  next(writer: Writer, line: Line, ms: number | undefined): Writer {
+  next(writer: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
     if (line.myid !== undefined) return writer;
     const backMs = ms === undefined ? 0 : writer.latestMs - ms;
     const isBegin = line.message.startsWith(firstMessage);
     const isOther = isBegin && backMs > 0;
     if (!isOther && !(writer.sid !== undefined && (isBegin || backMs > maxClockJitterMs))) return writer;
-    if (this.count >= maxWriters) return writer;
+    if (this.count >= maxServersPerLog) return writer;
     const group = this.groupOf(line);
     const latestMs = backMs > 0 ? Number.NEGATIVE_INFINITY : writer.latestMs;
     const fresh = { stream: undefined, sid: undefined, called: new Set<number>(), same: undefined };
@@ -171,7 +171,7 @@ export class Writers {
   }
 
   /** Returns a placeholder server for log lines that cannot be attributed to any real one. */
-  nobody(): Writer {
+  nobody(): LoggingServer {
     if (!this.loose) {
       this.loose = this.add(undefined);
       this.groups.set("\n", { prefix: "", pod: false, writers: [this.loose], current: this.loose, nameless: [] });
@@ -183,7 +183,7 @@ export class Writers {
    * Gives `sid` to the so far unidentified server that wrote the latest lines. If a known server has that sid, merges
    * the two.
    */
-  private name(group: Group, sid: number): void {
+  private name(group: PrefixGroup, sid: number): void {
     const { current } = group;
     const known = group.writers.find((writer) => writer.sid === sid);
     group.nameless = group.nameless.filter((one) => one !== current);
@@ -195,13 +195,13 @@ export class Writers {
     }
   }
 
-  private number(group: Group, writer: Writer): void {
+  private number(group: PrefixGroup, writer: LoggingServer): void {
     this.count++;
     writer.stream = this.nextStream();
     group.writers.push(writer);
   }
 
-  private unite(group: Group, writer: Writer, known: Writer): void {
+  private unite(group: PrefixGroup, writer: LoggingServer, known: LoggingServer): void {
     writer.same = known;
     known.last = writer.last;
     // If the server's clock was set back, continue from the new time.
@@ -221,7 +221,7 @@ export class Writers {
     if (this.loose && all.length === 1) this.loose.same = all[0];
   }
 
-  private settleIn(group: Group): void {
+  private settleIn(group: PrefixGroup): void {
     for (const writer of group.nameless) {
       const before = writer.before?.same ?? writer.before;
       const isSame = !writer.isOther && before && !(before.sid !== undefined && writer.called.has(before.sid));
@@ -246,7 +246,7 @@ export class Writers {
     isFromZero: boolean,
     pods: ReadonlySet<string>,
     unnamed: number | undefined,
-    said: ReadonlySet<Writer>,
+    said: ReadonlySet<LoggingServer>,
   ): { name: string; sid: number | undefined }[] {
     const resolved = [];
     // If any line prefix has the number 0 (zk-0), assume that all prefixes are numbered from 0, like pods.
@@ -270,12 +270,12 @@ export class Writers {
     return resolved;
   }
 
-  private groupOf({ prefix: shown, pod, message }: Line): Group {
+  private groupOf({ prefix: shown, pod, message }: Line): PrefixGroup {
     if (shown === "") this.heading = fileHeading.exec(message)?.[1] ?? this.heading;
     const prefix = shown === "" ? this.heading : shown;
     const known = this.groups.get(prefix);
     if (known) return known;
-    if (this.count >= maxWriters) return [...this.groups.values()].at(-1) as Group;
+    if (this.count >= maxServersPerLog) return [...this.groups.values()].at(-1) as PrefixGroup;
     const current = this.add(undefined);
     const isPod = pod || prefix.startsWith("pod/");
     const group = { prefix, pod: isPod, writers: [current], current, nameless: [] };
@@ -283,7 +283,7 @@ export class Writers {
     return group;
   }
 
-  private add(sid: number | undefined): Writer {
+  private add(sid: number | undefined): LoggingServer {
     this.count++;
     const clock = new YearAndZoneResolver(this.zone, this.year);
     return {
@@ -304,13 +304,13 @@ export class Writers {
 }
 
 /** The maximum number of sids recorded as failed connection targets of one server. No real ensemble is larger. */
-const maxCalled = 100;
+const maxFailedTargets = 100;
 
-function noteCalled({ called }: Writer, message: string): void {
+function recordFailedConnection({ called }: LoggingServer, message: string): void {
   const to = message.startsWith("Cannot open")
     ? /^Cannot open (?:secure )?channel to (\d{1,3})\b/.exec(message)?.[1]
     : "";
-  if (to && called.size < maxCalled) called.add(Number(to));
+  if (to && called.size < maxFailedTargets) called.add(Number(to));
 }
 
 /** Returns the sid in the name of the SyncThread. A standalone server's "SyncThread:0" is ignored. */

@@ -10,7 +10,7 @@ const idBefore = " [myid:";
  * The text between the timestamp and the thread name for the two most common log levels. It is checked before the
  * slower pattern for all levels.
  */
-const usual = [" - INFO  [", " - WARN  ["];
+const commonLevels = [" - INFO  [", " - WARN  ["];
 const level = / - (?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +\[/y;
 const classAtEnd = /:[\w.$]+@[\d?]+$/y;
 const threadId = /\[myid=(\d{1,15})\]/;
@@ -80,7 +80,7 @@ function idAt(text: string, from: number, to: number): number | undefined {
 
 /** Returns the offset of the thread name after the level at `at`, or -1 if there is no level there. */
 function threadOffset(text: string, at: number): number {
-  for (const each of usual) if (text.startsWith(each, at)) return at + each.length;
+  for (const each of commonLevels) if (text.startsWith(each, at)) return at + each.length;
   level.lastIndex = at;
   return level.test(text) ? level.lastIndex : -1;
 }

@@ -56,12 +56,12 @@ const timeOnly = /((\d\d):(\d\d):(\d\d)\.(\d{3})) (?=\[)/y;
 
 const levels = "(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL)";
 /** Matches Apache's layout, "[myid:1] - INFO  [thread:Class@line] - message", and Debian's, which has no id. */
-const apache = new RegExp(
+const apacheLayout = new RegExp(
   ` *(?:\\[myid[:=](\\d*)\\] )?- ${levels} +\\[(.*?)(?::[\\w.$]+@[\\d?]+)?\\](?:\\[[^\\]]*\\])? - `,
   "y",
 );
 /** Matches "INFO message (class) [thread]" (Confluent, Strimzi) and "[thread] INFO class - message" (logback). */
-const other = new RegExp(` *(?:\\[myid[:=](\\d*)\\])?[ -]*(?:\\[(.*?)\\] +)?\\[?${levels}\\]?:? +`, "y");
+const levelFirstLayout = new RegExp(` *(?:\\[myid[:=](\\d*)\\])?[ -]*(?:\\[(.*?)\\] +)?\\[?${levels}\\]?:? +`, "y");
 const threadFirst = /\[(.*?)\] +/y;
 /**
  * Matches a possibly abbreviated class name. Its dots or capitals distinguish it from a message like "Notification: ".
@@ -73,7 +73,7 @@ const classLast = / \(((?:[\w$]+\.)*[A-Z][\w$]*)(?::\d+)?\)(?: \[(.*)\])?$/;
  * How many characters at the end of a log line are searched for a class and thread name. The limit bounds the matching
  * time.
  */
-const maxPlace = 1000;
+const maxTrailingClassLength = 1000;
 const threadId = /\[myid=(\d+)\]/;
 
 /**
@@ -162,7 +162,7 @@ function parseHeader(
   text: string,
   from: number,
 ): { thread: string; myid: string | undefined; message: string; certain: boolean } | undefined {
-  const standard = matchAt(apache, text, from);
+  const standard = matchAt(apacheLayout, text, from);
   if (standard) {
     return {
       myid: standard[1],
@@ -171,7 +171,7 @@ function parseHeader(
       certain: true,
     };
   }
-  const head = matchAt(other, text, from);
+  const head = matchAt(levelFirstLayout, text, from);
   if (!head) return undefined;
   let at = from + head[0].length;
   let thread = head[2];
@@ -182,7 +182,7 @@ function parseHeader(
   }
   const named = matchAt(classFirst, text, at);
   const message = text.slice(at + (named?.[0].length ?? 0)).trimEnd();
-  const after = named ? undefined : classLast.exec(message.slice(-maxPlace));
+  const after = named ? undefined : classLast.exec(message.slice(-maxTrailingClassLength));
   return {
     myid: head[1],
     thread: after?.[2] ?? thread ?? named?.[1] ?? after?.[1] ?? "",

@@ -10,7 +10,7 @@ import { completeTimestamp, findTimestamps } from "../time/timestamp.ts";
 import { parseSid } from "./layouts.ts";
 
 /** In a log line with an unknown layout, the maximum number of characters examined before and after the message. */
-const maxAround = 2000;
+const maxContextLength = 2000;
 /** The maximum length of a class or thread name. */
 const maxName = 200;
 /**
@@ -96,8 +96,8 @@ export class MessageFinder {
     let isKnown = false;
     for (const pattern of patterns) {
       for (const word of pattern.words) {
-        const at = placeOf(word, text);
-        if (at < 0 || at >= maxAround) continue;
+        const at = findKeyword(word, text);
+        if (at < 0 || at >= maxContextLength) continue;
         isKnown = true;
         // Leading non-word characters of a keyword are not part of the message.
         yield { at: at + Math.max(0, word.search(/\w/)), pattern };
@@ -105,7 +105,7 @@ export class MessageFinder {
     }
     for (const word of isKnown ? [] : this.#others) {
       const at = text.indexOf(word);
-      if (at >= 0 && at < maxAround) yield { at, pattern: undefined };
+      if (at >= 0 && at < maxContextLength) yield { at, pattern: undefined };
     }
   }
 }
@@ -113,7 +113,7 @@ export class MessageFinder {
 /**
  * Returns the position of a keyword, or -1. A keyword that ends in a line break matches only at the end of the line.
  */
-function placeOf(word: string, text: string): number {
+function findKeyword(word: string, text: string): number {
   if (word.charCodeAt(word.length - 1) >= 0x20) return text.indexOf(word);
   return text.endsWith(word.slice(0, -1)) ? text.length - word.length + 1 : -1;
 }
@@ -126,7 +126,7 @@ function onlyId(text: string, at: number): FoundMessage {
 function* startsBefore(text: string, at: number): Generator<number> {
   yield at;
   let count = 1;
-  for (let from = at - 1; from >= 0 && count < maxStarts && at - from < maxAround; from--) {
+  for (let from = at - 1; from >= 0 && count < maxStarts && at - from < maxContextLength; from--) {
     const next = text[from + 1] as string;
     // A name such as docker-entrypoint.sh counts as one word.
     const isParted =
@@ -155,7 +155,7 @@ function messageFrom(
   text: string,
   from: number,
   pattern: Pattern,
-  thread = threadIn(text.slice(Math.max(0, from - maxAround), from)) ?? "",
+  thread = threadIn(text.slice(Math.max(0, from - maxContextLength), from)) ?? "",
 ): (FoundMessage & { readonly entry: Entry; readonly end: number }) | undefined {
   const whole = text.slice(from).trimEnd();
   for (const end of endsOf(whole)) {
@@ -170,8 +170,10 @@ function messageFrom(
  * Yields the possible ends of a message at the start of `text`: before a trailing class, then from longest to shortest.
  */
 function* endsOf(text: string): Generator<number> {
-  yield text.length - (trailingClass.exec(text.slice(-maxAround))?.[0].length ?? 0);
-  const ends = [...text.slice(0, maxAround).matchAll(afterMessage)].map(({ index }) => index).filter((end) => end > 0);
+  yield text.length - (trailingClass.exec(text.slice(-maxContextLength))?.[0].length ?? 0);
+  const ends = [...text.slice(0, maxContextLength).matchAll(afterMessage)]
+    .map(({ index }) => index)
+    .filter((end) => end > 0);
   yield* ends.slice(0, maxEnds).reverse();
 }
 
@@ -205,8 +207,8 @@ function endsLikeHeader(before: string): boolean {
 
 /** Builds a `Line` for the message between `from` and `to`, taking the other fields from the text around it. */
 function lineAround(text: string, from: number, to: number): Line {
-  const before = text.slice(Math.max(0, from - maxAround), from);
-  const after = text.slice(to, to + maxAround);
+  const before = text.slice(Math.max(0, from - maxContextLength), from);
+  const after = text.slice(to, to + maxContextLength);
   const stamps = findTimestamps(before);
   const behindIt = stamps.length > 0 ? [] : findTimestamps(after);
   const stamp = [...stamps, ...behindIt]
@@ -301,7 +303,7 @@ const exceptions =
 /** Returns the exception in the text with its message, or undefined if there is none. */
 export function findException(text: string): string | undefined {
   const said = exceptions
-    .exec(text.slice(0, maxAround))?.[1]
+    .exec(text.slice(0, maxContextLength))?.[1]
     ?.replace(/\s*at (?:[\w$/@-]+\.)+[\w$<>]+\(.*$/, "")
     .trim();
   return said === undefined ? undefined : translateGlibcMessages(said);

@@ -1,7 +1,7 @@
 import type { Entry } from "../model/record.ts";
 
 /** A LOOKING server has tried all its peers within this time, in ms, although each attempt may take 5 s. */
-const callsMs = 10_000;
+const connectAllMs = 10_000;
 
 /** The maximum number of sids to keep, because a corrupt log can name any number. */
 const maxSids = 1000;
@@ -33,7 +33,7 @@ export class DialledPeerTracker {
    */
   missing(known: Iterable<number>, lookedMs: number): number[] {
     const met = this.#met;
-    return met && lookedMs >= callsMs ? [...known].filter((sid) => !met.has(sid)) : [];
+    return met && lookedMs >= connectAllMs ? [...known].filter((sid) => !met.has(sid)) : [];
   }
 
   /** Checks whether the server has an election connection to `sid`, and so would notice if that server stopped. */

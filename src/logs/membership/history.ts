@@ -25,10 +25,10 @@ export interface MemberHistory {
 }
 
 /** Servers apply the same reconfiguration within this time of each other, in ms. */
-const togetherMs = 2000;
+const sameChangeMs = 2000;
 
 /** The known membership during the period between two reconfigurations. */
-interface Era {
+interface MembershipPeriod {
   /**
    * The log record of the reconfiguration that starts this membership period. Undefined for the period before the first
    * one.
@@ -53,7 +53,7 @@ export function isReconfigured(records: readonly LogRecord[]): boolean {
  * @param last the final membership, if a configuration provides it
  */
 export function buildMemberHistory(records: readonly OrderedRecord[], last?: Membership): MemberHistory | undefined {
-  const eras = new Eras();
+  const eras = new MembershipHistoryBuilder();
   for (const { record, ms } of records) eras.add({ ...record, ms }, record);
   return eras.finish(last);
 }
@@ -69,11 +69,11 @@ interface ServerActivity {
   readonly calls: DialledPeerTracker;
 }
 
-class Eras {
+class MembershipHistoryBuilder {
   readonly #members = new Members([]);
   readonly #tracker = new MemberTracker();
   readonly #activities = new Map<number, ServerActivity>();
-  readonly #eras: Era[] = [];
+  readonly #eras: MembershipPeriod[] = [];
   /**
    * By sid: when a former member was found to have left the ensemble. It counts as a member again only if a later log
    * record shows it as one.
@@ -102,7 +102,7 @@ class Eras {
     // earlier change, or is in a new ensemble that assigns a version to its first configuration.
     const isServing = course.state !== undefined && course.state !== "LOOKING" && !course.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
-      if (ms - this.#begun.ms > togetherMs) {
+      if (ms - this.#begun.ms > sameChangeMs) {
         this.#close();
         this.#begun = { record, ms };
       }
@@ -174,7 +174,7 @@ function updateActivity(course: ServerActivity, { entry, ms }: LogRecord): void 
  * @param next the membership of the following period; if the logs are incomplete, its servers that are not seen in this
  * period count as members here too
  */
-function membershipIn({ roles, outsiders, isPartial }: Era, next: Membership | undefined): Membership {
+function membershipIn({ roles, outsiders, isPartial }: MembershipPeriod, next: Membership | undefined): Membership {
   const all = new Map(roles);
   if (isPartial && next) {
     for (const sid of next.voters) if (!all.has(sid)) all.set(sid, "participant");

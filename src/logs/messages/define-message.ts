@@ -38,7 +38,7 @@ function shorten(text: string): string {
 export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly handler?: string };
 
 /** Matches the learner's address in the name of the leader's thread for it (LearnerHandler.run). */
-const served = /^LearnerHandler-\/?(\S+:\d+)/;
+const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
 
 /**
  * Wraps a log message pattern so that its result also has what the thread name shows: a learner's address, or that the
@@ -53,7 +53,7 @@ export function withClientPortCheck({ words, parse }: Pattern): Pattern {
       const entry = parse(message, thread);
       if (entry && isClosed(thread)) return { ...entry, isClosed: true };
       const isServed = entry?.kind === "learner" || (entry?.kind === "failure" && entry.signature === "learner-broken");
-      const handler = isServed ? served.exec(thread)?.[1] : undefined;
+      const handler = isServed ? learnerHandlerThread.exec(thread)?.[1] : undefined;
       return entry && handler !== undefined ? { ...entry, handler } : entry;
     },
   };

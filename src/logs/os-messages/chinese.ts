@@ -54,7 +54,7 @@ export const shellErrorKeywords: readonly string[] = [
 ];
 
 /** The AM and PM markers in a java.util.logging timestamp such as "十一月 22, 2026 9:57:40 上午". */
-const halves: readonly (readonly [RegExp, string])[] = [
+const dayPeriodMarkers: readonly (readonly [RegExp, string])[] = [
   [/(?<=\d:\d\d:\d\d )上午/, "AM"],
   [/(?<=\d:\d\d:\d\d )下午/, "PM"],
 ];
@@ -85,7 +85,7 @@ const byClass: Readonly<Record<string, string>> = {
 
 /** Translates the operating system messages in a line into English. Needed only for lines that are not all ASCII. */
 export function translateOsMessages(text: string): string {
-  const said = [...texts, ...halves].reduce(
+  const said = [...texts, ...dayPeriodMarkers].reduce(
     (all, [pattern, english]) => all.replace(pattern, english),
     inEnglishDate(translateGlibcMessages(text)),
   );

@@ -31,7 +31,7 @@ const escapedStackTrace =
   /(?:#012|\\n)(?:#011|\\t|\s*)(?:at |Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
 /** Matches a stack trace whose line breaks have been replaced by spaces. */
-const inline = /(?:Exception|Error)\b.* at [\w$./@-]+\([\w$.]+(?::\d+)?\)/;
+const inlineStackTrace = /(?:Exception|Error)\b.* at [\w$./@-]+\([\w$.]+(?::\d+)?\)/;
 
 /** Returns the line that is `count` lines below the current one, or undefined if there is none. */
 export type LineLookahead = (count: number) => string | undefined;
@@ -40,7 +40,7 @@ const exception = /^(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*)?(?:Excep
 const frame = /^\s*(?:at |\.\.\. )|[\s|>](?:at [\w$./@-]+\(|\.\.\. \d+ )/;
 
 /** Matches a stack trace line without a prefix. */
-const bare =
+const bareStackTraceLine =
   /^\s*(?:at [\w$./@-]+\(|\.{3} \d+ |(?:Caused by: |Suppressed: )?(?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
 /**
@@ -57,7 +57,7 @@ const maxCachedLineLength = 1000;
 
 /** Checks whether a line belongs to a stack trace, with or without a prefix. */
 export function isStackTraceLine(text: string): boolean {
-  return bare.test(text) || bare.test(parseLine(text).message);
+  return bareStackTraceLine.test(text) || bareStackTraceLine.test(parseLine(text).message);
 }
 
 /** Parses log lines by their layout if it is known, and otherwise by searching for the message text. */
@@ -134,7 +134,9 @@ export class LineReader {
     const line = parseLine(text);
     const entry = matchPatterns(line, patterns);
     const cause =
-      entry && line.message.includes(" at ") && inline.test(line.message) ? findException(line.message) : undefined;
+      entry && line.message.includes(" at ") && inlineStackTrace.test(line.message)
+        ? findException(line.message)
+        : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
     // Accept the parsed message, unless it is a failure in a line whose layout is uncertain. Failure patterns match any
     // part of a line, so the message's exact position must still be found.
@@ -211,7 +213,7 @@ export class LineReader {
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
     // Accept a stack trace line without a prefix. A tool would add its prefix to every line, so the prefix above came
     // from the server's own log layout.
-    if (bare.test(text)) return text.trim();
+    if (bareStackTraceLine.test(text)) return text.trim();
     if (isGuessed) return containsName(prefix, text) ? (findException(text) ?? text) : undefined;
     const line = parseLine(text);
     return line.prefix === prefix ? line.message : undefined;

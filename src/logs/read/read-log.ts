@@ -1,5 +1,5 @@
 import { isShellErrorReply } from "../../text/shell-prompt.ts";
-import { type LineTime, maxClockJitterMs, type Writer, Writers } from "../identity/server-of-line.ts";
+import { type LineTime, type LoggingServer, maxClockJitterMs, ServerAttribution } from "../identity/server-of-line.ts";
 import { sanitizeLine } from "../layout/layouts.ts";
 import { isMessagePrefix, isTruncatedEntry } from "../messages/truncated-messages.ts";
 import type { Line } from "../model/parsed-line.ts";
@@ -56,9 +56,9 @@ export interface ReadOptions {
  * The maximum number of log records buffered while their server's id or time is unknown. Beyond it, ids are derived
  * from file names and line prefixes.
  */
-const maxHeld = 20_000;
+const maxPendingRecords = 20_000;
 /** How many of a server's first lines are remembered in order to detect a duplicate of its log. */
-const maxEarly = 50;
+const maxRememberedLines = 50;
 
 /**
  * Reads a log in constant memory and yields its records in batches, in line order. An empty chunk signals that the
@@ -69,21 +69,21 @@ const maxEarly = 50;
 export async function* readLog(source: LogSource, options: ReadOptions): AsyncGenerator<LogRecord[]> {
   const parser = lineParserFor(options.patterns);
   const says = (line: string) => parser.lines.says(sanitizeLine(line));
-  const { pieces, numberOf, isExcerpt } = await repairLog(
+  const { chunks, numberOf, isExcerpt } = await repairLog(
     stripMarkup(toSearchableUtf8(source.chunks)),
     says,
     source.file,
   );
   if (isExcerpt) options.warn({ file: source.file, kind: "excerpt", args: [] });
   const log = new LogReader(source.file, options, parser, numberOf);
-  for await (const piece of pieces) {
-    for (let at = 0; at === 0 || at < piece.length; at += chunkBytes) {
-      if (piece.length > 0) log.push(piece.subarray(at, at + chunkBytes));
+  for await (const chunk of chunks) {
+    for (let at = 0; at === 0 || at < chunk.length; at += chunkBytes) {
+      if (chunk.length > 0) log.push(chunk.subarray(at, at + chunkBytes));
       else log.pause();
       const records = log.take();
       if (records.length > 0) yield records;
     }
-    if (piece.length === 0) yield [];
+    if (chunk.length === 0) yield [];
   }
   log.end();
   const records = log.take();
@@ -92,7 +92,7 @@ export async function* readLog(source: LogSource, options: ReadOptions): AsyncGe
 
 /** A parsed log line that is buffered because its server or time may not be known yet. */
 interface PendingRecord {
-  readonly writer: Writer;
+  readonly writer: LoggingServer;
   readonly line: number;
   time: LineTime | undefined;
   readonly entry: Entry;
@@ -118,12 +118,12 @@ type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "throws">
  * Stands in for the neighbouring lines of a log message that shares its line with a following message, and so has no
  * stack trace below it.
  */
-const nothingAround = { ended: true, before: () => undefined, after: () => undefined, throws: () => false };
+const noNeighbouringLines = { ended: true, before: () => undefined, after: () => undefined, throws: () => false };
 
 class LogReader {
   private readonly file: string;
   private readonly options: ReadOptions;
-  private readonly writers: Writers;
+  private readonly writers: ServerAttribution;
   private readonly finder: LineScanner;
   private readonly patterns: KeywordIndex;
   private readonly lines: LineReader;
@@ -143,7 +143,7 @@ class LogReader {
    * The log lines at which the time goes backwards. `known` is the server that wrote the line before, and `writer` the
    * one that wrote this line.
    */
-  private readonly backwards: { known: Writer; writer: Writer; line: number; backMs: number }[] = [];
+  private readonly backwards: { known: LoggingServer; writer: LoggingServer; line: number; backMs: number }[] = [];
 
   /** @param numberOf maps a line number in the repaired log to its number in the original file */
   constructor(file: string, options: ReadOptions, parser: LineParser, numberOf: (line: number) => number) {
@@ -152,7 +152,7 @@ class LogReader {
     this.known = parser.known;
     this.options = options;
     const { year = 2000 } = options;
-    this.writers = new Writers(options.nextStream, options.zone ?? 0, year);
+    this.writers = new ServerAttribution(options.nextStream, options.zone ?? 0, year);
     this.noTime = { at: "", ms: daysFromCivil(year, 1, 1) * 86_400_000, tickMs: Number.POSITIVE_INFINITY };
     this.patterns = parser.patterns;
     this.finder = new LineScanner(
@@ -164,7 +164,7 @@ class LogReader {
 
   push(chunk: Uint8Array): void {
     this.finder.push(chunk);
-    if (this.held.length > maxHeld) this.resolve();
+    if (this.held.length > maxPendingRecords) this.resolve();
   }
 
   /** Parses the complete lines received so far, because the input is idle. */
@@ -191,7 +191,7 @@ class LogReader {
   take(): LogRecord[] {
     const records: LogRecord[] = [];
     for (const { writer, line, time, entry, cause } of this.held) {
-      const { stream, sid } = resolveWriter(writer);
+      const { stream, sid } = resolveMergedServer(writer);
       if (stream === undefined || sid === undefined || time === undefined) break;
       const { at, ms, tickMs } = time;
       records.push({
@@ -222,7 +222,7 @@ class LogReader {
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
     const texts = this.lines.linesIn(sanitizeLine(text));
     for (const [at, one] of texts.entries()) {
-      const around = at === texts.length - 1 ? found : nothingAround;
+      const around = at === texts.length - 1 ? found : noNeighbouringLines;
       this.note(this.lines.read(one, patterns), number, { ...around, text: () => one });
     }
   }
@@ -275,7 +275,7 @@ class LogReader {
     if (isRepeated) {
       writer.repeatedMs = writer.latestMs;
       this.warnings.count("repeated", number);
-    } else if (writer.early.size < maxEarly) writer.early.add(text());
+    } else if (writer.early.size < maxRememberedLines) writer.early.add(text());
     const last = this.backwards.at(-1);
     if (isBack && !isRepeated && !(last?.known === known && last.writer === writer)) {
       this.backwards.push({ known, writer, line: number, backMs });
@@ -294,10 +294,10 @@ class LogReader {
 
   /** Warns once per server about a clock that went backwards. A jump between different servers is not reported. */
   private noteClocks(): void {
-    const told = new Set<Writer>();
+    const told = new Set<LoggingServer>();
     for (const { known, writer, line, backMs } of this.backwards) {
-      const own = resolveWriter(known);
-      if (resolveWriter(writer) !== own || told.has(own)) continue;
+      const own = resolveMergedServer(known);
+      if (resolveMergedServer(writer) !== own || told.has(own)) continue;
       told.add(own);
       this.warnings.add("clock-backwards", line, backMs);
     }
@@ -307,9 +307,9 @@ class LogReader {
    * Guesses a server's sid from the first notification in its log, if that is a vote of the sender for itself. A server
    * normally receives its own vote first, because that bypasses the network (FastLeaderElection.WorkerSender).
    */
-  private ownVoteOf(writer: Writer): number | undefined {
+  private ownVoteOf(writer: LoggingServer): number | undefined {
     for (const { entry, writer: other } of this.held) {
-      if (resolveWriter(other) !== writer || entry.kind !== "notification") continue;
+      if (resolveMergedServer(other) !== writer || entry.kind !== "notification") continue;
       const { from, vote, state, myState } = entry;
       return myState === "LOOKING" && state === "LOOKING" && vote.leader === from ? from : undefined;
     }
@@ -322,7 +322,7 @@ class LogReader {
    */
   private resolve(): void {
     this.writers.settle();
-    const said = new Set(this.held.map(({ writer }) => resolveWriter(writer)));
+    const said = new Set(this.held.map(({ writer }) => resolveMergedServer(writer)));
     for (const { name, sid } of this.writers.resolve(
       this.file,
       this.options.isFromZero ?? false,
@@ -344,9 +344,9 @@ class LogReader {
       if (sid !== undefined) this.warnings.add("assumed-server", undefined, sid, ...shown);
     }
     // Script output before the server's first line gets the time of that line.
-    const next = new Map<Writer, LineTime>();
+    const next = new Map<LoggingServer, LineTime>();
     for (const held of this.held.toReversed()) {
-      const writer = resolveWriter(held.writer);
+      const writer = resolveMergedServer(held.writer);
       if (held.time) next.set(writer, held.time);
       else held.time = next.get(writer);
     }
@@ -358,17 +358,19 @@ class LogReader {
       if (held.entry.kind !== "failure" || !neverTimed.has(held.entry.signature))
         this.warnings.first("no-time", held.line);
     }
-    const known = this.held.filter(({ writer, time }) => resolveWriter(writer).sid !== undefined && time !== undefined);
+    const known = this.held.filter(
+      ({ writer, time }) => resolveMergedServer(writer).sid !== undefined && time !== undefined,
+    );
     this.dropped += this.held.length - known.length;
     this.held = known;
   }
 }
 
-function timeIn(stamp: Timestamp, { clock }: Writer): LineTime {
+function timeIn(stamp: Timestamp, { clock }: LoggingServer): LineTime {
   return { at: stamp.at, ms: clock.ms(stamp), tickMs: stamp.tickMs };
 }
 
-function resolveWriter(writer: Writer): Writer {
+function resolveMergedServer(writer: LoggingServer): LoggingServer {
   return writer.same ?? writer;
 }
 

@@ -37,7 +37,7 @@ export function hasBrokenLines(lines: readonly string[], kinds: LineClassifier):
 
 /** Rejoins wrapped lines at the line where the message starts. Empty lines replace the rest, to keep line numbers. */
 export function rejoinBrokenLines(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   kinds: LineClassifier,
 ): AsyncGenerator<Uint8Array> {
   const held: string[] = [];
@@ -49,17 +49,17 @@ export function rejoinBrokenLines(
     return isBelow ? empty + line : line + empty;
   };
   const take = (written: string): string => {
-    held.push(bare(written));
+    held.push(stripCarriageReturn(written));
     return held.length > maxBreaks + 1 ? first() : "";
   };
-  return mapLines(pieces, take, () => {
+  return mapLines(chunks, take, () => {
     let rest = "";
     while (held.length > 0) rest += first();
     return rest;
   });
 }
 
-function bare(line: string): string {
+function stripCarriageReturn(line: string): string {
   return line.replace(/\r$/, "");
 }
 

@@ -38,7 +38,7 @@ function arePairs(texts: readonly string[]): boolean {
 
 /** Replaces each duplicate line with an empty one, to keep the line numbers. */
 export function removeDuplicatedLines(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   which: "lines" | "entries",
   isBegin: IsBegin,
 ): AsyncGenerator<Uint8Array> {
@@ -56,5 +56,5 @@ export function removeDuplicatedLines(
     again = 0;
     return `${line}\n`;
   };
-  return mapLines(pieces, take, () => "");
+  return mapLines(chunks, take, () => "");
 }

@@ -21,9 +21,9 @@ export function hasFoldedHeaders(lines: readonly string[]): boolean {
  * Rejoins log lines that were wrapped within their header. The first line of each becomes empty, to keep the line
  * numbers.
  *
- * @param pieces the chunks; each is consumed before the next is requested
+ * @param chunks the input; each is consumed before the next is requested
  */
-export function unfoldHeaders(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export function unfoldHeaders(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let above = "";
   const take = (line: string): string => {
     const isNext = above !== "" && continuation.test(line);
@@ -33,5 +33,5 @@ export function unfoldHeaders(pieces: AsyncIterable<Uint8Array>): AsyncGenerator
     above = isFront ? whole : "";
     return before + (isFront ? "" : `${whole}\n`);
   };
-  return mapLines(pieces, take, () => above);
+  return mapLines(chunks, take, () => above);
 }

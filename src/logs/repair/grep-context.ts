@@ -12,7 +12,7 @@ const around = /^(?:(\S*?\.(?:log|out|txt)(?:\.\d+)?)-(?:(\d+)-)?|(\d+)-(?=\d{4}
 /**
  * Gives context lines the same prefix as matching lines, so each log has one name. Replaces "--" with an empty line.
  */
-export function normalizeGrepPrefixes(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export function normalizeGrepPrefixes(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const take = (line: string): string => {
     if (line === "--" || line === "--\r") return "\n";
     const named = line.replace(around, (_, file?: string, number?: string, alone?: string) =>
@@ -20,5 +20,5 @@ export function normalizeGrepPrefixes(pieces: AsyncIterable<Uint8Array>): AsyncG
     );
     return `${named}\n`;
   };
-  return mapLines(pieces, take, () => "");
+  return mapLines(chunks, take, () => "");
 }

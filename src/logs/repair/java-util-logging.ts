@@ -25,21 +25,21 @@ export function isJavaUtilLogging(lines: readonly string[]): boolean {
 /**
  * Joins the two lines of each java.util.logging entry. The first line becomes empty, to keep the line numbers.
  *
- * @param pieces the chunks; each is consumed before the next is requested
+ * @param chunks the input; each is consumed before the next is requested
  */
-export function joinTwoLineEntries(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export function joinTwoLineEntries(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let above: string | undefined;
   const take = (line: string): string => {
     const both = above === undefined ? undefined : joinedLine(above, line);
     const before = above === undefined ? "" : `${both === undefined ? above : ""}\n`;
-    const isHeading = both === undefined && heading.test(bare(line));
+    const isHeading = both === undefined && heading.test(stripCarriageReturn(line));
     above = isHeading ? line : undefined;
     return before + (isHeading ? "" : `${both ?? line}\n`);
   };
-  return mapLines(pieces, take, () => above ?? "");
+  return mapLines(chunks, take, () => above ?? "");
 }
 
-function bare(line: string): string {
+function stripCarriageReturn(line: string): string {
   return line.replace(/\r$/, "");
 }
 
@@ -52,8 +52,8 @@ function joinedLine(first: string, second: string): string | undefined {
   while (common < second.length && first[common] === second[common]) common++;
   const own = second.slice(second.lastIndexOf(" ", common - 1) + 1);
   const [front, shown] = message.exec(own) ?? [];
-  if (!front || !shown || !heading.test(bare(first))) return undefined;
-  return `${bare(first)} ${levelOf(shown)}: ${own.slice(front.length)}`;
+  if (!front || !shown || !heading.test(stripCarriageReturn(first))) return undefined;
+  return `${stripCarriageReturn(first)} ${levelOf(shown)}: ${own.slice(front.length)}`;
 }
 
 /**
@@ -63,10 +63,10 @@ function joinedLine(first: string, second: string): string | undefined {
  */
 function levelOf(shown: string): string {
   const bytes = Buffer.from(shown, "latin1");
-  const name = new TextDecoder(narrowEncodingIn(bytes)).decode(bytes);
+  const name = new TextDecoder(detectLevelEncoding(bytes)).decode(bytes);
   return levels.find(([, names]) => names.test(name))?.[0] ?? shown;
 }
 
-function narrowEncodingIn(bytes: Uint8Array): string {
+function detectLevelEncoding(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString("utf8").includes("\ufffd") ? (detectChineseEncoding(bytes) ?? "utf-8") : "utf-8";
 }

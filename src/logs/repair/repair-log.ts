@@ -29,7 +29,7 @@ export const maxReversed = 256 << 20;
 
 /** A log with its lines restored to the form in which the server wrote them. */
 export interface RepairedLog {
-  readonly pieces: AsyncIterable<Uint8Array>;
+  readonly chunks: AsyncIterable<Uint8Array>;
   /** Maps a line number in the repaired log to its number in the original file. */
   readonly numberOf: (line: number) => number;
   /** Set if lines are missing from the middle of the log, as in grep output. */
@@ -40,18 +40,18 @@ export interface RepairedLog {
  * Detects from a log's first chunk how it was changed (exported, wrapped, reversed and so on), and undoes those
  * changes.
  *
- * @param pieces the chunks; each is consumed before the next is requested
+ * @param chunks the input; each is consumed before the next is requested
  * @param file the name for messages
  * @throws InputError if the log has the newest line first and is too large to reverse
  */
 export async function repairLog(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   says: LineInterpreter,
   file: string,
 ): Promise<RepairedLog> {
-  const rest = pieces[Symbol.asyncIterator]();
+  const rest = chunks[Symbol.asyncIterator]();
   const first = await rest.next();
-  const all = first.done ? none() : joined(first.value, rest);
+  const all = first.done ? noChunks() : prependChunk(first.value, rest);
   if (first.done) return repairLines(all, says, file);
   const head = latin1(first.value);
   const separator = detectSeparator(head);
@@ -62,13 +62,13 @@ export async function repairLog(
 
 /** Repairs a line-based log, as opposed to a CSV, YAML or JSON export. */
 async function repairLines(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   says: LineInterpreter,
   file: string,
 ): Promise<RepairedLog> {
-  const rest = pieces[Symbol.asyncIterator]();
+  const rest = chunks[Symbol.asyncIterator]();
   const first = await rest.next();
-  const all = first.done ? none() : joined(first.value, rest);
+  const all = first.done ? noChunks() : prependChunk(first.value, rest);
   const head = first.done ? [] : linesOf(latin1(first.value)).slice(0, maxLines).map(shortenLongRuns);
   if (isGrepExcerpt(head)) return { ...(await repairLines(normalizeGrepPrefixes(all), says, file)), isExcerpt: true };
   const cutDates = findTruncatedDates(head);
@@ -76,9 +76,9 @@ async function repairLines(
   const doubled = detectDuplication(head, startsEntry);
   if (doubled) return repairLines(removeDuplicatedLines(all, doubled, startsEntry), says, file);
   if (isNewestFirst(head)) return reverseLog(all, file);
-  if (isJavaUtilLogging(head)) return { pieces: joinTwoLineEntries(all), numberOf: (line) => line };
+  if (isJavaUtilLogging(head)) return { chunks: joinTwoLineEntries(all), numberOf: (line) => line };
   const whole = rejoinLines(all, head, says);
-  return { pieces: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
+  return { chunks: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
 }
 
 /** Rejoins lines that were wrapped or split, keeping the line numbers. */
@@ -90,35 +90,37 @@ function rejoinLines(
   const isWhole = (line: string) => says(line) !== undefined;
   const width = detectTerminalWidth(head, isWhole);
   if (width !== undefined) return unwrapAtWidth(all, width);
-  const wrap = detectWrapWidth(head, isOwn);
-  if (wrap !== undefined) return unwrapLines(all, wrap, isOwn);
+  const wrap = detectWrapWidth(head, startsOwnLine);
+  if (wrap !== undefined) return unwrapLines(all, wrap, startsOwnLine);
   if (hasFoldedHeaders(head)) return unfoldHeaders(all);
   if (hasSplitHeaders(head, startsEntry, isWhole)) return joinSplitHeaders(all, startsEntry);
-  return hasBrokenLines(head, { isOwn, says }) ? rejoinBrokenLines(all, { isOwn, says }) : all;
+  return hasBrokenLines(head, { isOwn: startsOwnLine, says })
+    ? rejoinBrokenLines(all, { isOwn: startsOwnLine, says })
+    : all;
 }
 
 /** Converts an exported document or table into one line per record, then repairs those lines. */
 async function repairExport(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   says: LineInterpreter,
   file: string,
   read: (text: string) => ExportedRecords | undefined,
 ): Promise<RepairedLog> {
-  const { held, isWhole: isAll, rest } = await readWholeText(pieces);
+  const { held, isWhole: isAll, rest } = await readWholeText(chunks);
   const found = isAll ? read(held.toString("utf8")) : undefined;
-  if (!found) return repairLines(joined(held, rest), says, file);
+  if (!found) return repairLines(prependChunk(held, rest), says, file);
   const lines = found.lines.map((line) => Buffer.from(`${line}\n`, "utf8"));
-  const { pieces: arrangedLines, numberOf } = await repairLines(inBuffers(lines), says, file);
-  return { pieces: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1 };
+  const { chunks: arrangedLines, numberOf } = await repairLines(inBuffers(lines), says, file);
+  return { chunks: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1 };
 }
 
 async function* inBuffers(lines: readonly Buffer[]): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < lines.length; at += 10_000) yield Buffer.concat(lines.slice(at, at + 10_000));
 }
 
-async function* none(): AsyncGenerator<Uint8Array> {}
+async function* noChunks(): AsyncGenerator<Uint8Array> {}
 
-async function* joined(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
   yield first;
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
@@ -137,21 +139,26 @@ function linesOf(text: string): string[] {
 
 /** A line's timestamp must be within this many characters of its start. */
 const frontLength = 120;
-const below = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d|Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
+const stackTraceLine =
+  /^\s*(?:at [\w$./@-]+\(|\.\.\. \d|Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
 function startsEntry(line: string): boolean {
   return /\d:\d\d:\d\d|^\s*\{"/.test(line.slice(0, frontLength));
 }
 
 /** Matches a prefix or status line from docker compose or kubectl. Such a line is never a wrapped continuation. */
-const named = /^(?:(?:[\w.-]+ +\||\[pod\/[^\]\s]+\]) |[\w.-]+ exited with code \d)/;
+const containerPrefix = /^(?:(?:[\w.-]+ +\||\[pod\/[^\]\s]+\]) |[\w.-]+ exited with code \d)/;
 
 /** Matches a command that was copied between logs without its prompt. */
 const command = /^(?:sudo )?(?:kubectl|oc|docker|podman|journalctl) \S/;
 
-function isOwn(line: string): boolean {
+function startsOwnLine(line: string): boolean {
   return (
-    startsEntry(line) || below.test(line) || named.test(line) || command.test(line) || Boolean(parsePromptCommand(line))
+    startsEntry(line) ||
+    stackTraceLine.test(line) ||
+    containerPrefix.test(line) ||
+    command.test(line) ||
+    Boolean(parsePromptCommand(line))
   );
 }
 
@@ -163,26 +170,26 @@ function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) =
   const width = Math.max(0, ...lines.slice(Math.max(0, lines.findIndex(startsEntry))).map((line) => line.length));
   const full = [...lines.keys()].filter((at) => lines[at]?.length === width && at + 1 < lines.length);
   if (width < minWidth || full.length < Math.max(2, lines.length / 20) || !lines.some(startsEntry)) return undefined;
-  const goOn = full.filter((at) => !isOwn(lines[at + 1] as string));
+  const goOn = full.filter((at) => !startsOwnLine(lines[at + 1] as string));
   const halves = goOn.filter((at) => !isWhole(lines[at] as string));
   return goOn.length * 5 >= full.length * 4 && halves.length * 2 > goOn.length ? width : undefined;
 }
 
 /** Rejoins lines wrapped at `width`, adding an empty line for each removed break to keep the line numbers. */
-async function* unwrapAtWidth(pieces: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
+async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
   let rest = "";
   let [line, breaks, isOpen] = ["", 0, false];
   const take = (next: string): string => {
     const bare = next.replace(/\r$/, "");
-    const goesOn = isOpen && !isOwn(bare);
+    const goesOn = isOpen && !startsOwnLine(bare);
     const done = goesOn ? "" : `${line}${"\n".repeat(breaks)}`;
     line = goesOn ? line + bare : bare;
     breaks = goesOn ? breaks + 1 : 1;
     isOpen = bare.length === width;
     return done;
   };
-  for await (const piece of pieces) {
-    const lines = (rest + latin1(piece)).split("\n");
+  for await (const chunk of chunks) {
+    const lines = (rest + latin1(chunk)).split("\n");
     rest = lines.pop() ?? "";
     yield Buffer.from(lines.map(take).join(""), "latin1");
   }
@@ -208,12 +215,12 @@ function isNewestFirst(lines: readonly string[]): boolean {
   return back >= minBackwardSteps && forth * 10 <= back;
 }
 
-async function reverseLog(pieces: AsyncIterable<Uint8Array>, file: string): Promise<RepairedLog> {
+async function reverseLog(chunks: AsyncIterable<Uint8Array>, file: string): Promise<RepairedLog> {
   const held: Buffer[] = [];
   let length = 0;
-  for await (const piece of pieces) {
-    held.push(Buffer.from(piece));
-    length += piece.length;
+  for await (const chunk of chunks) {
+    held.push(Buffer.from(chunk));
+    length += chunk.length;
     if (length > maxReversed) throw new InputError([{ file, fault: ["newestFirstTooLarge", maxReversed >> 20] }]);
   }
   const log = Buffer.concat(held).toString("latin1");
@@ -221,21 +228,21 @@ async function reverseLog(pieces: AsyncIterable<Uint8Array>, file: string): Prom
   const lines = linesOf(log.endsWith("\n") ? log : `${log}\n`);
   const order = orderOf(lines);
   const text = order.map((at) => `${lines[at]}\n`);
-  return { pieces: inPieces(text), numberOf: (line) => (order[line - 1] ?? line - 1) + 1 };
+  return { chunks: linesToChunks(text), numberOf: (line) => (order[line - 1] ?? line - 1) + 1 };
 }
 
-async function* inPieces(lines: readonly string[]): AsyncGenerator<Uint8Array> {
+async function* linesToChunks(lines: readonly string[]): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < lines.length; at += 10_000) yield Buffer.from(lines.slice(at, at + 10_000).join(""), "latin1");
 }
 
-const thrown = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
+const exceptionLine = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
 /** Returns the line indexes in oldest-first order, keeping each stack trace below its entry. */
 function orderOf(lines: readonly string[]): number[] {
   const begins = lines.map(startsEntry);
   const all = [...lines.keys()].reverse();
-  if (isWholeReversed(lines, begins)) return all;
+  if (isReversedByLine(lines, begins)) return all;
   const order: number[] = [];
   for (const at of all) {
     if (!begins[at]) continue;
@@ -247,10 +254,10 @@ function orderOf(lines: readonly string[]): number[] {
 /**
  * Checks whether the log was reversed line by line rather than entry by entry, so that stack traces are upside down.
  */
-function isWholeReversed(lines: readonly string[], begins: readonly boolean[]): boolean {
+function isReversedByLine(lines: readonly string[], begins: readonly boolean[]): boolean {
   if (!begins[0]) return true;
   if (!begins.at(-1)) return false;
   // Stack frames normally follow the exception's name. If they do not, the lines are reversed.
-  const name = lines.findIndex((line, at) => begins[at] === false && thrown.test(line));
+  const name = lines.findIndex((line, at) => begins[at] === false && exceptionLine.test(line));
   return name >= 0 && !frame.test(lines[name + 1] ?? "");
 }

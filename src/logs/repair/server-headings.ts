@@ -22,7 +22,7 @@ const logCommand = /\b(?:kubectl|oc|docker|podman)\b.*? logs\b.*|^\[?[\w.-]+@[\w
 const optionWithValue =
   /^(?:-[ncl]|--(?:namespace|container|selector|context|kubeconfig|tail|since|since-time|until))$/;
 /** The maximum length of a heading line, such as "zk1 log:", above a pasted log. */
-const maxTitle = 120;
+const maxHeadingLength = 120;
 /**
  * The maximum number of empty lines and code fences between a pasted log and the heading above it that names its
  * server.
@@ -30,8 +30,8 @@ const maxTitle = 120;
 const maxBetween = 20;
 
 /** Matches a log line, or the output of zkServer.sh that precedes a log. */
-const logged = /\d:\d\d:\d\d|\b(?:INFO|WARN|ERROR|DEBUG)\b|^(?:ZooKeeper JMX enabled|JMX enabled|Using config: )/;
-const between = /^\s*(?:```.*|~~~.*|\{(?:code|noformat).*\}|<\/?(?:pre|code|details|summary).*>)?\s*$/;
+const logLine = /\d:\d\d:\d\d|\b(?:INFO|WARN|ERROR|DEBUG)\b|^(?:ZooKeeper JMX enabled|JMX enabled|Using config: )/;
+const blankOrFence = /^\s*(?:```.*|~~~.*|\{(?:code|noformat).*\}|<\/?(?:pre|code|details|summary).*>)?\s*$/;
 
 /** Checks whether the text around a server name has only filler words and punctuation, as in "Logs of zk1:". */
 export function isHeadingDecoration(text: string): boolean {
@@ -43,8 +43,10 @@ export function isHeadingDecoration(text: string): boolean {
  *
  * @param bytes the line, with one character per byte
  */
-function titleOf(bytes: string): string | undefined {
-  return bytes.length > maxTitle ? undefined : parseServerHeading(Buffer.from(bytes, "latin1").toString("utf8"));
+function parseUndecodedHeading(bytes: string): string | undefined {
+  return bytes.length > maxHeadingLength
+    ? undefined
+    : parseServerHeading(Buffer.from(bytes, "latin1").toString("utf8"));
 }
 
 /**
@@ -52,7 +54,7 @@ function titleOf(bytes: string): string | undefined {
  * name gets the prefix `pod/`. Returns undefined for other lines.
  */
 export function parseServerHeading(line: string): string | undefined {
-  if (line.length > maxTitle || logged.test(line) || line.startsWith("[pod/")) return undefined;
+  if (line.length > maxHeadingLength || logLine.test(line) || line.startsWith("[pod/")) return undefined;
   const command = logCommand.exec(line)?.[0];
   // Remove shell variables such as `$NAMESPACE` from the command, because they are not part of the server's name.
   const text = command?.replace(/\$(?:\w+|\{\w+\})-?/g, "") ?? line;
@@ -85,9 +87,9 @@ function containerOf(command: string): string | undefined {
  */
 export function hasServerHeadings(lines: readonly string[]): boolean {
   return lines.some((line, at) => {
-    if (titleOf(line) === undefined) return false;
-    const next = lines.slice(at + 1).find((one) => !between.test(one));
-    return next !== undefined && logged.test(next);
+    if (parseUndecodedHeading(line) === undefined) return false;
+    const next = lines.slice(at + 1).find((one) => !blankOrFence.test(one));
+    return next !== undefined && logLine.test(next);
   });
 }
 
@@ -103,21 +105,21 @@ export function isGeneratedHeadingName(name: string): boolean {
  * Rewrites each heading above a pasted log, such as "zk1:", as `==> zk1.log <==`, the `tail` format that the log reader
  * recognizes.
  *
- * @param pieces the chunks; each is consumed before the next is requested
+ * @param chunks the input; each is consumed before the next is requested
  */
-export function normalizeServerHeadings(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export function normalizeServerHeadings(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let title: string | undefined;
   let held: string[] = [];
   const take = (line: string): string => {
-    if (title !== undefined && held.length <= maxBetween && between.test(line)) {
+    if (title !== undefined && held.length <= maxBetween && blankOrFence.test(line)) {
       held.push(line);
       return "";
     }
     const [first, ...others] = held;
-    const done = first === undefined ? [] : [logged.test(line) ? `==> ${title}.log <==` : first, ...others];
-    title = titleOf(line);
+    const done = first === undefined ? [] : [logLine.test(line) ? `==> ${title}.log <==` : first, ...others];
+    title = parseUndecodedHeading(line);
     held = title === undefined ? [] : [line];
     return [...done, ...(title === undefined ? [line] : [])].map((one) => `${one}\n`).join("");
   };
-  return mapLines(pieces, take, () => held.join("\n"));
+  return mapLines(chunks, take, () => held.join("\n"));
 }

@@ -94,11 +94,11 @@ function removeMarkup(line: string, marks: RegExp): string {
 }
 
 /** Removes the markup from a log stream. Each chunk is consumed before the next is requested. */
-export async function* stripMarkup(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const rest = withMinFirstChunk(pieces, headLength)[Symbol.asyncIterator]();
+export async function* stripMarkup(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const rest = withMinFirstChunk(chunks, headLength)[Symbol.asyncIterator]();
   const first = await rest.next();
   if (first.done) return;
-  const all = joined(first.value, rest);
+  const all = prependChunk(first.value, rest);
   const marks = detectMarkup(first.value);
   yield* marks
     ? mapLines(
@@ -109,7 +109,7 @@ export async function* stripMarkup(pieces: AsyncIterable<Uint8Array>): AsyncGene
     : all;
 }
 
-async function* joined(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
   yield first;
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }

@@ -20,13 +20,13 @@ export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): Asyn
     if (wide) decoder = new TextDecoder(wide);
     isFirst = false;
     const narrow = decoder ? encoder.encode(decoder.decode(bytes, { stream: true })) : bytes;
-    const piece = Buffer.from(narrow.buffer, narrow.byteOffset, narrow.length);
-    const last = piece.at(-1) ?? 0;
-    if (half === "" && last < 0x80 && !hasUnicodeSpace(piece)) {
-      yield piece;
+    const chunk = Buffer.from(narrow.buffer, narrow.byteOffset, narrow.length);
+    const last = chunk.at(-1) ?? 0;
+    if (half === "" && last < 0x80 && !hasUnicodeSpace(chunk)) {
+      yield chunk;
       continue;
     }
-    const text = half + piece.toString("latin1");
+    const text = half + chunk.toString("latin1");
     half = partialSpace.exec(text)?.[0] ?? "";
     yield Buffer.from(text.slice(0, text.length - half.length).replace(unicodeSpaceBytes, " "), "latin1");
   }
@@ -37,19 +37,19 @@ export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): Asyn
  * The maximum size in bytes of a chunk passed to the log readers. They split the whole first chunk into lines, and an
  * archive may deliver a whole file at once.
  */
-const maxPiece = 1 << 20;
+const maxChunkBytes = 1 << 20;
 
 async function* splitLarge(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const chunk of chunks) {
     // The loop runs once even for an empty chunk, which signals idle input and must be passed on.
-    for (let at = 0; at === 0 || at < chunk.length; at += maxPiece) yield chunk.subarray(at, at + maxPiece);
+    for (let at = 0; at === 0 || at < chunk.length; at += maxChunkBytes) yield chunk.subarray(at, at + maxChunkBytes);
   }
 }
 
 /**
  * Quickly checks whether a chunk contains a common Unicode space, so that most chunks can skip the slow replacement.
  */
-function hasUnicodeSpace(piece: Buffer): boolean {
-  if (!firstBytes.some((byte) => piece.includes(byte))) return false;
-  return piece.includes("\u00a0") || piece.includes("\u3000") || piece.includes("\u202f") || piece.includes("\u2009");
+function hasUnicodeSpace(chunk: Buffer): boolean {
+  if (!firstBytes.some((byte) => chunk.includes(byte))) return false;
+  return chunk.includes("\u00a0") || chunk.includes("\u3000") || chunk.includes("\u202f") || chunk.includes("\u2009");
 }

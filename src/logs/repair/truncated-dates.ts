@@ -25,12 +25,12 @@ export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number
 
 /** Prepends the missing characters to the lines with truncated dates. */
 export function restoreTruncatedDates(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   missing: ReadonlyMap<number, string>,
 ): AsyncGenerator<Uint8Array> {
   let at = 0;
   return mapLines(
-    pieces,
+    chunks,
     (line) => `${missing.get(at++) ?? ""}${line}\n`,
     () => "",
   );

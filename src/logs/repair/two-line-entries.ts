@@ -27,7 +27,7 @@ export function hasSplitHeaders(
  * becomes empty, to keep the line numbers.
  */
 export function joinSplitHeaders(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   isBegin: (line: string) => boolean,
 ): AsyncGenerator<Uint8Array> {
   let above: string | undefined;
@@ -37,7 +37,7 @@ export function joinSplitHeaders(
     if (above !== undefined) return front === undefined ? "" : `${front}\n`;
     return front === undefined ? `${line}\n` : `\n${front.trimEnd()} ${stripSharedPrefix(front, line)}\n`;
   };
-  return mapLines(pieces, take, () => above ?? "");
+  return mapLines(chunks, take, () => above ?? "");
 }
 
 /** Removes from `line` the prefix that it shares with its header, such as a container name. */

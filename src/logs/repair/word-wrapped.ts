@@ -8,7 +8,7 @@ const minWrappedLines = 3;
 /** Checks whether a line starts a log entry or belongs to a stack trace, and so is not a wrapped continuation. */
 export type StartsOwnLine = (line: string) => boolean;
 
-function bare(line: string): string {
+function stripCarriageReturn(line: string): string {
   return line.replace(/\r$/, "");
 }
 
@@ -45,14 +45,14 @@ export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine):
 
 /** Rejoins word-wrapped lines, adding an empty line for each removed break to keep the line numbers. */
 export function unwrapLines(
-  pieces: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array>,
   width: number,
   isOwn: StartsOwnLine,
 ): AsyncGenerator<Uint8Array> {
   let line: string | undefined;
   let [last, breaks] = ["", 0];
   const take = (written: string): string => {
-    const next = bare(written);
+    const next = stripCarriageReturn(written);
     const goesOn = line !== undefined && /^\S/.test(next) && !isOwn(next) && lengthWith(last, next) > width;
     const done = goesOn || line === undefined ? "" : `${line}${"\n".repeat(breaks)}`;
     line = goesOn ? `${line} ${next}` : next;
@@ -60,5 +60,5 @@ export function unwrapLines(
     last = next;
     return done;
   };
-  return mapLines(pieces, take, () => (line === undefined ? "" : `${line}\n`));
+  return mapLines(chunks, take, () => (line === undefined ? "" : `${line}\n`));
 }

@@ -5,13 +5,13 @@ import type { Pattern } from "../model/record.ts";
  * patterns are tried on the line.
  */
 const maxWords = 8;
-const maxChoices = 1000;
+const maxTrieNodes = 1000;
 
 /** A trie node: the candidate patterns for a set of keywords, and the child node for each further keyword. */
-interface Choice {
+interface TrieNode {
   readonly numbers: ReadonlySet<number>;
   readonly patterns: readonly Pattern[];
-  readonly next: Map<number, Choice>;
+  readonly next: Map<number, TrieNode>;
 }
 
 /** Selects the patterns to try from the keywords found in a line, so that one or two run instead of a hundred. */
@@ -19,7 +19,7 @@ export class KeywordIndex {
   /** All keywords to search for in a log. */
   readonly words: readonly string[];
   readonly #patterns: readonly Pattern[];
-  readonly #root: Choice = { numbers: new Set(), patterns: [], next: new Map() };
+  readonly #root: TrieNode = { numbers: new Set(), patterns: [], next: new Map() };
   #choices = 0;
 
   /** @param others extra search keywords that belong to no message pattern */
@@ -44,8 +44,8 @@ export class KeywordIndex {
     return choice.patterns;
   }
 
-  #after(choice: Choice, word: number): Choice | undefined {
-    if (this.#choices === maxChoices) return undefined;
+  #after(choice: TrieNode, word: number): TrieNode | undefined {
+    if (this.#choices === maxTrieNodes) return undefined;
     this.#choices++;
     const numbers = new Set([...choice.numbers, word]);
     const words = new Set([...numbers].map((number) => this.words[number]));

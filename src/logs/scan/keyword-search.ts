@@ -9,7 +9,7 @@
 export type KeywordSearch = (bytes: Uint8Array, end: number) => number[];
 
 /** A four-byte fragment of a search keyword. The search looks for fragments, then compares the whole keyword. */
-interface Part {
+interface KeywordFragment {
   readonly four: number;
   /** The offset of this four-byte fragment within its keyword. */
   readonly offset: number;
@@ -23,10 +23,10 @@ interface Part {
   /** The keyword's index in the list of all keywords. */
   readonly number: number;
   /** The next keyword fragment in the same hash bucket. */
-  readonly next: Part | undefined;
+  readonly next: KeywordFragment | undefined;
 }
 
-type Parts = readonly (Part | undefined)[];
+type FragmentChains = readonly (KeywordFragment | undefined)[];
 
 /** The size of the table for 16-bit hashes: large enough to be sparse, and small enough for the CPU cache. */
 const hashes = 0x10000;
@@ -42,7 +42,7 @@ const hashes = 0x10000;
  */
 export function createKeywordSearch(words: readonly string[], sample: Uint8Array): KeywordSearch {
   const step = Math.min(0xff, ...words.map(({ length }) => length - 3));
-  const { places, parts } = partsOf(words, step, sample);
+  const { places, parts } = buildFragmentTable(words, step, sample);
   return (bytes, end) => search(viewOf(bytes), end, step, places, parts);
 }
 
@@ -55,9 +55,13 @@ export function sharedFinder(words: readonly string[]): KeywordSearch {
   return find;
 }
 
-function search(bytes: DataView, end: number, step: number, places: Uint16Array, parts: Parts): number[] {
+function search(bytes: DataView, end: number, step: number, places: Uint16Array, parts: FragmentChains): number[] {
   const found: number[] = [];
-  for (let at = nextPart(bytes, 0, end, step, places); at < end; at = nextPart(bytes, at + step, end, step, places)) {
+  for (
+    let at = nextFragmentOffset(bytes, 0, end, step, places);
+    at < end;
+    at = nextFragmentOffset(bytes, at + step, end, step, places)
+  ) {
     const four = bytes.getInt32(at, true);
     for (let part = parts[places[hashAt(bytes, at)] as number]; part; part = part.next) {
       const start = at - part.offset;
@@ -76,7 +80,7 @@ function hashAt(bytes: DataView, at: number): number {
 }
 
 /** Returns the next position, in steps from `from`, whose hash matches a fragment, or `end` if there is none. */
-function nextPart(bytes: DataView, from: number, end: number, wide: number, places: Uint16Array): number {
+function nextFragmentOffset(bytes: DataView, from: number, end: number, wide: number, places: Uint16Array): number {
   // The bit masks do not change the values. They prove to V8 that the sums cannot overflow, which, like the unrolled
   // loop, makes the search faster.
   const step = wide & 0xff;
@@ -94,7 +98,12 @@ function nextPart(bytes: DataView, from: number, end: number, wide: number, plac
   return end;
 }
 
-function matchesAt({ word, other, otherOffset }: Part, bytes: DataView, start: number, end: number): boolean {
+function matchesAt(
+  { word, other, otherOffset }: KeywordFragment,
+  bytes: DataView,
+  start: number,
+  end: number,
+): boolean {
   if (start < 0 || start + word.length > end || bytes.getInt32(start + otherOffset, true) !== other) return false;
   for (let at = 0; at < word.length; at++) if (bytes.getUint8(start + at) !== word.charCodeAt(at)) return false;
   return true;
@@ -112,12 +121,16 @@ function insert(found: number[], start: number, number: number): void {
  * Builds the hash table for the keyword search. `parts` holds chains of four-byte keyword fragments, and `places` maps
  * each hash to the index of its chain, or to 0 for none.
  */
-function partsOf(words: readonly string[], step: number, sample: Uint8Array): { parts: Parts; places: Uint16Array } {
+function buildFragmentTable(
+  words: readonly string[],
+  step: number,
+  sample: Uint8Array,
+): { parts: FragmentChains; places: Uint16Array } {
   const counts = new Uint16Array(hashes);
   const seen = viewOf(sample);
   for (let at = 0; at + 4 <= sample.length; at++) (counts[hashAt(seen, at)] as number)++;
 
-  const parts: (Part | undefined)[] = [undefined];
+  const parts: (KeywordFragment | undefined)[] = [undefined];
   const places = new Uint16Array(hashes);
   for (const [number, word] of words.entries()) {
     const bytes = viewOf(Buffer.from(word, "latin1"));

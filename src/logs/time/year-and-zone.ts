@@ -6,7 +6,7 @@ const dayMs = 86_400_000;
  * In a log without dates, a backward jump of more than this many ms means a new day. It exceeds the one-hour change at
  * the end of daylight saving time.
  */
-const putBackMs = 2 * 3_600_000;
+const newDayJumpMs = 2 * 3_600_000;
 
 /** Converts the timestamps of one server's log to UTC, supplying the year, date and time zone if they are missing. */
 export class YearAndZoneResolver {
@@ -39,8 +39,8 @@ export class YearAndZoneResolver {
     const first = daysFromCivil(this.year, 1, 1);
     // Keep a line from just before midnight on the previous day, even if a slow thread logged it after the new day's
     // first line.
-    if (this.days > 0 && time - this.time > dayMs - putBackMs) return (first + this.days - 1) * dayMs + time;
-    if (this.time - time > putBackMs) this.days++;
+    if (this.days > 0 && time - this.time > dayMs - newDayJumpMs) return (first + this.days - 1) * dayMs + time;
+    if (this.time - time > newDayJumpMs) this.days++;
     this.time = time;
     return (first + this.days) * dayMs + time;
   }

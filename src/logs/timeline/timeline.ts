@@ -4,14 +4,14 @@ import { MergeQueue } from "./merge-queue.ts";
 import type { TimedRecord } from "./timed-record.ts";
 
 /** How many records are read ahead to identify the servers and their clock skew: in total, and per log. */
-export const windowOfAll = 200_000;
-export const windowOfOne = 20_000;
+export const totalReadAhead = 200_000;
+export const readAheadPerLog = 20_000;
 /**
  * How many records per log are read ahead once the merge has started. A larger buffer would survive V8's
  * young-generation garbage collections. Half of them are held back as lookahead, because a server's next records show
  * whether it has died.
  */
-const laterWindow = 600;
+const laterReadAhead = 600;
 
 /** A log's records in line order, in batches. */
 export type RecordBatches = AsyncGenerator<readonly LogRecord[]>;
@@ -108,7 +108,7 @@ export class Timeline {
 
   /** How many records of each log are read ahead. */
   get #window(): number {
-    return Math.min(this.#isOpen ? laterWindow : windowOfOne, Math.ceil(windowOfAll / this.#logs.length));
+    return Math.min(this.#isOpen ? laterReadAhead : readAheadPerLog, Math.ceil(totalReadAhead / this.#logs.length));
   }
 
   async #fill(log: Log): Promise<void> {

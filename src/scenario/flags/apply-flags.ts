@@ -60,7 +60,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const isOrdered = values.leader === undefined && !values.steps?.some(({ flag }) => flag === "start");
   const pods = isOrdered ? base?.pods : undefined;
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
-  const steps = setInitialLeader(data, values, base?.pods ? setPods(data, pods, base.off) : setupSteps);
+  const steps = setInitialLeader(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
   // The notice about servers without a container no longer applies if flags choose the servers or how they start.
   const keepsContainers = isOrdered && !values.servers;
@@ -98,7 +98,7 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
  * steps that start the servers in that order. If `pods` is undefined, because flags define the start, it only removes
  * the leader and the steps from `data`.
  */
-function setPods(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
+function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
   delete data.steps;
   const { leader, steps } = pods
@@ -122,15 +122,15 @@ function changesOutcome({ servers, zxid, epoch, observers, leader, down, steps, 
 function chooseServers(written: unknown, flag: number[] | undefined): ServerEntry[] | undefined {
   const inFile: ServerEntry[] | undefined = Array.isArray(written)
     ? written.map((server, from) => ({ server, from }))
-    : count(written)?.map((sid) => ({ server: { sid } }));
+    : sidsUpTo(written)?.map((sid) => ({ server: { sid } }));
   if (!flag) return inFile;
-  const sids = flag.length === 1 ? count(flag[0]) : flag;
+  const sids = flag.length === 1 ? sidsUpTo(flag[0]) : flag;
   const bySid = new Map(inFile?.map((entry) => [isMapping(entry.server) ? entry.server.sid : undefined, entry]));
   return sids?.map((sid) => bySid.get(sid) ?? { server: { sid } });
 }
 
 /** Returns the sids 1 to n, or undefined if n is not a valid number of servers. */
-function count(n: unknown): number[] | undefined {
+function sidsUpTo(n: unknown): number[] | undefined {
   const valid = typeof n === "number" && Number.isInteger(n) && n >= 1 && n <= maxServers;
   return valid ? Array.from({ length: n }, (_, index) => index + 1) : undefined;
 }

@@ -18,8 +18,10 @@ export function flagsFromCluster({ servers, leader, steps, network }: Cluster): 
   return (
     made && {
       servers: isCounted ? String(sids.length) : sids.join(","),
-      ...(servers.some(({ zxid }) => zxid !== 0n) && { zxid: oneOrAll(servers.map(({ zxid }) => shortZxid(zxid))) }),
-      ...(hasOwnEpochs && { epoch: oneOrAll(servers.map(({ epoch }) => String(epoch))) }),
+      ...(servers.some(({ zxid }) => zxid !== 0n) && {
+        zxid: joinUnlessAllEqual(servers.map(({ zxid }) => shortZxid(zxid))),
+      }),
+      ...(hasOwnEpochs && { epoch: joinUnlessAllEqual(servers.map(({ epoch }) => String(epoch))) }),
       ...(observers.length > 0 && { observers: observers.join(",") }),
       ...(leader !== null && { leader: String(leader) }),
       ...((latency.min !== 1 || latency.max !== 1) && { latency: `${latency.min}-${latency.max}` }),
@@ -62,7 +64,7 @@ function stepFlags(steps: readonly Step[]): StepFlag[] | undefined {
   return isOnce("start") && isOnce("partition") ? flags : undefined;
 }
 
-function oneOrAll(values: readonly string[]): string {
+function joinUnlessAllEqual(values: readonly string[]): string {
   const [first = ""] = values;
   return values.every((value) => value === first) ? first : values.join(",");
 }

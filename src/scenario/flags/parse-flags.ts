@@ -71,23 +71,23 @@ export interface FlagValues {
   loss?: number;
 }
 
-type Form = { readonly pattern: RegExp; readonly expected: MessagePart };
+type FlagSyntax = { readonly pattern: RegExp; readonly expected: MessagePart };
 type SingleFlag = Exclude<keyof ScenarioFlags, "steps">;
 
 /** Pattern for one comma-separated item of `--zxid`. Numbers in brackets, such as `(1,8)`, count as one item. */
 const zxidItem = String.raw`(?:[(<⟨][^()<>⟨⟩\s]+[)>⟩]|[^,\s()<>⟨⟩]+)`;
 
-const sidListForm: Form = { pattern: /^\d+([+,]\d+)*$/, expected: ["sids", "3,5"] };
+const sidListSyntax: FlagSyntax = { pattern: /^\d+([+,]\d+)*$/, expected: ["sids", "3,5"] };
 
-const forms: Readonly<Record<SingleFlag | StepFlag["flag"], Form>> = {
+const flagSyntax: Readonly<Record<SingleFlag | StepFlag["flag"], FlagSyntax>> = {
   servers: { pattern: /^\d+(,\d+)*$/, expected: ["countOrSids"] },
   zxid: { pattern: new RegExp(`^${zxidItem}(,${zxidItem})*$`, "u"), expected: ["zxidForAll"] },
   epoch: { pattern: /^\d+(,\d+)*$/, expected: ["epochForAll"] },
-  observers: sidListForm,
-  down: sidListForm,
+  observers: sidListSyntax,
+  down: sidListSyntax,
   leader: { pattern: /^\d+$/, expected: ["anySid"] },
   start: { pattern: /^\d+([+,]\d+)*$/, expected: ["startOrder"] },
-  ...{ fail: sidListForm, restart: sidListForm, pause: sidListForm, resume: sidListForm, wipe: sidListForm },
+  ...{ fail: sidListSyntax, restart: sidListSyntax, pause: sidListSyntax, resume: sidListSyntax, wipe: sidListSyntax },
   partition: { pattern: /^\d+([+,]\d+)*(\/\d+([+,]\d+)*)*$/, expected: ["sides", "1,2,3/4,5"] },
   heal: { pattern: /^$/, expected: ["end"] },
   write: { pattern: /^\d+$/, expected: ["anyInteger"] },
@@ -134,9 +134,9 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
   return { ...values, ...(steps.length > 0 && { steps }) };
 
   /** Returns the flag's normalized value. If it is malformed, records an error and returns undefined. */
-  function checkSyntax(name: keyof typeof forms, written: string): string | undefined {
+  function checkSyntax(name: keyof typeof flagSyntax, written: string): string | undefined {
     const text = normalizeFlagValue(name, written);
-    const { pattern, expected } = forms[name];
+    const { pattern, expected } = flagSyntax[name];
     if (pattern.test(text)) return text;
     const fault: ErrorCode = ["expected", expected, ["written", quote(written)]];
     faults.push({ path: `--${name}`, fault });
@@ -150,7 +150,7 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
  */
 export function parseStepFlag(flag: StepFlag["flag"], written: string): unknown[] | undefined {
   const text = normalizeFlagValue(flag, written);
-  return forms[flag].pattern.test(text) ? parseStepArguments(flag, text) : undefined;
+  return flagSyntax[flag].pattern.test(text) ? parseStepArguments(flag, text) : undefined;
 }
 
 /** Converts the full-width punctuation of Chinese keyboards to ASCII, and trims the result. */

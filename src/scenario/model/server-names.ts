@@ -7,23 +7,23 @@ const orders = ["abcdefghij", "甲乙丙丁戊己庚辛壬癸", "一二三四五
 
 const kind = "(?:server|zookeeper|zk|node|host|machine|peer|no\\.|服务器|伺服器|节点|節點|机器|機器|主机|主機)";
 const unit = `\\s{0,3}(?:[号號台](?:${kind}|[机機])?)`;
-const before = new RegExp(`(?<![\\p{L}\\p{N}_])(?:${kind}[\\s_-]{0,3}|\\p{L}+-?|#)(?=\\d)`, "giu");
-const after = new RegExp(`(?<=\\d)${unit}`, "giu");
+const namePrefix = new RegExp(`(?<![\\p{L}\\p{N}_])(?:${kind}[\\s_-]{0,3}|\\p{L}+-?|#)(?=\\d)`, "giu");
+const nameSuffix = new RegExp(`(?<=\\d)${unit}`, "giu");
 const letter = new RegExp(
   `(?<![\\p{L}\\p{N}._:/-])(?:第|${kind}[\\s_-]{0,3})?([${orders.join("")}])(?:${unit})?(?![\\p{L}\\p{N}_:/-]|\\.\\w)`,
   "giu",
 );
 
-function placeOf(name: string): string {
+function sidOfLetter(name: string): string {
   return String(1 + Math.max(...orders.map((order) => order.indexOf(name.toLowerCase()))));
 }
 
 /** Replaces each server name in the text with its sid: `S3`, `zk-3`, `3号` and `C` all become 3. */
 export function replaceNamesWithSids(text: string): string {
   return text
-    .replace(before, "")
-    .replace(after, "")
-    .replace(letter, (_, name: string) => placeOf(name));
+    .replace(namePrefix, "")
+    .replace(nameSuffix, "")
+    .replace(letter, (_, name: string) => sidOfLetter(name));
 }
 
 /** Captures the number in a host name such as `zk3.example.com` or `zk3:2181`. IP addresses do not match. */

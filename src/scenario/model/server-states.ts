@@ -30,9 +30,14 @@ const words: readonly (readonly [RegExp, ReportedStatus])[] = [
  * The cell values that mean yes and no in a table's "leader" or "observer" column. "x" means yes. 1 and 0 are rejected
  * because they could be sids; the "voter" and "up" columns accept them.
  */
-const oneOfMany = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
-const each = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
-const answers = { isLeader: oneOfMany, isObserver: oneOfMany, isVoter: each, isUp: each } as const;
+const markAnswers = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
+const booleanAnswers = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
+const answers = {
+  isLeader: markAnswers,
+  isObserver: markAnswers,
+  isVoter: booleanAnswers,
+  isUp: booleanAnswers,
+} as const;
 const statusByAnswer: Readonly<Record<keyof typeof answers, Readonly<Record<"yes" | "no", ReportedStatus>>>> = {
   isLeader: { yes: { role: "leader" }, no: {} },
   isObserver: { yes: { role: "observer" }, no: {} },
@@ -46,13 +51,13 @@ export const statusWords = ["participant", "observer", "leader", "follower", "up
 /** Matches filler words, which are ignored when a server's status is parsed ("is now down"). */
 const filler = /^(?:is|are|the|and|but|now|has|have|goes|went|是|为|為|已|已经|和|的)$/;
 
-const was = /\bwas\s+(?:the\s+)?lead|(?:原来|原本|之前|此前|曾经?)是?\s*(?:leader|领导|領導|主)/;
+const wasLeader = /\bwas\s+(?:the\s+)?lead|(?:原来|原本|之前|此前|曾经?)是?\s*(?:leader|领导|領導|主)/;
 
 /**
  * Matches "former", "old" and similar words before "leader". Such a status is accepted only if the server is also
  * marked as down.
  */
-const past = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|前)(?=lead|领导|領導|主)/;
+const formerPrefix = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|前)(?=lead|领导|領導|主)/;
 
 /** Matches word boundaries: whitespace, or a change between Latin and Chinese script. */
 const wordBoundary = /\s+|(?<=[a-z])(?=\p{Script=Han})|(?<=\p{Script=Han})(?=[a-z])/u;
@@ -61,21 +66,21 @@ const wordBoundary = /\s+|(?<=[a-z])(?=\p{Script=Han})|(?<=\p{Script=Han})(?=[a-
 export function parseStatusWords(cell: string): ReportedStatus | undefined {
   const text = cell.normalize("NFKC").toLowerCase();
   const parts = text
-    .replace(past, "")
+    .replace(formerPrefix, "")
     .replace(/(?:原来|原本|之前|此前|曾经?)(?=是)/, "")
     .split(/[(),、;/]|\s+-\s+|->|→/)
     .filter((part) => part.trim() !== "");
   const found = parts.map(parseStatusPhrase);
   if (found.includes(undefined) || found.length === 0) return undefined;
   const standing: ReportedStatus = Object.assign({}, ...found);
-  return past.test(text) && !standing.isDown ? undefined : standing;
+  return formerPrefix.test(text) && !standing.isDown ? undefined : standing;
 }
 
 /**
  * Appends "down" to a status like "was the leader". A former leader must have crashed, or there would be no election.
  */
 export function markFormerLeaderDown(words: string): string {
-  return was.test(words.toLowerCase()) && !parseStatusWords(words) ? `${words}, down` : words;
+  return wasLeader.test(words.toLowerCase()) && !parseStatusWords(words) ? `${words}, down` : words;
 }
 
 /**

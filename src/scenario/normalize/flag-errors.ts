@@ -5,13 +5,13 @@ import type { LocatedError } from "../../errors/input-error.ts";
  * Errors that an extra step before the failing one would fix, such as `--restart` of a running server. Each maps to the
  * error code to report instead, and the flag to add.
  */
-const before = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
+const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 
 /**
  * Errors caused by the wrong step flag, each with the flag to suggest: `--restart` of a paused server suggests
  * `--resume`.
  */
-const instead = {
+const fixedByOtherFlag = {
   startInstead: "--start",
   resumeInstead: "--resume",
   restartCrashed: "--restart",
@@ -29,12 +29,12 @@ export function rewriteFlagErrors(faults: readonly LocatedError[]): readonly Loc
     const [kind, sid] = fault;
     if (!path.startsWith("--") || typeof sid !== "number") return [one];
     if (kind === "sidTaken") return [{ ...one, fault: ["listedTwice", sid] }];
-    if (isKey(kind, instead)) return [{ ...one, fault: [kind, sid, instead[kind]] }];
-    if (!isKey(kind, before)) return [one];
+    if (isKey(kind, fixedByOtherFlag)) return [{ ...one, fault: [kind, sid, fixedByOtherFlag[kind]] }];
+    if (!isKey(kind, fixedByEarlierStep)) return [one];
     const alike = faults.filter((other) => other.path === path && other.fault[0] === kind);
     if (alike[0] !== one) return [];
     const sids = alike.map((other) => Number(other.fault[1]));
-    const [first, flag] = before[kind];
+    const [first, flag] = fixedByEarlierStep[kind];
     return [{ ...one, fault: [first, sids, [flag, sids, path, sids].join(" ")] }];
   });
 }

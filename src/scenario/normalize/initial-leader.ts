@@ -11,7 +11,7 @@ import { checkNamed, type ServerCondition } from "./step-preconditions.ts";
 type Report = (finding: ValidationIssue) => void;
 
 /** Maps each sid that is named in a `start` step to the index of the first such step. */
-function starts(steps: readonly Step[]): Map<number, number> {
+function firstStartSteps(steps: readonly Step[]): Map<number, number> {
   const first = new Map<number, number>();
   for (const [index, { action }] of steps.entries()) {
     if (action.kind !== "start") continue;
@@ -21,7 +21,7 @@ function starts(steps: readonly Step[]): Map<number, number> {
 }
 
 /** A scenario's initial leader, its initially down servers, and the steps that the user wrote. */
-export interface Opening {
+export interface InitialSetup {
   readonly leader: number | null;
   readonly down: readonly number[];
   readonly servers: readonly Server[];
@@ -32,15 +32,15 @@ export interface Opening {
  * Returns true if the scenario needs an implicit first step that starts its servers: it has no initial leader, and its
  * own steps start only servers listed in `down`.
  */
-function startsImplicitly({ leader, down, steps }: Opening): boolean {
-  return leader === null && [...starts(steps).keys()].every((sid) => down.includes(sid));
+function startsImplicitly({ leader, down, steps }: InitialSetup): boolean {
+  return leader === null && [...firstStartSteps(steps).keys()].every((sid) => down.includes(sid));
 }
 
 /**
  * Returns the implicit step that runs before the user's steps, if any. With an initial leader, it crashes the servers
  * listed in `down`. Without one, it starts all other servers together, unless the user's steps start them.
  */
-export function implicitFirstSteps(opening: Opening): Step[] {
+export function implicitFirstSteps(opening: InitialSetup): Step[] {
   const { leader, down, servers } = opening;
   if (leader !== null) return down.length === 0 ? [] : [{ action: { kind: "fail", sids: [...down] } }];
   const sids = servers.map(({ sid }) => sid).filter((sid) => !down.includes(sid));
@@ -48,9 +48,9 @@ export function implicitFirstSteps(opening: Opening): Step[] {
 }
 
 /** Returns whether each server is up, down or not yet started when the user's first step begins, in sid order. */
-export function initialConditions(opening: Opening): Map<number, ServerCondition> {
+export function initialConditions(opening: InitialSetup): Map<number, ServerCondition> {
   const { leader, down, servers, steps } = opening;
-  const started = starts(steps);
+  const started = firstStartSteps(steps);
   const others: ServerCondition = leader !== null || startsImplicitly(opening) ? "up" : "absent";
   const conditionOf = (sid: number): ServerCondition => {
     if (down.includes(sid)) return leader === null ? "absent" : "down";
@@ -60,7 +60,7 @@ export function initialConditions(opening: Opening): Map<number, ServerCondition
 }
 
 /** Checks that `down` names servers of the cluster, each once, and that it leaves a server to start. */
-export function checkDownServers(opening: Opening, report: Report): void {
+export function checkDownServers(opening: InitialSetup, report: Report): void {
   const { down, servers } = opening;
   checkNamed(["down"], down, new Map(servers.map((server) => [server.sid, server])), report);
   if (startsImplicitly(opening) && servers.every(({ sid }) => down.includes(sid))) {
@@ -83,7 +83,7 @@ export function checkInitialLeader(
   const path = ["leader"];
   const fault = findReasonCannotLead(leader, servers);
   if (fault) report({ path, fault });
-  const started = starts(steps).get(leader);
+  const started = firstStartSteps(steps).get(leader);
   if (started === undefined) return;
   report({ path, fault: ["leaderStarts", leader, describePath(["steps", started])] });
 }

@@ -67,7 +67,7 @@ export function checkCommitted(
   report: Report,
 ): void {
   const zxid = shortZxid(committed);
-  const lacks = (server: Server) => !has(server, committed);
+  const lacks = (server: Server) => !hasTransaction(server, committed);
   const voters = servers.filter(({ role }) => role === "participant");
   const having = voters.length - voters.filter(lacks).length;
   const need = majorityOf(voters.length);
@@ -82,7 +82,7 @@ export function checkCommitted(
 }
 
 /** Returns true if the server has the transaction. Anything older than its log is assumed to be in a snapshot. */
-function has({ zxid, log }: Server, committed: bigint): boolean {
+function hasTransaction({ zxid, log }: Server, committed: bigint): boolean {
   const first = log?.[0];
   return log === undefined || first === undefined || committed < first ? zxid >= committed : log.includes(committed);
 }

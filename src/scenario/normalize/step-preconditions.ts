@@ -13,7 +13,7 @@ export type ServerCondition = "absent" | "up" | "paused" | "down";
 type Change = Extract<Action, { sids: number[] }>["kind"];
 
 /** The state (up, down or paused) of a server after each kind of step. `wipe` does not change the state. */
-const after: Record<Change, ServerCondition | undefined> = {
+const conditionAfterStep: Record<Change, ServerCondition | undefined> = {
   ...{ start: "up", fail: "down", restart: "up", pause: "paused", resume: "up" },
   wipe: undefined,
 };
@@ -30,7 +30,7 @@ type Reason = Extract<
  * The error for each kind of step on a server in a given state, such as `fail` on a server that is already down.
  * Combinations that are not listed are valid.
  */
-const impossible: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
+const impossibleSteps: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
   start: { up: "alreadyUp", paused: "alreadyUp", down: "restartCrashed" },
   fail: { absent: "notStarted", down: "alreadyDown" },
   restart: { absent: "startInstead", up: "isUp", paused: "resumeInstead" },
@@ -63,9 +63,9 @@ export function checkStepPreconditions(
     } else if ("sids" in action) {
       for (const { sid, at } of checkNamed(path, action.sids, conditions, report)) {
         const condition = conditions.get(sid) ?? "absent";
-        const reason = impossible[action.kind][condition];
+        const reason = impossibleSteps[action.kind][condition];
         if (reason) report({ path: at, fault: [reason, sid] });
-        conditions.set(sid, after[action.kind] ?? condition);
+        conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
       // Mark the running servers that the command stops as down. This also holds for a protocol without the command,

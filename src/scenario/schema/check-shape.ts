@@ -10,7 +10,7 @@ import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { buildClusterSchema, type ClusterData } from "./cluster-schema.ts";
 import { errorCodeOfIssue } from "./valibot-helpers.ts";
 
-interface Structure {
+interface ShapeCheck {
   /** The top-level fields that passed the schema check. They may still contain unknown nested fields. */
   data: Partial<ClusterData>;
   /** The top-level fields that failed the schema check and are left out of `data`. */
@@ -18,7 +18,7 @@ interface Structure {
   findings: ValidationIssue[];
 }
 
-export function checkShape(data: unknown, parts: ProtocolExtensions): Structure {
+export function checkShape(data: unknown, parts: ProtocolExtensions): ShapeCheck {
   if (!isMapping(data)) {
     const fault = ["expected", ["clusterDescription"], describeValue(data)] as const;
     return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
@@ -33,12 +33,14 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): Structure 
   const result = v.safeParse(buildClusterSchema(parts).cluster, data, { abortPipeEarly: true });
   if (result.success) return { data: result.output, broken: new Set(), findings: [] };
   const issues: readonly v.BaseIssue<unknown>[] = result.issues;
-  const broken = new Set(issues.filter((issue) => issue.type !== "never").map((issue) => String(keys(issue)[0])));
+  const broken = new Set(
+    issues.filter((issue) => issue.type !== "never").map((issue) => String(pathOfIssue(issue)[0])),
+  );
   const sound = Object.entries(result.output as object).filter(([key]) => !broken.has(key));
   return {
     data: Object.fromEntries(sound) as Partial<ClusterData>,
     broken,
-    findings: mergeRelatedIssues(issues.map(finding), data),
+    findings: mergeRelatedIssues(issues.map(toValidationIssue), data),
   };
 }
 
@@ -71,22 +73,22 @@ function mergeRelatedIssues(
 const maxNamesShown = 3;
 
 /** The nested fields of each top-level field, used to explain errors when a user writes them at the top level. */
-const owners: Readonly<Record<string, readonly string[]>> = {
+const nestedFields: Readonly<Record<string, readonly string[]>> = {
   servers: ["sid", "zxid", "role", "weight", "group", "log", "snapshot", "electionEpoch", "acceptedEpoch"],
   steps: ["start", "fail", "restart", "wipe", "pause", "resume", "partition", "cut", "heal", "write", "wait"],
   network: ["latency", "loss", "seed", "slow"],
   timing: ["tickTime", "initLimit", "syncLimit", "finalizeWait"],
 };
 
-function finding(issue: v.BaseIssue<unknown>): ValidationIssue {
-  const path = keys(issue);
+function toValidationIssue(issue: v.BaseIssue<unknown>): ValidationIssue {
+  const path = pathOfIssue(issue);
   if (issue.type !== "never") return { path, fault: errorCodeOfIssue(issue) };
   const key = String(path.at(-1));
-  const owner = path.length === 1 && Object.keys(owners).find((name) => owners[name]?.includes(key));
+  const owner = path.length === 1 && Object.keys(nestedFields).find((name) => nestedFields[name]?.includes(key));
   if (owner) return { path: [], key, fault: ["fieldOf", quote(key), owner] };
   return { path: path.slice(0, -1), key, fault: unknownNameErrorCode("field", key, issue.message.split(" ")) };
 }
 
-function keys(issue: v.BaseIssue<unknown>): (string | number)[] {
+function pathOfIssue(issue: v.BaseIssue<unknown>): (string | number)[] {
   return (issue.path ?? []).map((item) => item.key as string | number);
 }

@@ -257,15 +257,15 @@ function descriptionSchema(parts: ProtocolExtensions) {
 
 type DescriptionSchema = ReturnType<typeof descriptionSchema>;
 
-const made = new WeakMap<ProtocolExtensions, DescriptionSchema>();
+const schemaCache = new WeakMap<ProtocolExtensions, DescriptionSchema>();
 
 /**
  * Returns the scenario schema for the given protocol extensions, and caches it. `cluster` is the root schema, and
  * `named` holds the sub-schemas that JSON Schema lists under `$defs`.
  */
 export function buildClusterSchema(parts: ProtocolExtensions): DescriptionSchema {
-  const schema = made.get(parts) ?? descriptionSchema(parts);
-  made.set(parts, schema);
+  const schema = schemaCache.get(parts) ?? descriptionSchema(parts);
+  schemaCache.set(parts, schema);
   return schema;
 }
 

@@ -49,16 +49,16 @@ const itsId = "id|number|no|value|值|编号|編號|序号|序號|号|號";
 /** Matches the many names for the last zxid: `last txn`, `最大事务编号`, `transaction id`. */
 const lastWrite = new RegExp(`^(?:(?:${newest})+(?:${write})(?:${itsId})?|(?:${write})(?:${itsId}))s?$`);
 
-function plain(name: string): string {
+function normalizeColumnName(name: string): string {
   return name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
 }
 
 /** Splits a column name from its explanation in brackets: "zxid (last write)", "服务器 ID（myid）". */
-const explained = /^(.*)[(（]([^()（）]*)[)）]$/su;
+const bracketedExplanation = /^(.*)[(（]([^()（）]*)[)）]$/su;
 
 /** Returns the meaning of a column name and the rank of the match (0 is best), or undefined if the name is unknown. */
 export function matchColumnName(name: string): { readonly column: Column; readonly rank: number } | undefined {
-  for (const part of [name, ...(explained.exec(name) ?? []).slice(1)].map(plain)) {
+  for (const part of [name, ...(bracketedExplanation.exec(name) ?? []).slice(1)].map(normalizeColumnName)) {
     const column = columns.find((one) => one.toLowerCase() === part);
     if (column) return { column, rank: 0 };
     const other = columns.find((one) => names[one]?.includes(part));

@@ -14,10 +14,10 @@ type Kind = keyof typeof fields;
  * The scenario fields whose values are never converted to numbers: protocols parse their own commands, and `at` holds a
  * name.
  */
-const others: readonly string[] = ["command", "at"];
+const unconvertedFields: readonly string[] = ["command", "at"];
 
 /** The time units and their length in ms. */
-const inMs: readonly (readonly [unit: RegExp, ms: number])[] = [
+const timeUnits: readonly (readonly [unit: RegExp, ms: number])[] = [
   [/^(?:ms|milliseconds?|毫秒)$/i, 1],
   [/^(?:s|secs?|seconds?|秒)$/i, 1000],
   [/^(?:m|mins?|minutes?|分钟?)$/i, 60_000],
@@ -27,7 +27,7 @@ const readers: Readonly<Record<Kind, (text: string) => unknown>> = {
   sid: (text) => parseCellValue("sid", text),
   ms: (text) => {
     const [, number, name = ""] = /^(\d+(?:\.\d+)?)\s*(\D+)$/.exec(text.trim()) ?? [];
-    const [, factor] = inMs.find(([unit]) => unit.test(name)) ?? [];
+    const [, factor] = timeUnits.find(([unit]) => unit.test(name)) ?? [];
     return number === undefined || factor === undefined ? plainNumber(text) : Math.round(Number(number) * factor);
   },
   share: (text) => {
@@ -72,7 +72,10 @@ export function convertUnits(field: string, value: unknown, made = new Map<strin
   const plain = Array.isArray(value)
     ? value.map((item) => convertUnits(field, item, made))
     : Object.fromEntries(
-        Object.entries(value).map(([key, item]) => [key, others.includes(key) ? item : convertUnits(key, item, made)]),
+        Object.entries(value).map(([key, item]) => [
+          key,
+          unconvertedFields.includes(key) ? item : convertUnits(key, item, made),
+        ]),
       );
   inField.set(value, plain);
   return plain;

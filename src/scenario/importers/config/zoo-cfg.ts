@@ -49,7 +49,7 @@ export function readZooCfg(text: string, file: string): Description {
 export function propertiesToDescription(written: readonly Property[], file: string): Description {
   const grouped = hasConfigExtension(file) ? [] : written.filter(({ key }) => key.startsWith("group."));
   const hasServers = written.some(({ key }) => key.startsWith("server."));
-  if (!hasServers && grouped.length === 0) throw new InputError([noServers(written, file)]);
+  if (!hasServers && grouped.length === 0) throw new InputError([noServersError(written, file)]);
   const reader = new ZooCfgReader(file);
   // Examples in documentation often show only the `group.N` lines.
   if (!hasServers) for (const property of grouped) reader.members(property);
@@ -82,7 +82,7 @@ function findIntendedKey({ key, value }: Property): string | undefined {
   return timings.find((name) => name !== key && name.toLowerCase() === key.toLowerCase());
 }
 
-function noServers(properties: readonly Property[], file: string): LocatedError {
+function noServersError(properties: readonly Property[], file: string): LocatedError {
   const [almost] = properties.filter((property) => findIntendedKey(property)?.startsWith("server."));
   if (almost) {
     const { line, column, key } = almost;

@@ -17,7 +17,7 @@ export interface ServerEntry {
 }
 
 const value = String.raw`0x[\da-f]+|\d+(?:\s?[:-]\s?\d+)?|\(\s*\d[^()\p{L}]*\)`;
-const pairs = new RegExp(
+const namedNumberPattern = new RegExp(
   String.raw`([\p{L}][\p{L}\p{N}._ -]*?)\s*(?:[=:]|\bis\b|为|是)?\s*(${value})(?![\p{L}\p{N}:]|\.\S)`,
   "giu",
 );
@@ -33,7 +33,7 @@ const bareZxid = new RegExp(
 /** Matches numbers that are probably ports when they follow a colon. */
 const port = /^(?:[1-9]\d{3,4})$/;
 const counter = /^:(\d+)(?![\w:]|\.\S)/;
-const answers = /(\p{L}+)\s*[=:]\s*(\p{L}+)/gu;
+const namedWordPattern = /(\p{L}+)\s*[=:]\s*(\p{L}+)/gu;
 /** Matches the punctuation and conjunctions that separate the parts of one entry in a plain-text server list. */
 const separators = /[,;:=()、。>→]|\s-(?=\s)|(?<!\S)(?:的|and|has|had|with|its|和|以及)(?!\S)|\.(?=\s|$)|^\s*[*•-]+/giu;
 
@@ -66,7 +66,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     numbers = found.split(/\s*,\s*/);
     return blank(all);
   });
-  rest = rest.replace(pairs, (all: string, title: string, given: string) => {
+  rest = rest.replace(namedNumberPattern, (all: string, title: string, given: string) => {
     const own = findColumnSuffix(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
     // An explicit id overrides the sid derived from the server's name.
@@ -85,7 +85,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   if (!values.has("sid")) return undefined;
   const states: string[] = [];
-  rest = rest.replace(answers, (all: string, title: string, answer: string) => {
+  rest = rest.replace(namedWordPattern, (all: string, title: string, answer: string) => {
     const column = matchColumnName(title)?.column;
     if (column === "role") return blank(all.slice(0, -answer.length)) + answer;
     const question = statusColumns.find((one) => one === column);

@@ -14,25 +14,26 @@ const eventKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
 /** Matches words that introduce a hypothetical event, such as "if" or the 当 in `当 Leader 宕机后`. */
 const condition =
   /\b(?:if|when(?:ever)?|once|unless|until|while|in case|as soon as|(?:every|each) time|after|before)\b|如果|假如|要是|若|一旦|每当|当(?![前选])|只要|只有/;
-const passing = /\b(?:after|before) (?:a while|some time|this|that|the election)\b/g;
-const moment = /时|[之以]?[后後]|期间|的话|前/;
+const sequencePhrase = /\b(?:after|before) (?:a while|some time|this|that|the election)\b/g;
+const chineseTimeClause = /时|[之以]?[后後]|期间|的话|前/;
 
 /** Matches words that mark a general rule: possibility, necessity or habit. */
 const rule =
   /\b(?:can|could|may|might|must|should|would|always|usually|normally|typically|often|needs?|needed|requires?|required|enough|allows?|allowed|tolerates?|tolerated|survives?|withstands?|prevents?|avoids?|at most|odd number|recommended)\b|可以|可能|必须|只能|只会|就会|将会|最多|需要|需|允许|容忍|能够|不能|通常|一般|总是|避免|防止|适合|才能|建议|最好|推荐|奇数/;
 
 /** Matches a generic subject with a relative clause: `A server that restarts`. */
-const relative = /^\s*(?:an?|any|every|each|servers|nodes|followers|observers|leaders)\b.*\b(?:that|which|who|with)\b/;
+const relativeClause =
+  /^\s*(?:an?|any|every|each|servers|nodes|followers|observers|leaders)\b.*\b(?:that|which|who|with)\b/;
 /** Matches a conditional prediction: `It will rejoin when it comes back`. */
 const prediction = /\b(?:will|would|can)\b.*\b(?:if|when|once|after)\b/;
 const attribute = /^(?:的|后的|的时候)/;
 
 /** Matches words that are typical of explanations rather than of events, such as "protocol" or "phase". */
-const explained =
+const explanationWords =
   /\b(?:modes|protocols?|mechanisms?|phases?|algorithms?|(?:two|three|four|following) (?:cases|situations|states)|roles?|types|called|means?|refers?|concepts?)\b|模式|协议|機制|机制|阶段|算法|[种類类]情况|角色|状态有|类型|[两三四二]种|称为|叫做|[指是]指|概念|原理/;
 
 /** Matches a glossary entry about observers: `OBSERVING: the state of an observer`. */
-const entry = /^[\s*-]*(?:observing|observers?|观察者)\s*[:(](?=\s*\S)/;
+const observerGlossaryEntry = /^[\s*-]*(?:observing|observers?|观察者)\s*[:(](?=\s*\S)/;
 
 interface Clause {
   readonly words: readonly Token[];
@@ -59,8 +60,8 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
   let isEventful = false;
   let isOfObservers = false;
   let isRuled = false;
-  if (entry.test(lower) && !words.some(({ kind }) => kind === "number")) return true;
-  const isExplained = explained.test(lower);
+  if (observerGlossaryEntry.test(lower) && !words.some(({ kind }) => kind === "number")) return true;
+  const isExplained = explanationWords.test(lower);
   const isMeant = clausesOf(lower, words).every((clause) => {
     const events = clause.words.filter(({ kind }, at) => eventKinds.has(kind) || isCount(clause.words, at));
     const [first] = events;
@@ -69,18 +70,18 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     const last = events.at(-1);
     if (!first || !last) return true;
     isEventful = true;
-    const before = clause.text.slice(0, first.at - clause.at).replace(passing, "");
+    const before = clause.text.slice(0, first.at - clause.at).replace(sequencePhrase, "");
     const after = clause.text.slice(last.at + last.text.length - clause.at);
     // Remove the event words first, because some of them (`cannot reach`) would match the rule pattern.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
-    const isCondition = condition.test(before) || (moment.test(after) && /\p{Script=Han}/u.test(after));
+    const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
     // A number after a general rule is only an example, as in `use an odd number of servers, for example 3`.
     const isExample = wasRuled && events.every(({ kind }) => kind === "number");
     const isOwn =
       isCondition ||
       isExample ||
       rule.test(others) ||
-      relative.test(before) ||
+      relativeClause.test(before) ||
       prediction.test(clause.text) ||
       attribute.test(after);
     // A clause is general if its own wording is, if it follows an "if" clause, or if the sentence explains a concept

@@ -6,7 +6,7 @@
 import type { Fact } from "./sentence/facts.ts";
 import type { ParsedSentence } from "./sentence/parse-sentence.ts";
 
-interface Read {
+interface WithParseResult {
   readonly parsed: ParsedSentence;
 }
 
@@ -14,9 +14,17 @@ interface Read {
  * The kinds of parsed statement, other than starts, that are kept in a step-by-step narrative. Others, such as "S2
  * leads", are results and are dropped.
  */
-const happens: ReadonlySet<Fact["says"]> = new Set(["event", "split", "heal", "absent", "observers", "zxid", "epoch"]);
+const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
+  "event",
+  "split",
+  "heal",
+  "absent",
+  "observers",
+  "zxid",
+  "epoch",
+]);
 
-function startOf({ parsed }: Read): Fact | undefined {
+function startOf({ parsed }: WithParseResult): Fact | undefined {
   const [first] = parsed.facts.filter(({ says }) => says !== "count");
   return first?.says === "start" && !first.inOrder && first.who.sids.length > 0 ? first : undefined;
 }
@@ -25,7 +33,7 @@ function startOf({ parsed }: Read): Fact | undefined {
  * If at least two sentences start named servers, keeps only their starts and other events and drops stated outcomes.
  * Otherwise returns the sentences unchanged.
  */
-export function dropOutcomes<Sentence extends Read>(sentences: readonly Sentence[]): readonly Sentence[] {
+export function dropOutcomes<Sentence extends WithParseResult>(sentences: readonly Sentence[]): readonly Sentence[] {
   const begin = sentences.findIndex(startOf);
   if (sentences.filter(startOf).length < 2) return sentences;
   return sentences.map((sentence, at) => {
@@ -35,7 +43,7 @@ export function dropOutcomes<Sentence extends Read>(sentences: readonly Sentence
     const facts = parsed.facts.filter((fact) =>
       fact.says === "start"
         ? fact.who.sids.length > 0 || fact.who.meant === "others"
-        : happens.has(fact.says) || (fact.says === "unsupported" && fact.isRecognized),
+        : keptFactKinds.has(fact.says) || (fact.says === "unsupported" && fact.isRecognized),
     );
     const gaps = parsed.gaps.filter(({ isComment }) => !isComment);
     return { ...sentence, parsed: { ...parsed, facts, gaps, hasUnreadEvent: false, hasNumbers: false } };

@@ -71,7 +71,7 @@ export function tableToDescription(written: Table, file: string): Description {
   const parsed = rows.map(({ cells }) => {
     // Find a value in a column that has no name. Only the first column may be unnamed, because it may hold row numbers.
     const spare = cells.find(({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "");
-    if (spare) report(spare, other(spare));
+    if (spare) report(spare, unexpectedCellError(spare));
     return buildServerFromFields(
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
@@ -176,11 +176,11 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
     if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
     // Skip prose below the table, but report a line like `leader: 3`, which the user expects to take effect.
     const [first] = row.cells;
-    if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, other(first));
+    if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, unexpectedCellError(first));
     return false;
   });
 }
 
-function other({ text }: Cell): ErrorCode {
+function unexpectedCellError({ text }: Cell): ErrorCode {
   return ["expected", ["tableRow"], ["written", quote(text)]];
 }

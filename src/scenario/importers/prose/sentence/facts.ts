@@ -8,14 +8,14 @@ import type { ServerReference } from "./parse-server-reference.ts";
  * The position of a parsed statement in its sentence. `at` is the offset of the word that produced the statement, and
  * `end` is the offset after its last word.
  */
-export interface Placed {
+export interface FactPosition {
   readonly at: number;
   readonly end: number;
 }
 
 export type ServerEventKind = "fail" | "restart" | "pause" | "resume";
 
-export type Fact = Placed &
+export type Fact = FactPosition &
   (
     | { readonly says: "count"; readonly count: number }
     | { readonly says: "members"; readonly sids: readonly number[] }

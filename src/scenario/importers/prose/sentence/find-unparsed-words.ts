@@ -6,7 +6,7 @@
 import type { Token, TokenKind } from "./tokenize.ts";
 
 /** Records which words of a sentence the parser used, and for what. All numbers are indexes into `words`. */
-export interface Ledger {
+export interface WordUsage {
   readonly words: readonly Token[];
   /** The indexes of the words that the sentence parser used in a statement, or that it knows to have no effect. */
   readonly consumed: ReadonlySet<number>;
@@ -19,7 +19,7 @@ export interface Ledger {
 }
 
 /** A word that could change the election and that the sentence parser did not use. */
-export interface Gap {
+export interface UnparsedWord {
   readonly word: Token;
   /**
    * True if the unparsed word is in a clause with no event, zxid or epoch. In a step-by-step narrative such a clause
@@ -37,7 +37,7 @@ const events: ReadonlySet<TokenKind> = new Set<TokenKind>([
  * Matches words that the tokenizer does not know but that are safe to ignore, such as "currently". Any other unknown
  * word might change the meaning of a clause: "rarely", "neighbour", "以外".
  */
-const neutral = new RegExp(
+const neutralWords = new RegExp(
   [
     String.raw`\b(?:process|admin|administrator|operator|somebody|someone|you|our|your|my|taken|gets?|got|becomes?|became|only|currently`,
     "current|initially|originally|respectively|unexpectedly|accidentally|abruptly|immediately|soon|shortly|eventually|completely",
@@ -53,17 +53,17 @@ const neutral = new RegExp(
  * Matches words that change the order of events or repeat one, such as "earlier" and "twice". The sentence parser does
  * not support them.
  */
-const reordering = /^(?:until|till|earlier|previously|prior|beforehand|ago|unless|instead|twice|thrice)$/;
+const reorderingWords = /^(?:until|till|earlier|previously|prior|beforehand|ago|unless|instead|twice|thrice)$/;
 
 /**
  * Matches "or" and "one of", which leave open which servers are meant. The sentence parser would wrongly take all of
  * them.
  */
-const choosing = /^(?:or|one of)$/;
+const alternativeWords = /^(?:or|one of)$/;
 
-const isPause = ({ kind, text }: Token) => kind === "sign" && /[,:;()]/.test(text);
+const isClausePunctuation = ({ kind, text }: Token) => kind === "sign" && /[,:;()]/.test(text);
 const isBoundary = (word: Token) =>
-  isPause(word) || word.kind === "joint" || (word.kind === "and" && word.text === "and");
+  isClausePunctuation(word) || word.kind === "joint" || (word.kind === "and" && word.text === "and");
 
 /**
  * Returns the index range (end exclusive) of the words around `index`, up to the nearest word on each side for which
@@ -90,7 +90,7 @@ export function clauseAround(words: readonly Token[], index: number): readonly T
 export function isInRemark(words: readonly Token[], index: number): boolean {
   // A number before ")" after a word about voting is part of a vote, as in "they vote (1, 8) and (2, 9)".
   if (words[index + 1]?.text === ")" && words.slice(0, index).some(({ kind }) => kind === "talk")) return true;
-  const phrase = words.slice(...rangeAround(words, index, isPause));
+  const phrase = words.slice(...rangeAround(words, index, isClausePunctuation));
   return phrase.some(({ kind }) => /^(?:talk|elected|work|ask|whether|data)$/.test(kind));
 }
 
@@ -98,16 +98,16 @@ export function isInRemark(words: readonly Token[], index: number): boolean {
  * Returns true if the word at `index`, such as "after" in "A after B", means that events happen in a different order
  * than the sentence lists them. Steps always run in the order of the text.
  */
-function contradictsTextOrder({ words, actions }: Ledger, index: number): boolean {
+function contradictsTextOrder({ words, actions }: WordUsage, index: number): boolean {
   const { text = "" } = words[index] ?? {};
   const isEarlier = actions.some((at) => at < index);
   const isLater = actions.some((at) => at > index);
   // 前 usually means "before", but not in 当前 and 目前 ("current") or in 前 Leader ("former leader").
   if (text === "前")
     return isLater && !/^[当目]$/.test(words[index - 1]?.text ?? "") && words[index + 1]?.kind !== "leader";
-  if (reordering.test(text)) return isEarlier || isLater;
+  if (reorderingWords.test(text)) return isEarlier || isLater;
   if (text === "before") {
-    const [, end] = rangeAround(words, index, isPause);
+    const [, end] = rangeAround(words, index, isClausePunctuation);
     const isInside = actions.some((at) => at > index && at < end);
     return actions.some((at) => at >= end) || (isEarlier && !isInside);
   }
@@ -116,8 +116,8 @@ function contradictsTextOrder({ words, actions }: Ledger, index: number): boolea
   // In "A after B", B happens first. In "A, and after B, C", the order of the text is right.
   const [start] = rangeAround(words, index, isBoundary);
   const previous = words[index - 1];
-  const [, end] = rangeAround(words, index, isPause);
-  const isTrailing = start < index || (previous !== undefined && isPause(previous) && end === words.length);
+  const [, end] = rangeAround(words, index, isClausePunctuation);
+  const isTrailing = start < index || (previous !== undefined && isClausePunctuation(previous) && end === words.length);
   return isTrailing && isEarlier && isLater;
 }
 
@@ -126,7 +126,7 @@ function contradictsTextOrder({ words, actions }: Ledger, index: number): boolea
  * ignore.
  */
 function unknownWordTest(text: string): (word: Token) => boolean {
-  const withoutNeutral = text.toLowerCase().replace(neutral, (found) => " ".repeat(found.length));
+  const withoutNeutral = text.toLowerCase().replace(neutralWords, (found) => " ".repeat(found.length));
   return ({ kind, at }) => kind === "word" && withoutNeutral[at] !== " ";
 }
 
@@ -141,7 +141,7 @@ export function isOpaque(text: string, words: readonly Token[]): boolean {
  *
  * @param text the sentence that was tokenized
  */
-export function findGaps(text: string, ledger: Ledger): readonly Gap[] {
+export function findUnparsedWords(text: string, ledger: WordUsage): readonly UnparsedWord[] {
   const { words, consumed, claims, actions } = ledger;
   const isUnknown = unknownWordTest(text);
   return words.flatMap((word, index) => {
@@ -152,7 +152,7 @@ export function findGaps(text: string, ledger: Ledger): readonly Gap[] {
     const isGap =
       (isSignificant && !consumed.has(index)) ||
       (isUnknown(word) && claims.some(isInClause)) ||
-      (choosing.test(word.text) && actions.some(isInClause)) ||
+      (alternativeWords.test(word.text) && actions.some(isInClause)) ||
       contradictsTextOrder(ledger, index);
     if (!isGap) return [];
     const isOfState = (other: Token) =>

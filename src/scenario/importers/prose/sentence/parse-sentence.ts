@@ -4,7 +4,7 @@
  */
 
 import type { Fact } from "./facts.ts";
-import { findGaps, type Gap, isOpaque } from "./find-unparsed-words.ts";
+import { findUnparsedWords, isOpaque, type UnparsedWord } from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
 import { ParserState } from "./parser-state.ts";
 import { findReferenceAtCursor, finishSubject, readServerReference } from "./subject.ts";
@@ -20,7 +20,7 @@ export interface ParsedSentence {
    */
   readonly hasUnreadEvent: boolean;
   /** The words of the sentence that could change the election and that the parser did not use. */
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly UnparsedWord[];
   /** True if nothing in the sentence was understood, so it may describe an event in unknown words. */
   readonly isOpaque: boolean;
   /** True if the sentence contains numbers whose meaning is unknown. */
@@ -36,7 +36,8 @@ const significantKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "back", "pause", "wipe", "observer", "cut", "split", "network", "weight"] as const),
 ]);
 
-const isTalk = ({ kind }: Token) => kind === "talk" || kind === "elected" || kind === "follower" || kind === "leader";
+const isAboutVoting = ({ kind }: Token) =>
+  kind === "talk" || kind === "elected" || kind === "follower" || kind === "leader";
 
 /** Parses one sentence into statements such as "S3 crashes". `words` are the tokens of `text`. */
 export function parseSentence(text: string, words: readonly Token[]): ParsedSentence {
@@ -54,10 +55,10 @@ export function parseSentence(text: string, words: readonly Token[]): ParsedSent
     isAsked,
     hasUnreadEvent: !isRead && words.some(({ kind }) => significantKinds.has(kind)),
     isOpaque: !isRead && isOpaque(text, words),
-    gaps: findGaps(text, { words, consumed, actions, claims }),
+    gaps: findUnparsedWords(text, { words, consumed, actions, claims }),
     hasNumbers,
     names: words.filter(isServerNameToken).map(({ value = 0 }) => value),
-    hasTalk: words.some(isTalk),
+    hasTalk: words.some(isAboutVoting),
   };
 }
 

@@ -1,12 +1,12 @@
 /** The state of the sentence parser, which all token handlers read and update. */
 
-import type { Fact, Placed } from "./facts.ts";
+import type { Fact, FactPosition } from "./facts.ts";
 import type { ServerReference } from "./parse-server-reference.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
 
 export const actionFacts: ReadonlySet<Fact["says"]> = new Set(["event", "start", "absent", "split", "heal"]);
 
-type Content<One = Fact> = One extends Placed ? Omit<One, "at" | "end"> : never;
+type Content<One = Fact> = One extends FactPosition ? Omit<One, "at" | "end"> : never;
 
 /**
  * Holds the position, the current subject and the statements found so far while one sentence is read from left to

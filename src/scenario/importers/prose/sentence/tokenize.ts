@@ -184,7 +184,7 @@ const digits = {
 } as const;
 
 /** The pattern for each token kind, in order of precedence. */
-const forms: readonly (readonly [kind: TokenKind, form: string])[] = [
+const tokenPatterns: readonly (readonly [kind: TokenKind, form: string])[] = [
   ...Object.entries(lexicon).map(
     ([kind, [english, chinese]]) => [kind as TokenKind, `(?<![a-z\\d])(?:${english})(?![a-z\\d])|${chinese}`] as const,
   ),
@@ -198,7 +198,7 @@ const forms: readonly (readonly [kind: TokenKind, form: string])[] = [
 ];
 
 /** All token patterns in one expression. The groups are unnamed, because building the `groups` object is slow. */
-const pattern = new RegExp(forms.map(([, form]) => `(${form})`).join("|"), "gu");
+const pattern = new RegExp(tokenPatterns.map(([, form]) => `(${form})`).join("|"), "gu");
 
 /**
  * Matches a capital `A` that is an article before a noun. If A is a server, a verb follows, usually ending in s or d.
@@ -222,7 +222,7 @@ function matchesIn(text: string): readonly RegExpExecArray[] {
 export function tokenize(text: string): readonly Token[] {
   return matchesIn(text.toLowerCase()).map((match): Token => {
     const { 0: found, index } = match;
-    const [kind] = forms[match.indexOf(found, 1) - 1] ?? ["word"];
+    const [kind] = tokenPatterns[match.indexOf(found, 1) - 1] ?? ["word"];
     const word = { kind, text: found, at: index };
     if (kind === "letter") {
       // A lower-case letter is not a server name, and neither is the article in `A leader is needed`.
