@@ -39,8 +39,8 @@ const table: Record<string, string> = {
     compare trace valibot`,
   "protocols/*/presenter": `protocols/*/rules protocols/*/explain protocols/znodes/explain protocols/znodes/presenter
     protocols/api protocols/board locales render trace`,
-  "protocols/*/index.ts":
-    "protocols/*/rules protocols/*/formats protocols/*/explain protocols/*/presenter protocols/api",
+  "protocols/*/index.ts": `protocols/*/rules protocols/*/formats protocols/*/explain protocols/*/presenter
+    protocols/znodes/presenter protocols/api`,
 
   // ZooKeeper. Only simulation/ and replay/ run the election. Everything else reads the trace.
   "zookeeper/election": "",

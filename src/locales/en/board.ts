@@ -191,6 +191,8 @@ export const en = {
   wins: (text: string, leader: number) => `${text}: S${leader} wins`,
   moreSteps: (from: number, to: number) =>
     from === to ? `step ${from} is left out (--full)` : `steps ${from} to ${to} are left out (--full)`,
+  /** A note in a sequence diagram that has too many messages to draw. */
+  someMessages: (drawn: number, of: number) => `${drawn} of ${of} messages are drawn (--full draws all)`,
   /** @param anewIn the newer election epoch that servers move to */
   round: (round: number, anewIn?: number) => `round ${round}${anewIn === undefined ? "" : `, election ${anewIn}`}`,
   elected: (leader: number) => `S${leader} is elected`,

@@ -114,6 +114,7 @@ export const zhCN: BoardMessages = {
   ahead: (sids) => `${servers(sids)} 比 Leader 还新`,
   wins: (text, leader) => `${text}：S${leader} 当选`,
   moreSteps: (from, to) => `第 ${from === to ? from : `${from} 到 ${to}`} 步从略（--full 可全部显示）`,
+  someMessages: (drawn, of) => `共 ${of} 条消息，只画出 ${drawn} 条（--full 可全部显示）`,
   round: (round, anewIn) => `第 ${round} 轮交换${anewIn === undefined ? "" : `，选举 ${anewIn}`}`,
   elected: (leader) => `S${leader} 当选`,
   withFirstRound: (label) => `${label}，第 1 轮交换`,

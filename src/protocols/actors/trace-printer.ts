@@ -1,6 +1,8 @@
-import { protocolMessagesOf } from "../../locales/index.ts";
-import { languages } from "../../locales/languages.ts";
+import { boardMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
+import { type Language, languages } from "../../locales/languages.ts";
 import { type Animation, buildAnimation } from "../../render/animation/animation.ts";
+import type { Block } from "../../render/blocks.ts";
+import { blocksToMermaid, type DiagramMessage } from "../../render/mermaid.ts";
 import { isPicture, printBoard } from "../../render/picture/picture.ts";
 import { eventsToCsv } from "../../render/protocol/csv.ts";
 import { buildProtocolTableBlocks } from "../../render/protocol/tables.ts";
@@ -11,11 +13,12 @@ import type { Header } from "../../trace/format/events.ts";
 import {
   isHeader,
   isResult,
+  type MessageEvent,
   type ProtocolEvent,
   type ProtocolResult,
   type ProtocolTrace,
 } from "../../trace/format/protocol-events.ts";
-import { type Segment, viewOf } from "../../trace/view/trace-view.ts";
+import { lineOf, type Segment, viewOf } from "../../trace/view/trace-view.ts";
 import { checkStep } from "../api/check-step.ts";
 import type { ProtocolModule } from "../api/protocol-module.ts";
 import type { TableOptions, TracePrinter } from "../api/protocol-service.ts";
@@ -56,6 +59,7 @@ export function createTracePrinter(
     if (presenter.board && (isPicture(format) || !options.messages)) {
       checkStep(step, viewOf(trace));
       const board = presenter.board(trace, { language, signs, full, step, isSlide: isPicture(format) });
+      if (format === "mermaid") return renderDiagram(board, presenter, trace, language, full);
       return printBoard(board, { format, command: options.command }, look);
     }
     const tell = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
@@ -68,6 +72,23 @@ export function createTracePrinter(
     });
     return renderBlocks(blocks, format, look);
   }
+}
+
+/** Renders a board as a sequence diagram with the messages of the election. */
+function renderDiagram(
+  board: readonly Block[],
+  { labelMessage }: ProtocolModule["presenter"],
+  { events }: ProtocolTrace,
+  language: Language,
+  full: boolean,
+): string {
+  const messages = events.flatMap((event, index): DiagramMessage[] => {
+    if (event.type !== "message") return [];
+    const message = event as MessageEvent;
+    const label = labelMessage(message);
+    return label ? [{ ...label, line: lineOf(index), from: message.from, to: message.to }] : [];
+  });
+  return blocksToMermaid(board, messages, { words: boardMessagesOf(language), full });
 }
 
 /** Builds the trace's animation in every language, keyed by language. */

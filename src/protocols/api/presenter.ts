@@ -3,8 +3,9 @@ import type { Summary } from "../../compare/summary.ts";
 import { protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";
+import type { ArrowLabel } from "../../render/mermaid.ts";
 import type { Symbols } from "../../render/style.ts";
-import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
+import type { MessageEvent, OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import type { LineSchema } from "../../trace/format/schema.ts";
 import type { Segment } from "../../trace/view/trace-view.ts";
 
@@ -107,6 +108,8 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
    * for the result.
    */
   board?(trace: ProtocolTrace<E>, options: BoardOptions): Block[];
+  /** Labels a message for the sequence diagram. Returns undefined if the message is not part of the election. */
+  labelMessage(message: MessageEvent): ArrowLabel | undefined;
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
   words(language: Language): FactMessages<F>;
   /**

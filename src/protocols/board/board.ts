@@ -87,7 +87,7 @@ function firstRow<E extends OwnEvent>([first]: readonly Chapter<E>[], context: B
   const { view, words } = context;
   const index = first?.segment.from ?? 0;
   const isUp = [...view.servers.at(index).values()].some(({ presence }) => presence !== "off");
-  return isUp ? [{ label: words.first, cells: cellsAt(index, context) }] : [];
+  return isUp ? [{ label: words.first, cells: cellsAt(index, context), line: view.lineBefore(index) }] : [];
 }
 
 /** Marks cells that are unchanged from the row above, so that they are dimmed. Also sanitizes all cell text. */

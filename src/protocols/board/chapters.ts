@@ -54,7 +54,8 @@ export function buildChapter<E extends OwnEvent>(
   const all: Draft[] = segment.step ? [{ index: segment.from, label }, ...drafts] : drafts;
   const rows = all.map((draft, at): BoardRow => {
     const within = segment.step !== undefined && at > 0;
-    return { ...rowOf(draft, all[at + 1]?.index ?? segment.to, context), ...(within && { within }) };
+    const until = all[at + 1]?.index ?? segment.to;
+    return { ...rowOf(draft, until, context), ...(within && { within }), line: view.lineBefore(until) };
   });
   // Drop the last row of the scenario step, which says who still leads, if its cells are the same as in the row above.
   if (last && "cells" in last && view.leadersAt(segment.to).length > 0 && isRepeated(rows)) rows.pop();

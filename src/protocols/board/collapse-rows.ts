@@ -2,6 +2,7 @@ import type { BoardMessages } from "../../locales/en/board.ts";
 import type { BoardRow } from "../../render/board/board.ts";
 import { foldChapters } from "../../render/board/collapse-rows.ts";
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
+import { lineOf } from "../../trace/view/trace-view.ts";
 import type { Chapter } from "./chapters.ts";
 
 /** Maximum number of rows of the election table that fit on a screen together with the text above and below it. */
@@ -38,7 +39,8 @@ function collapseToOneRow<E extends OwnEvent>(chapter: Chapter<E>, words: BoardM
   const end = rows.at(-1);
   if (!end || !segment.step || rows.length < 2) return chapter;
   const [leader] = elected;
-  return { ...chapter, rows: [{ label: leader === undefined ? label : words.wins(label, leader), cells: end.cells }] };
+  const row = { label: leader === undefined ? label : words.wins(label, leader), cells: end.cells };
+  return { ...chapter, rows: [{ ...row, line: lineOf(segment.to - 1) }] };
 }
 
 function omitMiddleSteps<E extends OwnEvent>(
@@ -51,6 +53,7 @@ function omitMiddleSteps<E extends OwnEvent>(
   while (from > leadingStepCount + 1 && countRows([...head, ...chapters.slice(from - 1)]) < most) from--;
   const [next, end] = [chapters[leadingStepCount], chapters[from - 1]];
   if (!next || !end) return [...chapters];
-  const leftOut: BoardRow = { label: words.moreSteps(next.segment.number, end.segment.number), cells: [] };
+  const label = words.moreSteps(next.segment.number, end.segment.number);
+  const leftOut: BoardRow = { label, cells: [], line: lineOf(end.segment.to - 1) };
   return [...head, { ...next, rows: [leftOut], elected: [] }, ...chapters.slice(from)];
 }

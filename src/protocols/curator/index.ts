@@ -1,5 +1,6 @@
 import { defaultLeaderTitle } from "../api/presenter.ts";
 import { defineProtocolModule } from "../api/protocol-module.ts";
+import { labelZnodeMessage } from "../znodes/presenter/message-labels.ts";
 import { explain, summarize } from "./explain/explain.ts";
 import { curatorSchemas } from "./formats/schemas.ts";
 import { renderCuratorBoard } from "./presenter/board.ts";
@@ -14,6 +15,7 @@ export const curator = defineProtocolModule(protocol, {
   columns: csvColumns,
   section: renderSection,
   board: renderCuratorBoard,
+  labelMessage: labelZnodeMessage,
   explain,
   words: (language) => messagesOf(language).words.facts,
   short: shortExplanation,

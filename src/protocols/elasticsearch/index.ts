@@ -4,6 +4,7 @@ import { summarize } from "./explain/summary.ts";
 import { schemas } from "./formats/schemas.ts";
 import { renderZenBoard } from "./presenter/board/index.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
+import { labelMessage } from "./presenter/message-labels.ts";
 import { fullMessagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
 import { renderSection } from "./presenter/step-tables.ts";
@@ -15,6 +16,7 @@ export const elasticsearch = defineProtocolModule(zen, {
   columns: csvColumns,
   section: renderSection,
   board: renderZenBoard,
+  labelMessage,
   explain,
   words: (language) => fullMessagesOf(language).facts,
   short: shortExplanation,

@@ -7,6 +7,7 @@ import { summarize } from "./explain/summary.ts";
 import { schemas } from "./formats/schemas.ts";
 import { renderRaftBoard } from "./presenter/board/index.ts";
 import { csvColumns } from "./presenter/csv-columns.ts";
+import { labelMessage } from "./presenter/message-labels.ts";
 import { messagesOf } from "./presenter/messages.ts";
 import { shortExplanation } from "./presenter/short-explanation.ts";
 import { renderSection } from "./presenter/step-tables.ts";
@@ -17,6 +18,7 @@ export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   columns: csvColumns,
   section: renderSection,
   board: renderRaftBoard,
+  labelMessage,
   explain,
   words: (language) => messagesOf(language).words,
   short: shortExplanation,

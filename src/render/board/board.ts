@@ -35,6 +35,8 @@ export interface BoardRow {
   readonly taken?: readonly AdoptedVote[];
   /** The votes in the row above that elected a leader. Pictures draw them as arrows. */
   readonly elected?: ElectedBy;
+  /** The last trace line that belongs to this row. The header is line 1. */
+  readonly line?: number;
 }
 
 /** The server in column `to` adopted the vote of the server in column `from`. Columns are numbered from 0. */

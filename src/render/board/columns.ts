@@ -14,29 +14,38 @@ function columnKeyOf({ rows }: Board, column: number): string {
 }
 
 /**
+ * Groups the columns that have identical cells.
+ *
+ * @param neighbours whether to group only adjacent columns
+ */
+export function findEqualColumns(board: Board, neighbours: boolean): number[][] {
+  const groups: number[][] = [];
+  const known = new Map<string, number[]>();
+  board.columns.forEach((_, column) => {
+    const key = columnKeyOf(board, column);
+    const group = known.get(key);
+    if (group && (!neighbours || group === groups.at(-1))) group.push(column);
+    else {
+      const columns = [column];
+      groups.push(columns);
+      known.set(key, columns);
+    }
+  });
+  return groups;
+}
+
+/**
  * Merges columns that have identical cells.
  *
  * @param neighbours whether to merge only adjacent columns
  */
 export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: boolean): Board {
-  const groups: { readonly story: string; readonly columns: number[] }[] = [];
-  const known = new Map<string, number[]>();
-  board.columns.forEach((_, column) => {
-    const story = columnKeyOf(board, column);
-    const last = groups.at(-1);
-    const group = neighbours ? (last?.story === story ? last.columns : undefined) : known.get(story);
-    if (group) group.push(column);
-    else {
-      const columns = [column];
-      groups.push({ story, columns });
-      known.set(story, columns);
-    }
-  });
+  const groups = findEqualColumns(board, neighbours);
   if (groups.length === board.columns.length) return board;
-  const placeOf = (column: number) => groups.findIndex(({ columns }) => columns.includes(column));
+  const placeOf = (column: number) => groups.findIndex((columns) => columns.includes(column));
   return {
     ...board,
-    columns: groups.map(({ columns }) => join(columns.map((column) => board.columns[column] ?? ""))),
+    columns: groups.map((columns) => join(columns.map((column) => board.columns[column] ?? ""))),
     rows: board.rows.map((row) => ({
       ...remapArrows(row, placeOf),
       cells: row.cells.length === 0 ? [] : groups.flatMap(mergedCellOf(row)),
@@ -59,7 +68,7 @@ function remapArrows(row: BoardRow, placeOf: (column: number) => number): BoardR
 }
 
 function mergedCellOf({ cells }: BoardRow) {
-  return ({ columns }: { readonly columns: readonly number[] }): BoardCell[] => {
+  return (columns: readonly number[]): BoardCell[] => {
     const cell = cells[columns[0] ?? 0];
     if (!cell) return [];
     if (columns.length === 1 || cell.shared === undefined) return [cell];

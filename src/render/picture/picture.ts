@@ -3,7 +3,6 @@ import type { Block } from "../blocks.ts";
 import { blocksToText } from "../blocks-to-text.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import type { Style } from "../style.ts";
-import { slideToMermaid } from "./mermaid.ts";
 import { buildSlide, slideToSvg } from "./slide.ts";
 
 export const pictureFormats = ["svg", "mermaid"] as const;
@@ -14,7 +13,7 @@ export function isPicture(format: string): format is PictureFormat {
 }
 
 export interface PrintOptions {
-  readonly format: "table" | "markdown" | PictureFormat;
+  readonly format: "table" | "markdown" | "svg";
   /** The command that produces this output, if known. SVG pictures show it at the bottom. */
   readonly command?: string | undefined;
 }
@@ -22,7 +21,6 @@ export interface PrintOptions {
 /** Renders blocks that contain a board in the requested format. */
 export function printBoard(blocks: readonly Block[], { format, command }: PrintOptions, style: Style): string {
   if (format === "markdown") return blocksToMarkdown(blocks);
-  const slide = isPicture(format) ? buildSlide(blocks) : undefined;
-  if (!slide) return blocksToText(blocks, style);
-  return format === "mermaid" ? slideToMermaid(slide) : slideToSvg(slide, command, style.messages.language);
+  const slide = format === "svg" ? buildSlide(blocks) : undefined;
+  return slide ? slideToSvg(slide, command, style.messages.language) : blocksToText(blocks, style);
 }

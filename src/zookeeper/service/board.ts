@@ -2,9 +2,10 @@ import { boardMessagesOf } from "../../locales/index.ts";
 import { checkStep } from "../../protocols/api/check-step.ts";
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-service.ts";
 import { titleOf } from "../../render/headings.ts";
-import { isPicture, printBoard } from "../../render/picture/picture.ts";
+import { isPicture, type PrintOptions, printBoard } from "../../render/picture/picture.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
-import { renderElectionBoard } from "../views/board/index.ts";
+import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
+import { type BoardOptions, renderElectionBoard } from "../views/board/index.ts";
 import { collectView } from "./collect-trace-events.ts";
 
 /**
@@ -13,24 +14,38 @@ import { collectView } from "./collect-trace-events.ts";
  */
 export function createBoardPrinter(
   options: TableOptions,
-  format: Exclude<TableOptions["format"], "csv" | "animation">,
+  format: PrintOptions["format"],
   style: () => Style,
 ): TracePrinter {
   return collectView(
     (type) => type !== "send" && type !== "receive" && type !== "timeout",
     (view) => {
-      checkStep(options.step, view);
       const look = style();
-      const { language } = look.messages;
-      const blocks = renderElectionBoard(view, {
-        words: boardMessagesOf(language),
-        signs: symbolsFor(look.ascii),
-        title: titleOf(view.trace.header, language),
-        full: options.full === true,
-        step: options.step,
-        isSlide: isPicture(format),
-      });
+      const blocks = renderElectionBoard(view, toBoardOptions(view, options, look));
       return printBoard(blocks, { format, command: options.command }, look);
     },
   );
+}
+
+/** Creates a printer that renders a trace as a Mermaid sequence diagram. */
+export async function createDiagramPrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
+  const { renderVoteDiagram } = await import("../views/board/vote-diagram.ts");
+  return collectView(
+    (type) => type !== "timeout",
+    (view) => renderVoteDiagram(view, toBoardOptions(view, options, style())),
+  );
+}
+
+/** @throws InputError if `--step` names a step that the trace does not have */
+function toBoardOptions(view: ZooKeeperView, { format, full, step }: TableOptions, style: Style): BoardOptions {
+  checkStep(step, view);
+  const { language } = style.messages;
+  return {
+    words: boardMessagesOf(language),
+    signs: symbolsFor(style.ascii),
+    title: titleOf(view.trace.header, language),
+    full: full === true,
+    step,
+    isSlide: isPicture(format),
+  };
 }

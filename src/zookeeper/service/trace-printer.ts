@@ -1,16 +1,16 @@
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-service.ts";
-import { isPicture } from "../../render/picture/picture.ts";
 import type { Style } from "../../render/style.ts";
-import { createBoardPrinter } from "./board.ts";
+import { createBoardPrinter, createDiagramPrinter } from "./board.ts";
 
 /**
- * Creates the printer that the options ask for: the default table (the board), the HTML page's animation, or the
- * round-by-round vote tables.
+ * Creates the printer that the options ask for: the default table (the board), the Mermaid diagram, the HTML page's
+ * animation, or the round-by-round vote tables.
  */
 export async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
   const { format } = options;
   if (format === "animation") return (await import("./animation.ts")).createAnimationPrinter();
-  if (format !== "csv" && (isPicture(format) || !showsMessages(options)))
+  if (format === "mermaid") return createDiagramPrinter(options, style);
+  if (format !== "csv" && (format === "svg" || !showsMessages(options)))
     return createBoardPrinter(options, format, style);
   return (await import("./rounds.ts")).createRoundsPrinter(options, style);
 }

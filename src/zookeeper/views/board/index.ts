@@ -7,7 +7,7 @@ import type { Symbols } from "../../../render/style.ts";
 import { excerptStep } from "../../../trace/view/step-excerpt.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
-import { chooseBoardNotation } from "../common/notation.ts";
+import { type BoardNotation, chooseBoardNotation } from "../common/notation.ts";
 import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse-rows.ts";
 import { describeOverlaps, renderFooter, renderVoteReasons } from "./footer.ts";
 import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
@@ -45,11 +45,7 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
   const chapters = collapseChapters(all, maxRows);
   const frames = splitFirstRounds(chapters, maxRows);
-  // Choose how votes and zxids are written. A slide uses the full table's format, even though it leaves rows out.
-  const notation = chooseBoardNotation(
-    view,
-    (isSlide ? buildChapters(whole).flatMap((chapter) => chapter.frames) : frames).map(votesIn),
-  );
+  const notation = isSlide ? chooseSlideNotation(whole, view) : chooseBoardNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
   // Use the scenario's title in the headline, unless only one of its several steps is shown.
   const subject =
@@ -68,6 +64,16 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
     ...renderFooter(view, chapters, context, before),
     ...buildFailedExpectationBlocks(whole.trace, words.expected),
   ];
+}
+
+/**
+ * Chooses the notation of a slide or diagram. These leave rows out, but use the same notation as the whole board.
+ *
+ * @param shown the trace up to the last step that is shown
+ */
+export function chooseSlideNotation(whole: ZooKeeperView, shown: ZooKeeperView): BoardNotation {
+  const frames = buildChapters(whole).flatMap((chapter) => chapter.frames);
+  return chooseBoardNotation(shown, frames.map(votesIn));
 }
 
 /** Returns the table rows of one scenario step, preceded by a row that shows the servers' states before it. */

@@ -27,10 +27,16 @@ export function buildBoard(frames: readonly Frame[], general: RowContext): Board
     ...legendsOf(frames, context),
     ...(frames.some(({ counts }) => counts.length > 0) && { counts: words.votesHeading }),
     rows: frames.flatMap((frame, at) => [
-      sidesRow(frame, context) ?? rowOf(frame, frames[at - 1], context),
+      { ...(sidesRow(frame, context) ?? rowOf(frame, frames[at - 1], context)), line: lineOf(frame) },
       ...(frame.lastWrites ? [writesRow(frame.lastWrites, context)] : votedWrites(frame, context)),
     ]),
   };
+}
+
+/** Returns the trace line up to which a row shows the servers. */
+function lineOf({ holdings }: Frame): number {
+  const [first] = holdings.values();
+  return first?.line ?? 1;
 }
 
 /**

@@ -1,0 +1,26 @@
+import type { ArrowLabel } from "../../../render/mermaid.ts";
+import type { MessageEvent } from "../../../trace/format/protocol-events.ts";
+
+/**
+ * Labels the requests and watches that decide an election with znodes, for the sequence diagram. The names are those
+ * of ZooKeeper's client API.
+ *
+ * @param onlyPath if given, messages about other znodes get no label
+ */
+export function labelZnodeMessage({ kind, content = {} }: MessageEvent, onlyPath?: string): ArrowLabel | undefined {
+  const { path, change, reason } = content;
+  if (kind === "expired") return { text: "SessionExpired", kind: "reply" };
+  if (onlyPath !== undefined && path !== onlyPath) return undefined;
+  if (kind === "create" || kind === "delete") return { text: `${kind} ${path}` };
+  if (kind === "children") return { text: `getChildren ${path}` };
+  if (kind === "watch" && change === "deleted") return { text: `NodeDeleted ${path}` };
+  if (kind === "created") return { text: `OK ${path}`, kind: "reply" };
+  if (kind === "names") return { text: abbreviateNames(content["names"]), kind: "reply" };
+  return kind === "failed" && reason === "exists" ? { text: "NodeExists", kind: "reply" } : undefined;
+}
+
+/** Shows only the first znode of a queue, because that one decides who leads. */
+function abbreviateNames(names: unknown): string {
+  const [first = "", ...rest] = Array.isArray(names) ? names : [];
+  return `[${first}${rest.length > 0 ? ", ..." : ""}]`;
+}

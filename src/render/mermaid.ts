@@ -1,0 +1,203 @@
+/**
+ * Renders an election as a Mermaid sequence diagram, which GitHub and many editors can display. Every arrow is a
+ * message from the trace. The rows of the board become notes between the arrows.
+ */
+
+import type { BoardMessages } from "../locales/en/board.ts";
+import type { Party } from "../trace/format/protocol-events.ts";
+import { groupBy } from "../trace/view/group-by.ts";
+import type { Block } from "./blocks.ts";
+import { type Board, type BoardCell, type BoardRow, labelWithCount } from "./board/board.ts";
+import { dropShortOnlyRows, findEqualColumns, mergeEqualColumns } from "./board/columns.ts";
+import { widthOf, wrap } from "./text-width.ts";
+
+/** The text and the style of an arrow. A `reply` is dashed, and a `lost` message ends in a cross. */
+export interface ArrowLabel {
+  readonly text: string;
+  readonly kind?: "reply" | "lost";
+}
+
+/** A message in the trace that the diagram can draw. */
+export interface DiagramMessage extends ArrowLabel {
+  /** The message's line number in the trace. */
+  readonly line: number;
+  readonly from: Party;
+  readonly to: Party;
+}
+
+interface DiagramOptions {
+  readonly words: BoardMessages;
+  /** Whether to draw every message, however many there are. */
+  readonly full: boolean;
+}
+
+/** An arrow between two lanes, which are numbered from 0. */
+interface Arrow extends ArrowLabel {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Maximum number of lanes. With more servers, those with identical cells share a lane. */
+const maxLanes = 9;
+/** Maximum number of arrows for one row of the board, unless all are asked for. */
+const maxArrows = 16;
+
+/**
+ * Renders the board in `blocks` as a sequence diagram. The text above the board becomes the first note.
+ *
+ * @param messages in the order of the trace
+ */
+export function blocksToMermaid(
+  blocks: readonly Block[],
+  messages: readonly DiagramMessage[],
+  { words, full }: DiagramOptions,
+): string {
+  const found = blocks.find((block) => block.kind === "board");
+  if (!found) throw new Error("a sequence diagram needs a board");
+  const whole = dropShortOnlyRows(found.board);
+  const isMerged = whole.columns.length > maxLanes;
+  const board = isMerged ? mergeEqualColumns(whole, found.join, false) : whole;
+  const lanes = isMerged ? findEqualColumns(whole, false) : whole.columns.map((_, column) => [column]);
+  const parties = whole.columns.map(partyOf);
+  const laneOf = new Map(lanes.flatMap((columns, lane) => columns.map((column) => [parties[column], lane] as const)));
+  const names = board.columns.map((head, lane) => (laneOf.get("zookeeper") === lane ? "ZooKeeper" : head));
+  const heading = blocks.slice(0, blocks.indexOf(found)).flatMap((block) => ("text" in block ? [block.text] : []));
+
+  const rows = board.rows.flatMap((row, at) => {
+    const isInitialState = at === 0 && row.label === words.first;
+    const all = isInitialState ? [] : toArrows(messagesOfRow(board, row, messages), laneOf);
+    const arrows = full || all.length <= maxArrows ? all : selectArrows(all, findNextLeader(board, at));
+    const omitted = arrows.length < all.length ? [words.someMessages(arrows.length, all.length)] : [];
+    return renderRow(board, at, arrows, omitted);
+  });
+  const lines = [
+    "sequenceDiagram",
+    ...names.map((name, lane) => `participant s${lane} as ${escapeMermaid(name)}`),
+    ...noteOverAll(heading, board),
+    ...rows,
+  ];
+  return `${lines.join("\n  ")}\n`;
+}
+
+/** Returns the sid in a column heading such as `S3`. Any other column belongs to the ZooKeeper service. */
+function partyOf(heading: string): Party {
+  return /^S\d+$/.test(heading) ? Number(heading.slice(1)) : "zookeeper";
+}
+
+/**
+ * Returns the messages between the previous row and this one. If several rows end at the same line of the trace, the
+ * messages belong to the row that counts votes.
+ */
+function messagesOfRow({ rows }: Board, row: BoardRow, messages: readonly DiagramMessage[]): DiagramMessage[] {
+  const { line = 0, cells } = row;
+  const sameLine = rows.filter((other) => other.line === line);
+  const owner = sameLine.find(({ count }) => count !== undefined) ?? sameLine[0];
+  // A row without cells can stand for steps that are left out.
+  if (row !== owner || cells.length === 0) return [];
+  const after = rows.findLast((other) => other.line !== undefined && other.line < line)?.line ?? 0;
+  return messages.filter((message) => message.line > after && message.line <= line);
+}
+
+/** Converts messages to arrows. A repeated message is drawn once, and a message within one lane is not drawn. */
+function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party | undefined, number>): Arrow[] {
+  const arrows = messages.flatMap(({ line: _, ...message }): Arrow[] => {
+    const [from, to] = [laneOf.get(message.from), laneOf.get(message.to)];
+    return from === undefined || to === undefined || from === to ? [] : [{ ...message, from, to }];
+  });
+  return groupBy(arrows, renderArrow).map(([first]) => first);
+}
+
+/** Returns the lane of the next server that becomes the leader, in row `from` or later. */
+function findNextLeader({ rows }: Board, from: number): number | undefined {
+  const leads = (cell: BoardCell | undefined) => cell?.shape === "leads" || cell?.shape === "elected";
+  for (let at = from; at < rows.length; at++) {
+    const lane = rows[at]?.cells.findIndex((cell, column) => leads(cell) && !leads(cellsAbove(rows, at)[column])) ?? -1;
+    if (lane >= 0) return lane;
+  }
+  return undefined;
+}
+
+/** Selects the arrows to and from the next leader or, if there are none, those of the first sender. */
+function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[] {
+  const lane = all.some(({ from, to }) => from === leader || to === leader) ? leader : all[0]?.from;
+  const sent = all.filter(({ from }) => from === lane).slice(0, maxArrows / 2);
+  const received = all.filter(({ to }) => to === lane).slice(0, maxArrows / 2);
+  return all.filter((arrow) => sent.includes(arrow) || received.includes(arrow));
+}
+
+/** Renders a row's label and its arrows. States that cause the messages come before them, and results after them. */
+function renderRow(board: Board, at: number, arrows: readonly Arrow[], omitted: readonly string[]): string[] {
+  const row = board.rows[at];
+  if (!row) return [];
+  const above = cellsAbove(board.rows, at);
+  const changes = row.cells.flatMap((cell, lane) => {
+    if (isSameState(cell, above[lane]) || (at === 0 && cell.shape === "off")) return [];
+    const why = row.taken?.find(({ to }) => to === lane)?.why;
+    const isResult = arrows.length > 0 && !causes.includes(cell.shape);
+    return [{ name: board.columns[lane] ?? "", text: why ? `${cell.text} [${why}]` : cell.text, isResult }];
+  });
+  const describe = (isResult: boolean) =>
+    groupBy(
+      changes.filter((change) => change.isResult === isResult),
+      ({ text }) => text,
+    ).map((same) => `${same.map(({ name }) => name).join(", ")}: ${same[0].text}`);
+  const { elected } = row;
+  const width = noteWidth(board);
+  return [
+    // The leader counts the votes itself, so the count is a note and not a message.
+    ...(elected ? [note(`s${elected.leader}`, [elected.count, ...elected.wait])] : []),
+    ...noteOverAll([labelWithCount(row), ...packItems(describe(false), width)], board),
+    ...arrows.map(renderArrow),
+    ...noteOverAll([...omitted, ...packItems(describe(true), width)], board),
+  ];
+}
+
+/** Checks whether a cell repeats the one above. A follower's cell names its leader only while there are two leaders. */
+function isSameState({ text, shape }: BoardCell, above: BoardCell | undefined): boolean {
+  return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
+}
+
+/** The shapes of cells that show why a row's messages are sent: a server has stopped, or is looking for a leader. */
+const causes: readonly BoardCell["shape"][] = ["down", "off", "vote"];
+
+/** Returns the cells of the nearest row above that has any. */
+function cellsAbove(rows: readonly BoardRow[], at: number): readonly BoardCell[] {
+  return rows.findLast(({ cells }, index) => index < at && cells.length > 0)?.cells ?? [];
+}
+
+/** Joins items into lines of at most `width` columns, without splitting an item. */
+function packItems(items: readonly string[], width: number): string[] {
+  const lines: string[] = [];
+  for (const item of items) {
+    const joined = `${lines.at(-1)} | ${item}`;
+    if (lines.length > 0 && widthOf(joined) <= width) lines[lines.length - 1] = joined;
+    else lines.push(item);
+  }
+  return lines;
+}
+
+function renderArrow({ from, to, text, kind }: Arrow): string {
+  const arrow = kind === "lost" ? "-x" : kind === "reply" ? "-->>" : "->>";
+  return `s${from}${arrow}s${to}: ${escapeMermaid(text)}`;
+}
+
+/** Returns the width of a note in characters. Mermaid does not wrap notes: longer lines overflow or stretch a lane. */
+function noteWidth({ columns }: Board): number {
+  return columns.length < 3 ? 30 : columns.length === 3 ? 52 : 64;
+}
+
+/** Renders paragraphs as one note across all lanes. Returns no line if there is no paragraph. */
+function noteOverAll(paragraphs: readonly string[], board: Board): string[] {
+  const last = board.columns.length - 1;
+  const lines = paragraphs.flatMap((text) => wrap(text, noteWidth(board)));
+  return lines.length === 0 ? [] : [note(last === 0 ? "s0" : `s0,s${last}`, lines)];
+}
+
+function note(over: string, lines: readonly string[]): string {
+  return `Note over ${over}: ${lines.map(escapeMermaid).join("<br/>")}`;
+}
+
+/** Escapes the characters that Mermaid would treat as syntax or markup. */
+function escapeMermaid(text: string): string {
+  return text.replace(/[\p{Cc}\s]+/gu, " ").replace(/[#;<%]/g, (sign) => `#${sign.charCodeAt(0)};`);
+}
