@@ -65,10 +65,14 @@ const table: Record<string, string> = {
     zookeeper/views zookeeper/teaching zookeeper/locales protocols/api simulation scenario compare render locales trace`,
   "zookeeper/index.ts": "zookeeper/service zookeeper/simulation protocols/api locales",
 
+  // Real servers. Only lab/node does I/O.
+  lab: "zookeeper/simulation zookeeper/zab scenario locales trace",
+  "lab/node": "lab scenario",
+
   // The use cases, and the interfaces that call them.
   app: `protocols/*/index.ts protocols/*/formats protocols/api protocols/actors zookeeper/index.ts zookeeper/locales
     zookeeper/replay zookeeper/views zookeeper/teaching zookeeper/teaching/content zookeeper/teaching/questions
-    archives simulation diagnose scenario scenario/importers compare render locales logs trace chalk virtual:page
+    archives simulation diagnose lab scenario scenario/importers compare render locales logs trace chalk virtual:page
     app/json-documents.ts virtual:document-schemas`,
   // Only types: the events that a program can receive from a run.
   "app/protocols/run-event.ts": "protocols/*/rules trace",
@@ -79,7 +83,7 @@ const table: Record<string, string> = {
     render locales logs trace`,
   "index.ts":
     "app app/protocols/run-event.ts library zookeeper/explain zookeeper/facts simulation scenario scenario/importers locales trace",
-  cli: "app cli/node scenario scenario/importers render locales logs trace ../package.json chalk commander",
+  cli: "app cli/node lab lab/node scenario scenario/importers render locales logs trace ../package.json chalk commander",
   // The Node.js adapter, which implements the Io interface of app/.
   "cli/node": "app archives",
   page: `zookeeper/locales zookeeper/views zookeeper/simulation locales render simulation scenario trace

@@ -19,6 +19,7 @@ const foldersByTopic = ["src/locales", "src/zookeeper/locales"];
 const folders = [
   ...foldersByTopic,
   "src/diagnose/report",
+  "src/lab/locales",
   ...readdirSync("src/protocols").map((name) => `src/protocols/${name}/presenter`),
 ];
 

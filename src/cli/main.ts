@@ -23,6 +23,7 @@ const commands: Record<string, () => Promise<AnyCommand>> = {
   table: async () => (await import("./commands/table.ts")).tableCommand,
   trace: async () => (await import("./commands/trace.ts")).traceCommand,
   diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand,
+  lab: async () => (await import("./commands/lab.ts")).labCommand,
   compare: async () => (await import("./commands/compare.ts")).compareCommand,
   quiz: async () => (await import("./commands/quiz.ts")).quizCommand,
   learn: async () => (await import("./commands/learn.ts")).learnCommand,

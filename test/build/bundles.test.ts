@@ -39,6 +39,7 @@ test.each([
 test.each([
   "src/diagnose/",
   "src/logs/",
+  "src/lab/",
   "src/deployment/",
   "src/scenario/importers/config/",
   "src/scenario/importers/list/",

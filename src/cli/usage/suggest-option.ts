@@ -23,6 +23,7 @@ export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> =
     table: `${outputOptions} messages step full rounds server phases`,
     trace: `${outputOptions} messages step full rounds server phases all config election list replay since until tz`,
     diagnose: `${outputOptions} ignore since until tz`,
+    lab: `${scenarioOptions} ${outputOptions} set messages step full rounds server phases keep stay zookeeper`,
     compare: `${scenarioOptions} ${outputOptions} set protocols runs`,
     quiz: `${scenarioOptions} ${outputOptions} answers questions random`,
     learn: `${outputOptions} no-save`,

@@ -188,6 +188,22 @@ export const en = {
         ["zk-elect diagnose conf/ --format github --ignore even-ensemble", ""],
       ],
     },
+    lab: {
+      description: "run a scenario on real ZooKeeper servers on this machine, and compare it with the simulation",
+      arguments: { scenario },
+      options: {
+        keep: "keep the configurations, data and logs in this new or empty folder",
+        stay: "leave the servers running until Ctrl-C, and print their connect string",
+        zookeeper: "an unpacked ZooKeeper release (default: $ZOOKEEPER_HOME, or else Debian's libzookeeper-java)",
+        set: "set a timing option, such as timing.tickTime=1000; can be repeated",
+        json: "print the trace of the real logs (the same as --format ndjson)",
+      },
+      examples: [
+        ["zk-elect lab five-server-restart", ""],
+        ["zk-elect lab partition --keep run", "then: zk-elect explain run"],
+        ["zk-elect lab --servers 3 --stay", "three servers to experiment with"],
+      ],
+    },
     compare: {
       description: "compare how election protocols handle the same failure",
       arguments: { scenario },

@@ -167,6 +167,22 @@ export const zhCN: HelpMessages = {
         ["zk-elect diagnose conf/ --format github --ignore even-ensemble", ""],
       ],
     },
+    lab: {
+      description: "在本机用真实的 ZooKeeper 服务器运行场景，并与模拟结果比较",
+      arguments: { scenario },
+      options: {
+        keep: "把配置、数据和日志保存在这个新目录或空目录中",
+        stay: "让服务器一直运行到按下 Ctrl-C，并显示连接地址",
+        zookeeper: "解压后的 ZooKeeper 发行包（默认：$ZOOKEEPER_HOME，其次是 Debian 的 libzookeeper-java）",
+        set: "设置时间参数，例如 timing.tickTime=1000；可以多次使用",
+        json: "输出真实日志的 trace（等同于 --format ndjson）",
+      },
+      examples: [
+        ["zk-elect lab five-server-restart", ""],
+        ["zk-elect lab partition --keep run", "之后可运行 zk-elect explain run"],
+        ["zk-elect lab --servers 3 --stay", "启动三台服务器，自己动手试"],
+      ],
+    },
     compare: {
       description: "并列比较同一次故障在不同选举系统中的结果",
       arguments: { scenario },

@@ -1,0 +1,124 @@
+import { Command, Option } from "commander";
+import { fileError } from "../../app/files/file-errors.ts";
+import { loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
+import { readLabLogs } from "../../app/logs/lab-logs.ts";
+import { formatDivergences } from "../../app/logs/read-elections.ts";
+import { loadProtocol } from "../../app/protocols/load-protocol.ts";
+import type { ProtocolOptions } from "../../app/protocols/scenarios.ts";
+import { formatProblem } from "../../errors/input-error.ts";
+import { LabError } from "../../lab/lab-error.ts";
+import type { LabRun } from "../../lab/lab-run.ts";
+import { formatVerdict } from "../../lab/locales/format-verdict.ts";
+import { labMessagesOf } from "../../lab/locales/messages.ts";
+import { type Plan, planLab } from "../../lab/plan.ts";
+import { judgeRun } from "../../lab/verdict.ts";
+import { tableMessagesOf } from "../../locales/index.ts";
+import { serializeStep } from "../../scenario/normalize/serialize.ts";
+import { pairZxid } from "../../zxid.ts";
+import { addTraceOutputOptions, optionValueError, type TraceOutputOptions } from "../options/output-options.ts";
+import { setOption } from "../options/protocol-options.ts";
+import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
+import type { CommandContext } from "../terminal/command-context.ts";
+import { LogNotices } from "../terminal/log-notices.ts";
+import { exitCode } from "../terminal/report-error.ts";
+import { createTracePrinter } from "../terminal/trace-printer.ts";
+import { Output, writeOutput } from "../terminal/write-output.ts";
+import type { CommandDefinition } from "./command.ts";
+
+type LabOptions = TraceOutputOptions &
+  ScenarioOptions &
+  ProtocolOptions & { keep?: string; stay?: true; zookeeper?: string };
+
+/** `zk-elect lab [scenario]`: runs a scenario on real ZooKeeper servers, and compares the result with the simulation. */
+export const labCommand: CommandDefinition<string | undefined, LabOptions> = {
+  define: () => {
+    const command = new Command("lab")
+      .argument("[scenario]")
+      .addOption(folderOption("keep"))
+      .option("--stay")
+      .addOption(folderOption("zookeeper"));
+    return addTraceOutputOptions(addScenarioOptions(command).addOption(setOption()), "ndjson");
+  },
+  run,
+};
+
+function folderOption(name: string): Option {
+  return new Option(`--${name} <dir>`).argParser((folder: string) => {
+    if (folder.trim() === "") throw optionValueError(name, ["fileName"], folder);
+    return folder;
+  });
+}
+
+async function run(scenario: string | undefined, options: LabOptions, context: CommandContext): Promise<number> {
+  const flags = toScenarioFlags(options);
+  const cluster = await loadCluster(await resolveInputName(scenario, flags, context), flags, context, options);
+  const notices = new LogNotices(context);
+  try {
+    const plan = planLab(cluster);
+    // Report bad output options now, and not after the run.
+    await createTracePrinter(await loadProtocol(), options, { write: () => {} }, context);
+    new Output(context.io, options.output).abandon();
+    return await runOnServers(plan, options, context, notices);
+  } catch (error) {
+    notices.progress.end();
+    if (!(error instanceof LabError)) throw error;
+    const { problem: describe } = labMessagesOf(context.language);
+    for (const problem of error.problems) notices.printError(formatProblem({ ...problem, message: describe(problem) }));
+    return exitCode.badInput;
+  }
+}
+
+async function runOnServers(plan: Plan, options: LabOptions, context: CommandContext, notices: LogNotices) {
+  const { io, language } = context;
+  const { keep, zookeeper, stay } = options;
+  const messages = labMessagesOf(language);
+  // Loaded late, because `--help` loads every command.
+  const { createEnsembleFor, runPlan } = await import("../../lab/node/run-plan.ts");
+  const onWait = () => notices.progress.update(() => messages.waiting(Math.floor(io.elapsedMs() / 1000)));
+  const ensemble = await createEnsembleFor(plan, { keep, zookeeper, env: io.env, onWait }).catch((error) => {
+    throw keep === undefined ? error : fileError(keep, error);
+  });
+  try {
+    const { prelude, changedZxids, actions } = plan;
+    const zxids = changedZxids.map(({ sid, zxid }) => `S${sid} ${pairZxid(zxid)}`).join(", ");
+    if (zxids !== "") notices.note(messages.changedZxids(zxids));
+    if (prelude) notices.note(messages.prelude(prelude.disks.size, prelude.leader));
+    const steps = actions.map((action, index) =>
+      tableMessagesOf(language).step(index + 1, actions.length, serializeStep({ action })),
+    );
+    const labRun = await runPlan(ensemble, plan, (index) => notices.note(steps[index] ?? ""));
+    notices.progress.end();
+    // Stop the servers before printing, because a pager can stay open for a long time.
+    if (!stay) await ensemble.dispose();
+    const code = await printRun(plan, labRun, options, context, notices);
+    if (keep !== undefined) notices.note(messages.kept(keep));
+    if (stay) {
+      notices.printError(messages.staying(ensemble.connectString));
+      await ensemble.sleep(Number.POSITIVE_INFINITY);
+    }
+    return code;
+  } finally {
+    await ensemble.dispose();
+  }
+}
+
+/** Prints the trace of the real logs and the verdict, and returns the exit code. */
+async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context: CommandContext, notices: LogNotices) {
+  const { io, language } = context;
+  const folder = options.keep?.replace(/\/*$/, "/") ?? "";
+  const logs = labRun.logs.map((log) => ({ ...log, file: folder + log.file }));
+  const { lines, tally } = await readLabLogs(plan, logs, (warning) => notices.warn(warning));
+  const verdict = judgeRun(labRun.leaders, plan.simulatedLeaders, tally.divergences.length);
+  const report = formatVerdict(verdict, formatDivergences(tally, language, undefined), labMessagesOf(language));
+  const isBoard = options.format === "table";
+  // In other formats, standard output is only the trace. `--quiet` must not hide a negative verdict.
+  if (!isBoard) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
+  await writeOutput(io, options.output, async (output) => {
+    const printer = await createTracePrinter(await loadProtocol(), options, output, context);
+    for (const line of lines) printer.line(line);
+    if (isBoard) output.write(`\n${report}`);
+    // This skips the pager, which would block the proxies between the servers.
+    if (options.stay) output.flush();
+  });
+  return { agreement: exitCode.done, contradiction: exitCode.negative, unfinished: exitCode.undecided }[verdict.kind];
+}

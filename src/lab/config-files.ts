@@ -1,0 +1,104 @@
+/** Builds the zoo.cfg and the logging configuration of a lab server. */
+import type { Server, Timing } from "../scenario/model/cluster.ts";
+
+/** The only address on which the lab listens. */
+export const loopback = "127.0.0.1";
+
+/** A member of a lab ensemble. */
+export type Member = Pick<Server, "sid" | "role" | "weight" | "group">;
+
+export type Ticks = Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
+
+/** Short ticks, so that a pause or a partition is noticed after 2.5 s. `initLimit` leaves time for a busy machine. */
+export const labTicks: Ticks = { tickTime: 500, initLimit: 20, syncLimit: 5 };
+
+/** The ports that are reserved for one server. */
+export interface Ports {
+  readonly client: number;
+  readonly quorum: number;
+  readonly election: number;
+  /** The AdminServer's port. It is unused unless an extra setting enables the AdminServer. */
+  readonly admin: number;
+  /** A port for an extra `secureClientPort` setting. */
+  readonly secure: number;
+  /** The ports at which the other servers reach this one, if the ensemble has proxies. */
+  readonly proxy: Pick<Ports, "quorum" | "election">;
+}
+
+/** Returns the lines of zoo.cfg that do not describe the members. Paths are relative to the server's folder. */
+export function buildServerSettings(ports: Ports, { tickTime, initLimit, syncLimit }: Ticks): string[] {
+  return [
+    `tickTime=${tickTime}`,
+    `initLimit=${initLimit}`,
+    `syncLimit=${syncLimit}`,
+    "dataDir=./data",
+    `clientPort=${ports.client}`,
+    `clientPortAddress=${loopback}`,
+    "admin.enableServer=false",
+    `admin.serverAddress=${loopback}`,
+    `admin.serverPort=${ports.admin}`,
+    "4lw.commands.whitelist=srvr,stat,conf,mntr,ruok",
+    "# A local session takes no zxid, so each write takes exactly one.",
+    "localSessionsEnabled=true",
+    "localSessionsUpgradingEnabled=true",
+    "globalOutstandingLimit=100000",
+    "# Only processes crash in the lab, so the page cache is as safe as the disk.",
+    "forceSync=no",
+    "preAllocSize=64",
+  ];
+}
+
+/**
+ * Returns the `server`, `group` and `weight` lines of zoo.cfg.
+ *
+ * @param portsOf returns the ports at which the reader of this zoo.cfg reaches a member
+ */
+export function buildMemberLines(
+  members: readonly Member[],
+  portsOf: (sid: number) => Pick<Ports, "client" | "quorum" | "election">,
+): string[] {
+  const servers = members.map(({ sid, role }) => {
+    const { quorum, election, client } = portsOf(sid);
+    return `server.${sid}=${loopback}:${quorum}:${election}:${role};${loopback}:${client}`;
+  });
+  const grouped = members.filter(({ role, group }) => role === "participant" && group !== undefined);
+  const groups = [...new Set(grouped.map(({ group }) => group))].map((id) => {
+    const sids = grouped.filter(({ group }) => group === id).map(({ sid }) => sid);
+    return `group.${id}=${sids.join(":")}`;
+  });
+  const weights = grouped.map(({ sid, weight = 1 }) => `weight.${sid}=${weight}`);
+  // Otherwise a server that is the only member runs standalone, without an election.
+  return ["standaloneEnabled=false", ...servers, ...groups, ...weights];
+}
+
+/** ZooKeeper's default log layout. */
+const layout = "%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n";
+
+/** Files that send the log to standard output, by name. An installation has either Log4j 1 or Logback. */
+export const loggingFiles = {
+  "log4j.properties": `log4j.rootLogger=INFO, console
+log4j.appender.console=org.apache.log4j.ConsoleAppender
+log4j.appender.console.layout=org.apache.log4j.PatternLayout
+log4j.appender.console.layout.ConversionPattern=${layout}
+`,
+  "logback.xml": `<configuration>
+  <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder><pattern>${layout}</pattern></encoder>
+  </appender>
+  <root level="INFO"><appender-ref ref="console"/></root>
+</configuration>
+`,
+};
+
+/** Options of every server's JVM: a small heap, a quick start, and no files outside the server's folder. */
+export const jvmOptions = [
+  "-Xmx96m",
+  "-XX:+UseSerialGC",
+  "-XX:TieredStopAtLevel=1",
+  "-XX:-UsePerfData",
+  "-Djava.io.tmpdir=.",
+  "-Djava.net.preferIPv4Stack=true",
+  "-Dzookeeper.jmx.log4j.disable=true",
+  "-Dlog4j.configuration=file:../log4j.properties",
+  "-Dlogback.configurationFile=../logback.xml",
+];

@@ -1,0 +1,78 @@
+/** Simulates a scenario the way the lab would run it, to refuse it before any server starts. */
+import type { Cluster, Server } from "../scenario/model/cluster.ts";
+import type { ResultEvent } from "../trace/format/events.ts";
+import { Simulation } from "../zookeeper/simulation/simulation.ts";
+import type { LabProblem } from "./lab-error.ts";
+import { findSettledLeader, type Partition } from "./settled.ts";
+
+/** Returns the simulation's state after each step. */
+export function simulateEachStep(cluster: Cluster): ResultEvent[] {
+  const simulation = new Simulation(cluster);
+  return cluster.steps.map((step, index) => {
+    simulation.run(step, index);
+    return simulation.result();
+  });
+}
+
+/**
+ * Returns the first reason why the lab would not run this scenario faithfully. The lab runs every step until the servers
+ * have settled, and may change the zxids. If that changed the result, a different leader would be the lab's own doing.
+ *
+ * @param servers the servers with the zxids that the lab gives them
+ * @param expected the scenario's own state after each step
+ */
+export function checkLabRun(
+  cluster: Cluster,
+  servers: Server[],
+  expected: readonly ResultEvent[],
+): LabProblem | undefined {
+  const untimed = { ...cluster, steps: cluster.steps.map(({ action }) => ({ action })) };
+  const settled = simulateEachStep(untimed);
+  const staged = simulateEachStep({ ...untimed, servers });
+  const paused = new Set<number>();
+  let partition: Partition;
+  let lastTimed: LabProblem | undefined;
+  for (const [index, { action, forMs }] of cluster.steps.entries()) {
+    const path = `steps[${index}]`;
+    if (action.kind === "partition" || action.kind === "heal")
+      partition = "groups" in action ? action.groups : undefined;
+    for (const sid of "sids" in action ? action.sids : []) {
+      if (action.kind === "pause") paused.add(sid);
+      else paused.delete(sid);
+    }
+    if (forMs !== undefined) {
+      lastTimed = { path: `${path}.for`, kind: "exact-time", ms: forMs };
+      if (forMs < (settled[index]?.t ?? 0) - (settled[index - 1]?.t ?? 0)) return lastTimed;
+    }
+    if (rolesOf(settled[index]) !== rolesOf(expected[index])) return lastTimed;
+    if (rolesOf(staged[index]) !== rolesOf(expected[index])) return { path, kind: "zxids-change-result" };
+    const started = cluster.servers.filter(({ sid }) => isMeantToRun(cluster, sid, index) && !paused.has(sid));
+    if (!isSettled(cluster, started, staged[index], partition)) return { path, kind: "never-settles" };
+  }
+  return undefined;
+}
+
+/** Returns each server's state and, unless it is LOOKING or down, its leader. Equal strings mean equal results. */
+function rolesOf(result: ResultEvent | undefined): string {
+  const roles = result?.servers.map(({ state, leader }) => [state, state !== "LOOKING" && state !== "DOWN" && leader]);
+  return JSON.stringify(roles);
+}
+
+/** Returns whether the steps up to this index leave a server started. */
+function isMeantToRun({ leader, steps }: Cluster, sid: number, index: number): boolean {
+  const kinds = steps.map(({ action }) => ("sids" in action && action.sids.includes(sid) ? action.kind : undefined));
+  const last = kinds.slice(0, index + 1).findLast((kind) => kind !== undefined);
+  return last === undefined ? leader !== null && !kinds.includes("start") : last !== "fail" && last !== "wipe";
+}
+
+/** Returns whether the lab would recognize this simulated state as settled. A server that has exited never is. */
+function isSettled(cluster: Cluster, active: readonly Server[], result: ResultEvent | undefined, partition: Partition) {
+  const servers = (result?.servers ?? []).filter(({ sid }) => active.some((server) => server.sid === sid));
+  const learners = servers.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
+  const statuses = servers.map(({ sid, state }) => ({
+    sid,
+    state: state === "DOWN" ? undefined : state,
+    learners: learners.filter(({ leader }) => leader === sid).map((learner) => learner.sid),
+  }));
+  return findSettledLeader(cluster.servers, statuses, partition) !== undefined;
+}

@@ -1,0 +1,96 @@
+/**
+ * Plans how real servers get the state of a scenario that starts with a leader.
+ *
+ * Data files cannot give that state, because a new leader starts a new epoch and synchronizes its followers. So the lab
+ * lets the wanted server win an election first, and then writes until each server has its zxid's counter.
+ */
+import type { Cluster, Server } from "../scenario/model/cluster.ts";
+import { counterOf, epochOf, makeZxid } from "../zxid.ts";
+import type { Disk } from "./data-files.ts";
+import type { LabProblem } from "./lab-error.ts";
+import { canReach, formsQuorum } from "./settled.ts";
+
+/** The maximum number of writes in one step, or before the first step. More could outlast syncLimit. */
+export const maxWrites = 2000;
+
+/** The election and the writes that come before the first step. */
+export interface Prelude {
+  readonly leader: number;
+  /** The servers that start, with their disks before that election. */
+  readonly disks: ReadonlyMap<number, Disk>;
+  /** Each batch of writes reaches fewer servers than the one before. */
+  readonly writes: readonly { readonly count: number; readonly reach: readonly number[] }[];
+}
+
+/** Returns the servers that are running before the first step of a scenario that has an initial leader. */
+function findRunningServers({ servers, steps }: Cluster): Server[] {
+  const late = steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
+  return servers.filter(({ sid }) => !late.includes(sid));
+}
+
+/** Returns the reasons why real servers cannot be brought into the scenario's initial state. */
+export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem[] {
+  const running = findRunningServers(cluster);
+  const pathOf = (server: Server) => `servers[${cluster.servers.indexOf(server)}]`;
+  const canFollow = ({ zxid, epoch, acceptedEpoch, log, snapshot }: Server) =>
+    epoch === leader.epoch &&
+    acceptedEpoch === epoch &&
+    zxid <= leader.zxid &&
+    (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
+    log === undefined &&
+    snapshot === undefined;
+  const problems = running
+    .filter((server) => !canFollow(server))
+    .map(
+      (server): LabProblem => ({ path: pathOf(server), kind: "not-a-follower", sid: server.sid, leader: leader.sid }),
+    );
+  if (counterOf(leader.zxid) > maxWrites) {
+    problems.push({ path: `${pathOf(leader)}.zxid`, kind: "too-many", of: "writes", max: maxWrites });
+  }
+  const sids = running.map(({ sid }) => sid);
+  if (!formsQuorum(cluster.servers, sids)) problems.push({ path: "leader", kind: "leader-without-quorum" });
+  return problems;
+}
+
+/** Returns the prelude, and the servers with the zxids and epochs that they really have when the first step acts. */
+export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelude; servers: Server[] } {
+  const running = findRunningServers(cluster);
+  // An elected leader's epoch is at least 1.
+  const epoch = Math.max(leader.epoch, 1);
+  // Without a write, a follower's zxid would depend on when it was synchronized.
+  const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
+  const counterFor = (server: Server) => {
+    const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);
+    return counterOf(catchesUp ? leader.zxid : server.zxid) + extraWrites;
+  };
+  const servers = cluster.servers.map((server): Server => {
+    const hasLeadersData = server.zxid !== 0n && epochOf(server.zxid) === epochOf(leader.zxid) && !server.log;
+    if (!running.includes(server) && !hasLeadersData) return server;
+    const [current, accepted] = [Math.max(server.epoch, epoch), Math.max(server.acceptedEpoch, epoch)];
+    return { ...server, zxid: makeZxid(epoch, counterFor(server)), epoch: current, acceptedEpoch: accepted };
+  });
+
+  const counters = [...new Set(running.map(counterFor))].sort((a, b) => a - b);
+  const writes = counters.map((counter, index) => ({
+    count: counter - (counters[index - 1] ?? 0),
+    reach: running.filter((server) => counterFor(server) >= counter).map(({ sid }) => sid),
+  }));
+  const before = epoch - 1;
+  const diskOf = (sid: number): Disk => {
+    return {
+      currentEpoch: before,
+      acceptedEpoch: before,
+      snapshot: makeZxid(before, sid === leader.sid ? 1 : 0),
+      log: [],
+    };
+  };
+  const disks = new Map(running.map(({ sid }) => [sid, diskOf(sid)]));
+  return { prelude: { leader: leader.sid, disks, writes }, servers };
+}
+
+/** Returns whether the first step separates a server from the leader. Otherwise the server gets the writes it lacks. */
+function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {
+  const action = steps[0]?.action;
+  if (action?.kind === "fail") return action.sids.includes(sid) || action.sids.includes(leader);
+  return action?.kind === "partition" && !canReach(action.groups, sid, leader);
+}

@@ -1,0 +1,320 @@
+/**
+ * Real ZooKeeper servers on loopback, for `zk-elect lab` and for test/real.
+ *
+ *     const ensemble = await Ensemble.create({ members: 3 });
+ *     try {
+ *       await ensemble.start([1, 2, 3]);
+ *       const leader = await ensemble.settle();
+ *     } finally {
+ *       await ensemble.dispose();
+ *     }
+ */
+import * as fs from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Member, Ticks } from "../config-files.ts";
+import { buildMemberLines, buildServerSettings, labTicks, loggingFiles } from "../config-files.ts";
+import { LabError, LabTimeout } from "../lab-error.ts";
+import { canReach, findSettledLeader, type Partition } from "../settled.ts";
+import { registerCleanup } from "./cleanup.ts";
+import { Writer } from "./client.ts";
+import { findInstallation, type Installation } from "./installation.ts";
+import { LabServer } from "./lab-server.ts";
+import { type PortBlock, reservePorts } from "./ports.ts";
+import { type Hold, Proxies } from "./proxies.ts";
+
+export interface EnsembleOptions {
+  /** The members, or a number n for the participants 1 to n. */
+  readonly members: number | readonly Member[];
+  readonly ticks?: Ticks;
+  /**
+   * Whether the servers reach each other through proxies. `partition`, `hold` and the `reach` of a write need them.
+   * Without proxies, all servers have the same `server.N` lines.
+   */
+  readonly proxied?: boolean;
+  /** Returns extra lines for a server's zoo.cfg. They override the lab's own, which are in `buildServerSettings`. */
+  readonly settings?: (server: LabServer) => readonly string[];
+  readonly jvmOptions?: readonly string[];
+  /** Jars to add to the class path, such as the servlet API that Debian's AdminServer lacks. */
+  readonly extraJars?: readonly string[];
+  /** A new or empty folder to work in, which `dispose` keeps. By default, a temporary folder is used and removed. */
+  readonly keep?: string | undefined;
+  /** The folder of a ZooKeeper release. */
+  readonly zookeeper?: string | undefined;
+  /** The environment in which to look for Java and ZooKeeper. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  /** Called many times a second while the ensemble waits. */
+  readonly onWait?: () => void;
+}
+
+const pollEveryMs = 25;
+/** The time that any wait may take in addition to ZooKeeper's own timeouts. JVMs start slowly on a busy machine. */
+const patienceMs = 90_000;
+/** The time that LOOKING servers without a quorum get to exchange their votes. */
+const voteExchangeMs = 300;
+
+export class Ensemble {
+  readonly folder: string;
+  readonly servers: readonly LabServer[];
+  readonly #members: readonly Member[];
+  readonly #options: EnsembleOptions;
+  readonly #installation: Installation;
+  readonly #ports: PortBlock;
+  readonly #proxies: Proxies | undefined;
+  readonly #unregister: () => void;
+  #partition: Partition;
+  #endPartition = () => {};
+  #disposed: Promise<void> | undefined;
+
+  /**
+   * Creates the servers' folders and configurations. It starts no server.
+   *
+   * @throws LabError if Java or ZooKeeper is missing, or if the folder to keep is not empty
+   */
+  static async create(options: EnsembleOptions): Promise<Ensemble> {
+    const { members: given, keep, zookeeper, env = process.env, extraJars = [] } = options;
+    const participant = (_: unknown, index: number): Member => ({ sid: index + 1, role: "participant" });
+    const members = typeof given === "number" ? Array.from({ length: given }, participant) : given;
+    const { java, classPath } = findInstallation(zookeeper, env);
+    if (keep !== undefined && fs.existsSync(keep) && fs.readdirSync(keep).length > 0) {
+      throw new LabError({ path: "--keep", kind: "folder-not-empty", folder: keep });
+    }
+    const ports = await reservePorts(members.length);
+    let ensemble: Ensemble | undefined;
+    try {
+      ensemble = new Ensemble(members, options, { java, classPath: [...classPath, ...extraJars] }, ports);
+      ensemble.#writeConfigurations();
+      return ensemble;
+    } catch (error) {
+      ports.release();
+      await ensemble?.dispose();
+      throw error;
+    }
+  }
+
+  private constructor(members: readonly Member[], options: EnsembleOptions, found: Installation, ports: PortBlock) {
+    this.#members = members;
+    this.#options = options;
+    this.#installation = found;
+    this.#ports = ports;
+    const routeOf = (index: number) => ({ server: ports.portsOf(index), proxy: ports.portsOf(index).proxy });
+    const routes = new Map(members.map(({ sid }, index) => [sid, routeOf(index)]));
+    this.#proxies = options.proxied ? new Proxies(routes) : undefined;
+    // Register first: a signal that arrives after the folder exists must find a handler.
+    this.#unregister = registerCleanup({ dispose: () => this.dispose(), disposeNow: () => this.#disposeNow() });
+    try {
+      this.folder =
+        options.keep === undefined ? fs.mkdtempSync(join(tmpdir(), "zk-elect-lab-")) : resolve(options.keep);
+      this.servers = members.map(({ sid }, index) => new LabServer(sid, this.folder, ports.portsOf(index)));
+    } catch (error) {
+      this.#unregister();
+      throw error;
+    }
+  }
+
+  #writeConfigurations(): void {
+    for (const [name, text] of Object.entries(loggingFiles)) fs.writeFileSync(join(this.folder, name), text);
+    for (const { sid } of this.servers) this.configure(sid);
+  }
+
+  /** The client addresses of all servers, separated by commas. */
+  get connectString(): string {
+    return this.servers.map(({ address }) => address).join(",");
+  }
+
+  server(sid: number): LabServer {
+    const server = this.servers.find((each) => each.sid === sid);
+    if (!server) throw new RangeError(`the ensemble has no server ${sid}`);
+    return server;
+  }
+
+  /** Returns the `server.N` lines and the other member lines of a server's zoo.cfg. */
+  memberLines(reader: number): string[] {
+    return buildMemberLines(this.#members, (sid) => {
+      const { ports } = this.server(sid);
+      return this.#proxies && sid !== reader ? { ...ports, ...ports.proxy } : ports;
+    });
+  }
+
+  /** Rewrites a server's zoo.cfg. `lines` replace the member lines, so an empty list makes the server standalone. */
+  configure(sid: number, lines: readonly string[] = this.memberLines(sid)): void {
+    const server = this.server(sid);
+    const own = buildServerSettings(server.ports, this.#options.ticks ?? labTicks);
+    const all = [...own, ...lines, ...(this.#options.settings?.(server) ?? [])];
+    fs.writeFileSync(server.configFile, `${all.join("\n")}\n`);
+  }
+
+  /** Starts or restarts servers without waiting for them. Use it for a standalone server, or one that is meant to exit. */
+  async launch(sids: readonly number[]): Promise<void> {
+    this.#checkNotDisposed();
+    const opened = await Promise.all(sids.map((sid) => this.#proxies?.open(sid)));
+    if (opened.includes(false)) throw new LabError({ kind: "no-ports" });
+    this.#checkNotDisposed();
+    for (const sid of sids) this.server(sid).launch(this.#installation, this.#options.jvmOptions ?? []);
+  }
+
+  /**
+   * Starts or restarts servers, and waits until each has begun an election. JVMs start up to a second apart, so the
+   * proxies hold their votes back until all of them are ready.
+   */
+  async start(sids: readonly number[]): Promise<void> {
+    const release = this.#proxies?.hold((_, from, to) => sids.includes(from) || sids.includes(to));
+    try {
+      await this.launch(sids);
+      await this.#waitWhileAllRun("the start", () => sids.every((sid) => this.server(sid).readStatus().state));
+    } finally {
+      release?.();
+    }
+  }
+
+  /** Crashes servers with SIGKILL, and waits until they are gone. Traffic that the proxies hold for them is lost. */
+  async kill(sids: readonly number[]): Promise<void> {
+    // Freeze them all first, so that none of them sees another one die.
+    this.pause(sids);
+    for (const sid of sids) this.#proxies?.crash(sid);
+    await Promise.all(sids.map((sid) => this.server(sid).kill()));
+  }
+
+  /** Freezes servers with SIGSTOP. Their connections stay open. */
+  pause(sids: readonly number[]): void {
+    for (const sid of sids) this.server(sid).pause();
+  }
+
+  resume(sids: readonly number[]): void {
+    for (const sid of sids) this.server(sid).resume();
+  }
+
+  /** Lets servers reach each other only if they share a group. It replaces any earlier partition. */
+  partition(groups: readonly (readonly number[])[]): void {
+    const endPrevious = this.#endPartition;
+    this.#partition = groups;
+    this.#endPartition = this.hold((_, from, to) => !canReach(groups, from, to));
+    endPrevious();
+  }
+
+  heal(): void {
+    this.#partition = undefined;
+    this.#endPartition();
+  }
+
+  /** Holds back the traffic that `hold` selects, and returns the function that delivers it. */
+  hold(hold: Hold): () => void {
+    if (!this.#proxies) throw new Error("holding back traffic needs an ensemble with the option `proxied`");
+    return this.#proxies.hold(hold);
+  }
+
+  /**
+   * Writes through the leader of a settled ensemble. Each write takes one zxid. Without a leader, it does nothing.
+   *
+   * @param reach if given, waits only until these servers and the leader have logged the writes, and not for a commit.
+   * Use `hold` to keep the writes from the other servers.
+   */
+  async write(count: number, reach?: readonly number[]): Promise<void> {
+    const status = this.#readStatuses().find(({ state }) => state === "LEADING");
+    if (!status || count === 0) return;
+    const leader = this.server(status.sid);
+    // A new leader has logged nothing in its epoch, but `srvr` shows the start of that epoch.
+    const shown = await this.waitFor("the leader's zxid", async () => /^Zxid: (\w+)/m.exec(await leader.ask("srvr")));
+    const [committed, logged] = [BigInt(shown[1] ?? 0), leader.readLastLoggedZxid()];
+    const last = (logged > committed ? logged : committed) + BigInt(count);
+    const receivers = [leader.sid, ...status.learners.filter((sid) => reach?.includes(sid) ?? true)];
+    const isLogged = () => receivers.every((sid) => this.server(sid).readLastLoggedZxid() >= last);
+    const writer = new Writer(leader.ports.client, count);
+    try {
+      await this.#waitWhileAllRun("the writes", () => (reach !== undefined || writer.isAnswered) && isLogged());
+    } finally {
+      writer.close();
+    }
+  }
+
+  /**
+   * Waits until every server that can serve clients does so, and all others are LOOKING.
+   *
+   * @returns the leader's sid, or null if no server can reach a quorum
+   */
+  async settle(): Promise<number | null> {
+    const findLeader = () => findSettledLeader(this.#members, this.#readStatuses(), this.#partition);
+    const { leader } = await this.#waitWhileAllRun("the election", async () => {
+      const leader = findLeader();
+      if (leader === undefined) return undefined;
+      if (leader === null) await this.sleep(voteExchangeMs);
+      else if (!(await this.#areServing([leader, ...this.server(leader).readStatus().learners]))) return undefined;
+      return findLeader() === leader && { leader };
+    });
+    return leader;
+  }
+
+  /**
+   * Calls `check` until it returns a truthy value, and returns that value.
+   *
+   * @param what names the wait in the error message
+   * @throws LabTimeout after 90 s plus twice ZooKeeper's own timeouts
+   */
+  async waitFor<T>(what: string, check: () => T | Promise<T>): Promise<Truthy<T>> {
+    const { tickTime, initLimit, syncLimit } = this.#options.ticks ?? labTicks;
+    const deadline = performance.now() + patienceMs + 2 * tickTime * (initLimit + syncLimit);
+    while (performance.now() < deadline) {
+      this.#checkNotDisposed();
+      const found = await check();
+      if (found) return found as Truthy<T>;
+      await this.sleep(pollEveryMs);
+    }
+    throw new LabTimeout(`timed out while waiting for ${what}`);
+  }
+
+  /** Waits for a time, which may be Infinity. It throws if the ensemble is disposed in the meantime. */
+  async sleep(ms: number): Promise<void> {
+    for (const end = performance.now() + ms; performance.now() < end; ) {
+      this.#options.onWait?.();
+      await sleep(Math.min(end - performance.now(), 200));
+      this.#checkNotDisposed();
+    }
+  }
+
+  /** Kills all servers, closes all ports, and removes the folder unless it is to be kept. It can be called twice. */
+  dispose(): Promise<void> {
+    this.#disposed ??= (async () => {
+      try {
+        await this.kill(this.servers.map(({ sid }) => sid));
+        this.#disposeNow();
+      } finally {
+        this.#unregister();
+      }
+    })();
+    return this.#disposed;
+  }
+
+  #disposeNow(): void {
+    for (const server of this.servers) void server.kill();
+    this.#proxies?.close();
+    this.#ports.release();
+    if (this.#options.keep === undefined) fs.rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  #checkNotDisposed(): void {
+    if (this.#disposed) throw new Error("the ensemble has been disposed");
+  }
+
+  #readStatuses() {
+    return this.servers.filter(({ condition }) => condition === "running").map((server) => server.readStatus());
+  }
+
+  async #areServing(sids: readonly number[]): Promise<boolean> {
+    const answers = await Promise.all(sids.map((sid) => this.server(sid).ask("srvr")));
+    return answers.every((answer) => /^Mode: (?:leader|follower|observer)$/m.test(answer));
+  }
+
+  /** Like `waitFor`, but throws a LabError as soon as a server exits by itself. */
+  #waitWhileAllRun<T>(what: string, check: () => T | Promise<T>): Promise<Truthy<T>> {
+    return this.waitFor(what, () => {
+      const exited = this.servers.find(({ condition }) => condition === "exited");
+      if (!exited) return check();
+      const lines = exited.readLog("latest").trim().split("\n");
+      const line = lines.findLast((each) => /^(?:Caused by: |Error|[\w.]+(?:Exception|Error)\b)/.test(each));
+      throw new LabError({ kind: "server-exited", sid: exited.sid, logLine: line ?? lines.at(-1) ?? "" });
+    });
+  }
+}
+
+type Truthy<T> = Exclude<T, false | null | undefined>;

@@ -1,0 +1,117 @@
+/** Carries out a plan on real servers. */
+import { relative } from "node:path";
+import type { Action } from "../../scenario/model/cluster.ts";
+import type { Prelude } from "../initial-leader.ts";
+import { LabTimeout } from "../lab-error.ts";
+import type { LabRun } from "../lab-run.ts";
+import type { Plan } from "../plan.ts";
+import { Ensemble, type EnsembleOptions } from "./ensemble.ts";
+
+/** Creates the ensemble of a plan, with its data files. The caller must dispose it. */
+export async function createEnsembleFor(
+  plan: Plan,
+  options: Pick<EnsembleOptions, "keep" | "zookeeper" | "env" | "onWait"> = {},
+): Promise<Ensemble> {
+  const { members, ticks, settings } = plan;
+  return Ensemble.create({ ...options, members, ticks, proxied: true, settings: () => settings });
+}
+
+/**
+ * Runs the prelude and the steps, and leaves the servers running. If a wait times out, it returns the run so far.
+ *
+ * @param onStep called with the 0-based index of each step when it begins
+ */
+export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: number) => void): Promise<LabRun> {
+  const leaders: (number | null)[] = [];
+  let preludeLines = new Map<number, number>();
+  for (const [sid, disk] of plan.disks) ensemble.server(sid).writeDisk(disk);
+  try {
+    let release = plan.prelude ? await runPrelude(ensemble, plan.prelude) : () => {};
+    leaders.push(plan.prelude?.leader ?? null);
+    preludeLines = new Map(ensemble.servers.map((server) => [server.sid, server.readLog().split("\n").length - 1]));
+    for (const [index, action] of plan.actions.entries()) {
+      onStep(index);
+      if (action.kind === "write" && action.reach) {
+        release();
+        const leader = await ensemble.settle();
+        release = await writeWithoutCommit(ensemble, leader, action.count, action.reach);
+        leaders.push(leader);
+        continue;
+      }
+      // As in the simulation, a fault acts before the writes that were held back arrive, so that it can drop them.
+      const isFault = action.kind === "fail" || action.kind === "pause" || action.kind === "partition";
+      if (!isFault) release();
+      await perform(ensemble, action);
+      release();
+      leaders.push(await ensemble.settle());
+    }
+    release();
+  } catch (error) {
+    if (!(error instanceof LabTimeout)) throw error;
+  }
+  const logs = ensemble.servers.map((server) => ({
+    file: relative(ensemble.folder, server.logFile),
+    // A running server may be in the middle of a line.
+    text: server.readLog().replace(/(?<=^|\n)[^\n]+$/, ""),
+    preludeLines: preludeLines.get(server.sid) ?? 0,
+  }));
+  return { leaders, logs: logs.filter(({ text }) => text !== "") };
+}
+
+/** Elects the initial leader and gives each server its zxid. Returns the function that lets lagging servers catch up. */
+async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude): Promise<() => void> {
+  // The leader has the best vote. It could still lose if it were slow, so at first the others hear only the leader.
+  const openAllLinks = ensemble.hold((_, from, to) => from !== leader && to !== leader);
+  await ensemble.start([...disks.keys()]);
+  await ensemble.waitFor("the first election", () => ensemble.server(leader).readStatus().state === "LEADING");
+  openAllLinks();
+  if ((await ensemble.settle()) !== leader) throw new LabTimeout("the initial leader lost its quorum");
+  const releases: (() => void)[] = [];
+  for (const { count, reach } of writes) {
+    const reachesAll = reach.length === disks.size;
+    releases.push(ensemble.hold((channel, from, to) => channel === "quorum" && from === leader && !reach.includes(to)));
+    await ensemble.write(count, reachesAll ? undefined : reach);
+  }
+  return () => {
+    for (const release of releases) release();
+  };
+}
+
+/** Lets only `reach` log some writes, and holds back their acknowledgements. Returns the function that delivers all. */
+async function writeWithoutCommit(ensemble: Ensemble, leader: number | null, count: number, reach: readonly number[]) {
+  const release = ensemble.hold(
+    (channel, from, to) => channel === "quorum" && (from !== leader || !reach.includes(to)),
+  );
+  // An observer logs only committed writes.
+  const followers = reach.filter((sid) => ensemble.server(sid).readStatus().state === "FOLLOWING");
+  await ensemble.write(count, followers);
+  return release;
+}
+
+async function perform(ensemble: Ensemble, action: Action): Promise<void> {
+  switch (action.kind) {
+    case "start":
+    case "restart":
+      return ensemble.start(action.sids);
+    case "fail":
+      return ensemble.kill(action.sids);
+    case "pause":
+      return ensemble.pause(action.sids);
+    case "resume":
+      return ensemble.resume(action.sids);
+    case "wipe":
+      for (const sid of action.sids) ensemble.server(sid).wipe();
+      return;
+    case "partition":
+      return ensemble.partition(action.groups);
+    case "heal":
+      return ensemble.heal();
+    case "write":
+      return ensemble.write(action.count);
+    case "wait":
+      return ensemble.sleep(action.ms);
+    case "cut":
+    case "command":
+      throw new Error(`a plan cannot contain a ${action.kind} step`);
+  }
+}

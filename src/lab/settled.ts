@@ -1,0 +1,74 @@
+/** Decides when an ensemble has finished reacting to a step. It does not assume which server wins. */
+import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
+import type { PeerState } from "../trace/format/events.ts";
+import type { Member } from "./config-files.ts";
+
+/** The state of one running server. */
+export interface PeerStatus {
+  readonly sid: number;
+  /** Undefined until the server has started its first election. */
+  readonly state: PeerState | undefined;
+  /** For a leader, the followers and observers that are connected to it. */
+  readonly learners: readonly number[];
+}
+
+/** The groups of a network partition, or undefined if there is none. */
+export type Partition = readonly (readonly number[])[] | undefined;
+
+export function canReach(partition: Partition, from: number, to: number): boolean {
+  return partition?.some((group) => group.includes(from) && group.includes(to)) ?? true;
+}
+
+export function formsQuorum(members: readonly Member[], sids: readonly number[]): boolean {
+  const servers = members.map((member) => ({ zxid: 0n, epoch: 0, electionEpoch: 0, ...member }));
+  return isQuorum(supportOf({ servers }, sids));
+}
+
+/**
+ * Returns the leader of a settled ensemble, null if it has settled without one, or undefined if it has not settled.
+ *
+ * With a leader, every server that can reach the leader is connected to it, and all others are LOOKING. Without one,
+ * all servers are LOOKING and none can reach a quorum.
+ *
+ * @param active the servers that are running and not paused
+ */
+export function findSettledLeader(
+  members: readonly Member[],
+  active: readonly PeerStatus[],
+  partition: Partition,
+): number | null | undefined {
+  const reachableFrom = (from: number) => active.map(({ sid }) => sid).filter((to) => canReach(partition, from, to));
+  const leader = active.find(({ state }) => state === "LEADING");
+  if (!leader) {
+    const isStuck = ({ sid, state }: PeerStatus) => state === "LOOKING" && !formsQuorum(members, reachableFrom(sid));
+    return active.every(isStuck) ? null : undefined;
+  }
+  const reachable = reachableFrom(leader.sid);
+  const isInPlace = ({ sid, state }: PeerStatus) =>
+    reachable.includes(sid)
+      ? (state === "FOLLOWING" || state === "OBSERVING") && leader.learners.includes(sid)
+      : state === "LOOKING";
+  const isSettled =
+    formsQuorum(members, reachable) &&
+    leader.learners.every((sid) => reachable.includes(sid)) &&
+    active.every((server) => server === leader || isInPlace(server));
+  return isSettled ? leader.sid : undefined;
+}
+
+/** Matches a change of state (QuorumPeer.run), and the start or the end of a learner's connection (LearnerHandler). */
+const statusLines =
+  / - (?<state>LOOKING|FOLLOWING|LEADING|OBSERVING)$|\[LearnerHandler-(?<socket>[\w./]+:\d+):.*? - (?:Synchronizing with \w+ sid: (?<sid>\d+)|\*+ GOODBYE)/gm;
+
+/** Reads a server's current status from the log of its current process. */
+export function parsePeerStatus(sid: number, log: string): PeerStatus {
+  let state: PeerState | undefined;
+  const learners = new Map<string | undefined, number>();
+  for (const { groups = {} } of log.matchAll(statusLines)) {
+    if (groups["state"]) {
+      state = groups["state"] as PeerState;
+      learners.clear();
+    } else if (groups["sid"]) learners.set(groups["socket"], Number(groups["sid"]));
+    else learners.delete(groups["socket"]);
+  }
+  return { sid, state, learners: [...learners.values()] };
+}

@@ -1,0 +1,45 @@
+/** Finds the fields and steps of a scenario that real servers cannot be made to follow. */
+import type { Cluster, Server, Step } from "../scenario/model/cluster.ts";
+import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../scenario/model/defaults.ts";
+import { epochOf } from "../zxid.ts";
+import { maxWrites } from "./initial-leader.ts";
+import type { LabProblem } from "./lab-error.ts";
+
+/** Each server is a JVM that needs about 100 MB of memory. */
+export const maxServers = 12;
+const maxSteps = 100;
+/** Java compares zxids as signed numbers, so an epoch must stay well below 2^31. */
+const maxEpoch = 2 ** 30;
+
+/** Returns one problem for each unsupported field or step. */
+export function findUnsupported(cluster: Cluster): LabProblem[] {
+  const { protocol = "zookeeper", servers, steps, network, timing } = cluster;
+  if (protocol !== "zookeeper") return [{ path: "protocol", kind: "other-protocol", protocol }];
+  if (servers.length > maxServers) return [{ path: "servers", kind: "too-many", of: "servers", max: maxServers }];
+  if (steps.length > maxSteps) return [{ path: "steps", kind: "too-many", of: "steps", max: maxSteps }];
+  const fixed = (path: string, found: string | number, value: string | number): LabProblem[] =>
+    found === value ? [] : [{ path, kind: "fixed-setting", value }];
+  const { latency, loss, slow = [], cut = [] } = network;
+  const isPlain = latency.max <= defaultNetwork.latency.max && loss === 0 && slow.length + cut.length === 0;
+  return [
+    ...fixed("until", cluster.until, "established"),
+    ...fixed("timing.finalizeWait", timing.finalizeWait, defaultTiming.finalizeWait),
+    ...fixed("commitLogCount", cluster.commitLogCount, defaultCommitLogCount),
+    ...(isPlain ? [] : [{ path: "network", kind: "network" } as const]),
+    ...servers.flatMap((server, index) => checkServer(server, `servers[${index}]`, cluster.leader !== null)),
+    ...steps.flatMap((step, index) => checkStep(step, `steps[${index}]`)),
+  ];
+}
+
+function checkServer({ zxid, acceptedEpoch, electionEpoch }: Server, path: string, hasLeader: boolean): LabProblem[] {
+  if (Math.max(epochOf(zxid), acceptedEpoch) > maxEpoch) return [{ path, kind: "large-epoch" }];
+  // The election of an initial leader has number 1.
+  return electionEpoch > (hasLeader ? 1 : 0) ? [{ path: `${path}.electionEpoch`, kind: "election-epoch" }] : [];
+}
+
+function checkStep({ action }: Step, path: string): LabProblem[] {
+  if (action.kind === "cut" || action.kind === "command") return [{ path, kind: "other-step" }];
+  if (action.kind === "fail" && action.at) return [{ path: `${path}.at`, kind: "crash-point" }];
+  const isTooMany = action.kind === "write" && action.count > maxWrites;
+  return isTooMany ? [{ path: `${path}.write`, kind: "too-many", of: "writes", max: maxWrites }] : [];
+}
