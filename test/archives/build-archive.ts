@@ -1,20 +1,20 @@
-/** Archives, made as tar and zip have them. */
+/** Builds tar and zip archives for tests. */
 import { deflateRawSync } from "node:zlib";
 
 interface Member {
   name: string | Uint8Array;
   text?: string | Uint8Array;
-  /** `0` is a file, `2` a link, `L` a long name, `x` what pax says. */
+  /** The tar entry type: `0` is a file, `2` a symbolic link, `L` a long name, `x` a pax header. */
   type?: string;
-  /** The name that a link points to. */
+  /** The path that a link entry points to. */
   target?: string;
-  /** What the header says, where that is another length. */
+  /** The size to write in the tar header, if it should differ from the real size. */
   length?: number;
 }
 
 const block = 512;
 
-/** One member: its header, and its bytes in whole blocks. */
+/** Builds one tar entry: its header, followed by its content padded to whole blocks. */
 export function tarMember({ name, text = "", type = "0", target = "", length }: Member): Buffer {
   const bytes = Buffer.from(text);
   const header = Buffer.alloc(block);
@@ -35,18 +35,21 @@ export function tarOf(files: Record<string, string | Uint8Array> | readonly Memb
 }
 
 interface Zipped extends Pick<Member, "name" | "text"> {
-  /** As programs do that write to a pipe: behind the bytes, in 32 or 64 bits, without a signature maybe; or before them, too. */
+  /**
+   * Writes the entry's sizes after its data, as zip tools do when writing to a pipe. "short" uses 32 bits and "long"
+   * 64, "bare" omits the descriptor's signature, and "twice" also writes the sizes in the local header.
+   */
   sizes?: "short" | "short, bare" | "long" | "long, bare" | "twice";
   isEncrypted?: boolean;
   method?: number;
-  /** The length that is said. */
+  /** The uncompressed size to declare in the zip headers, if it should differ from the real size. */
   length?: number;
 }
 
 /**
- * A zip archive, as Windows makes it: names in the encoding of the system, and no word of which.
+ * Builds a zip archive as Windows does: file names are raw bytes, with no flag that declares their encoding.
  *
- * @param isLong whether its list has an end of 64 bits, too, as `zip - -` writes it
+ * @param isLong whether to add a Zip64 end record, as `zip - -` does
  */
 export function zipOf(files: Record<string, string | Uint8Array> | readonly Zipped[], isLong = false): Buffer {
   const members = Array.isArray(files) ? files : Object.entries(files).map(([name, text]) => ({ name, text }));

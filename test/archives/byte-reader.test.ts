@@ -1,4 +1,4 @@
-/** How much is read of an archive to reach what lies in it. */
+/** Tests how many bytes of an archive are read to reach its entries. */
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { RestartableReader, SequentialReader } from "../../src/archives/byte-reader.ts";
@@ -7,7 +7,7 @@ import { decompress } from "../../src/archives/decompress.ts";
 import { readTarMembers } from "../../src/archives/tar-headers.ts";
 import { tarOf } from "./build-archive.ts";
 
-/** A file that counts what is read of it, in pieces that are used again as those of real ones are. */
+/** Returns a byte source that counts the bytes read. It reuses one buffer for all chunks, as the file reader does. */
 function counted(bytes: Uint8Array): ByteSource & { read: number } {
   const raw = {
     read: 0,
@@ -26,7 +26,7 @@ function counted(bytes: Uint8Array): ByteSource & { read: number } {
   return raw;
 }
 
-/** Bytes of which each part is another one. */
+/** A large text without repeated parts, so that reading at a wrong offset is noticed. */
 const many = Buffer.from(Array.from({ length: 400_000 }, (_, at) => `${at}\n`).join(""));
 
 test("listing a tar archive reads only the headers and the start of each file", async () => {

@@ -8,7 +8,7 @@ import { gunzipBounded } from "../../src/archives/size-limit.ts";
 import { zipOf } from "./build-archive.ts";
 
 const emptyLines = Buffer.alloc(24 << 20, "\n");
-/** Does not compress. */
+/** 2 MiB of pseudo-random bytes, which do not compress. */
 const noise = createHash("shake256", { outputLength: 2 << 20 }).digest();
 
 /** Delivers bytes through one reused buffer, as the file reader does. */

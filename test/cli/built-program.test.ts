@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { run } from "./fake-io.ts";
 import { ended, runProgram, start } from "./run-program.ts";
 
-// The program as it is shipped, in a process of its own: what the tests with a fake Io cannot see.
+// These tests run the built program in its own process, to cover what tests with a fake Io cannot.
 
 describe("the built program", () => {
   test.each([
@@ -66,7 +66,7 @@ describe("the built program", () => {
 });
 
 describe("a closed pipe ends the program quietly", () => {
-  // Run to its end, this one writes gigabytes: that it ends in time shows that it has stopped.
+  // A complete run of this command writes gigabytes, so finishing before the timeout proves that it stopped early.
   const large = ["simulate", "--servers", "2000", "--json"];
 
   test("when it closes in the middle of a large simulation", { timeout: 60_000 }, async () => {

@@ -4,21 +4,21 @@ import type { ByteSource } from "../../src/archives/byte-source.ts";
 import { main } from "../../src/cli/main.ts";
 import { createNodeIo } from "../../src/cli/node/io.ts";
 
-/** What stands around the program in a test; what is left out is empty, and no terminal. */
+/** The fake environment in which a test runs the program. By default it is empty, and output is not a terminal. */
 interface World {
-  /** Standard input; absent: a terminal on which nothing is typed. */
+  /** Standard input. If absent, standard input is a terminal on which nothing is typed. */
   stdin?: string | Uint8Array | AsyncIterable<string>;
-  /** Standard input is what somebody types at a terminal. */
+  /** Whether `stdin` is typed at a terminal rather than piped. */
   isTyped?: boolean;
-  /** Files by name, with their text or the error of reading them. */
+  /** The fake files by name, each with its text or the error that reading it throws. */
   files?: Record<string, string | Error>;
   directories?: string[];
   env?: Record<string, string>;
-  /** Width of the terminal that standard output is. */
+  /** If set, standard output is a terminal of this width. */
   columns?: number;
-  /** Thrown by writing to standard output. */
+  /** The error that writing to standard output throws. */
   stdoutError?: Error;
-  /** Thrown by making, or by writing, a file. */
+  /** The errors that creating a file (`createError`) and writing to it (`writeError`) throw. */
   createError?: Error;
   writeError?: Error;
 }
@@ -30,10 +30,10 @@ interface Ran {
   files: Record<string, string | Error>;
 }
 
-/** Among the files of a world: what the program remembers. */
+/** The name of the fake file in which the program saves its state between runs. */
 export const stateFile = "state/learn.json";
 
-/** Runs the program in a world of its own. */
+/** Runs the program in this process with fake I/O, and returns its exit code, output and files. */
 export async function run(argv: readonly string[], world: World = {}): Promise<Ran> {
   const ran: Ran = { code: -1, out: "", err: "", files: { ...world.files } };
   ran.code = await main(argv, fakeIo(world, ran));
@@ -64,7 +64,9 @@ export async function runIn(
   return { code, out: ran.out, err: ran.err };
 }
 
-/** The arguments of a command of this program, as a shell reads a line that has plain words and double quotes. */
+/**
+ * Splits a command line as a shell does, and drops the program name. Only plain words and double quotes are supported.
+ */
 export function argumentsOf(line: string): string[] {
   const words = [...line.matchAll(/"([^"]*)"|[^\s"]+/g)].map(([word, quoted]) => quoted ?? word);
   return words.slice(1);
@@ -153,7 +155,7 @@ async function* rawStdin(stdin: World["stdin"]): AsyncGenerator<Uint8Array> {
   } else yield* encoded(piecesOf(stdin));
 }
 
-/** Cut in odd places, as a pipe does. */
+/** Yields a fake file's text in chunks of 1,000 characters, regardless of line breaks, as a pipe would. */
 async function* inPieces(text: string | Error | undefined): AsyncGenerator<string> {
   if (text === undefined) throw systemError("ENOENT", "open");
   if (text instanceof Error) throw text;
@@ -164,14 +166,14 @@ async function* encoded(pieces: AsyncIterable<string>): AsyncGenerator<Uint8Arra
   for await (const piece of pieces) yield Buffer.from(piece);
 }
 
-/** An error as node:fs throws it. */
+/** Creates an error like those that node:fs throws. */
 export function systemError(code: string, syscall: string): Error {
   return Object.assign(new Error(`${code}: as the system puts it, ${syscall}`), { code, syscall });
 }
 
 /**
- * The problems that the program names when it refuses to do something: without `zk-elect: `, having checked that
- * it does so in the way it always does.
+ * Runs a command that must be rejected, and returns its error lines without the `zk-elect: ` prefix. Throws unless the
+ * exit code is 2, standard output is empty, and every error line has the prefix and no control characters.
  */
 export async function problems(argv: readonly string[], world: World = {}): Promise<string[]> {
   const { code, out, err } = await run(argv, world);

@@ -5,10 +5,10 @@ import type { Readable } from "node:stream";
 const launcher = join(import.meta.dirname, "../../bin/zk-elect.cjs");
 
 interface Options {
-  /** Standard input; without it there is none. */
+  /** The program's standard input. If absent, the input is empty. */
   input?: string | Readable;
   cwd?: string;
-  /** Descriptors of open files in place of pipes. */
+  /** File descriptors to use for the program's output, instead of pipes. */
   stdout?: number;
   stderr?: number;
 }
@@ -19,24 +19,24 @@ interface Ended {
   err: string;
 }
 
-/** Starts the built program, without any of the environment but what finds Node. */
+/** Starts the built program with an empty environment. */
 export function start(argv: readonly string[], options: Options = {}): ChildProcess {
   const { input, cwd, stdout = "pipe", stderr = "pipe" } = options;
   const stdin = input === undefined ? "ignore" : "pipe";
   const child = spawn(process.execPath, [launcher, ...argv], { cwd, env: {}, stdio: [stdin, stdout, stderr] });
-  // The program may refuse its input before it has read all of it.
+  // Ignore EPIPE: the program may reject its input before it has read all of it.
   child.stdin?.on("error", () => {});
   if (child.stdin && typeof input === "object") input.pipe(child.stdin);
   else child.stdin?.end(input);
   return child;
 }
 
-/** Runs the built program to its end. */
+/** Runs the built program, and waits until it exits. */
 export async function runProgram(argv: readonly string[], options: Options = {}): Promise<Ended> {
   return ended(start(argv, options));
 }
 
-/** Gathers what a process prints, until it ends. */
+/** Waits until a process exits, and returns its exit code and output. */
 export async function ended(child: ChildProcess): Promise<Ended> {
   const ended: Ended = { code: null, out: "", err: "" };
   child.stdout?.setEncoding("utf8").on("data", (text: string) => {

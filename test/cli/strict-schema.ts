@@ -1,4 +1,4 @@
-/** Holds a document against a JSON Schema as the build makes them, and takes no field that the schema does not name. */
+/** Validates documents against the JSON Schemas that the build generates. Fields missing from the schema are errors. */
 
 interface Schema {
   readonly $ref?: string;
@@ -16,7 +16,7 @@ interface Schema {
   readonly additionalProperties?: Schema;
 }
 
-/** Where and why a document is not what the schema says; undefined where it is. */
+/** Returns where and why a document violates the schema, or undefined if it is valid. */
 export function problemWith(document: unknown, schema: object): string | undefined {
   return new Check(schema as Schema).problem(schema as Schema, document, "$");
 }
@@ -41,7 +41,7 @@ class Check {
     return type === "object" ? this.#problemOfFields(this.#whole(schema), value as object, path) : undefined;
   }
 
-  /** Of several shapes none fits: what is wrong with the one that comes furthest. */
+  /** Checks a value against alternative schemas. If none matches, returns the problem with the longest path. */
   #problemOfAll(schemas: readonly Schema[], value: unknown, path: string): string | undefined {
     let furthest = "";
     for (const schema of schemas) {
@@ -73,7 +73,7 @@ class Check {
     return undefined;
   }
 
-  /** The schema that a reference names; of several that hold together, what all of them say. */
+  /** Resolves a schema's `$ref`, and merges the parts of an `allOf` into one schema. */
   #whole(schema: Schema): Schema {
     if (schema.$ref) {
       const named = this.#root.$defs?.[schema.$ref.replace("#/$defs/", "")];

@@ -34,7 +34,7 @@ test.each(["", "r", "explode"])("%j matches no name or is too short for a sugges
 
 test("a synonym from other programs is recognized", () => {
   expect(unknownNameErrorCode("step", "Crash", known)).toEqual(["unknownNear", "step", '"Crash"', ["fail"]]);
-  // Nearer to another word, which it does not mean.
+  // "stop" is spelled like "step", but means "fail". The synonym wins.
   expect(unknownNameErrorCode("option", "stop", ["step", "fail"])).toEqual([
     "unknownNear",
     "option",

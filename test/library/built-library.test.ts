@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 
-// The library as it is shipped, in plain JavaScript.
+// These tests use the built library in dist/, from plain JavaScript.
 
 const library = pathToFileURL(join(import.meta.dirname, "../../dist/index.js")).href;
 
-/** What a module prints that has everything of the library under `zk`. */
+/** Runs `source` as a module with the built library imported as `zk`, and returns its output parsed as JSON. */
 function printed(source: string): unknown {
   const module = `import * as zk from ${JSON.stringify(library)};\n${source}`;
   return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "-e", module], { encoding: "utf8" }));

@@ -42,7 +42,7 @@ test.each([
   ["8,8,9", "S1 leads. S3 has later writes."],
   ["8,7,9", "S1 leads. S2 lacks its last write, zxid 8. S3 has later writes."],
   ["8,8,8", "S1 leads, and all servers have the same data."],
-  // Where an epoch begins is no write: what is before it is not known.
+  // A zxid with counter 0 marks the start of an epoch, not a write. The writes before it are unknown.
   ["0:8,1:0,0:8", "S1 leads."],
   ["1:0,0:8,1:0", "S1 leads."],
 ])("the page shows which servers lack one of the leader's writes: %s", async (zxids, caption) => {
@@ -68,7 +68,7 @@ test("each server lists the votes that it received, and the leader's list has an
     ["S2", "(2, 8)", true],
     ["S4", "(2, 8)", true],
   ]);
-  // S4 has not changed yet when S1 does.
+  // When S1 changes its vote, S4 still has its initial vote.
   const taken = scenes.find(({ message }) => message?.kind === "taken");
   expect(taken?.known?.[columns.indexOf("S4")]).toEqual([{ from: "S4", text: "(4, 7)", agrees: true }]);
 });

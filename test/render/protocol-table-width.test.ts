@@ -1,4 +1,6 @@
-/** No table of another protocol, nor of a comparison, is wider than a terminal: whatever the cluster, in every language. */
+/**
+ * Tests that the tables of other protocols and of comparisons fit 80 columns, for any cluster and in every language.
+ */
 
 import { Chalk } from "chalk";
 import { describe, expect, test } from "vitest";
@@ -41,7 +43,7 @@ steps:
 describe.each(Object.keys(protocols))("tables of %s are no wider than a terminal", (name) => {
   test("for the built-in scenarios", property, async () => {
     const loaded = await protocols[name]?.load();
-    // Its own, and of the others every second, which those of the next protocol complete.
+    // Test the protocol's own scenarios and every second other one. The next protocol gets the remaining half.
     const turn = Object.keys(protocols).indexOf(name) % 2;
     const shown = builtinScenarios().filter((one, at) => at % 2 === turn || builtin(one.name)?.protocol === name);
     for (const scenario of shown) {
@@ -89,7 +91,7 @@ function check(of: string, loaded: ProtocolModule, cluster: Cluster): void {
   }
 }
 
-/** undefined: the protocol has no use for the cluster. */
+/** Runs a protocol on a cluster and returns the trace, or undefined if the protocol rejects the cluster. */
 function traceOf({ protocol }: ProtocolModule, cluster: Cluster): ProtocolTrace | undefined {
   const events: ProtocolEvent[] = [];
   try {

@@ -9,7 +9,7 @@ const stories = builtinStories();
 describe.each(stories)("the tables of %s", (_, story) => {
   test.each([
     [80, "en"],
-    // Traditional characters are as wide as the simplified ones that they are made from.
+    // zh-TW is not tested, because its characters are as wide as the zh-CN ones that they are converted from.
     [80, "zh-CN"],
     [140, "en"],
   ] as const)("fit %i columns in %s", (width, language) => {
@@ -49,7 +49,7 @@ test("long votes are broken after the vote, with their numbers whole", async () 
   );
   const text = textOf(story);
   expect(text).toMatch(/S1 \(1, 3:4000000001, e4\) +│[^\n]*\n│ +│ {3}wins, epoch 4 > 3/);
-  // There is no room for two columns of votes: a changed vote stands below the one before.
+  // There is no room for two columns of votes, so a changed vote is shown below the previous one.
   expect(text).toContain("│ before, after");
   expect(text).toMatch(/│ {2}\(2, 3:4000000002, e3\) │ [^\n]*\n[^\n]*│ \*\(1, 3:4000000001, e4\) │/);
   expect(Math.max(...text.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -86,7 +86,7 @@ test("--rounds and --server filter the tables but not the sentences", async () =
 test("control characters of a scenario's title do not reach the terminal", async () => {
   const story = await storyOfText('title: "\\e[31mred\\e[0m \\u202E title\\nsecond line"\nservers: 1');
   const [title] = textOf(story).split("\n");
-  // The reader has made one line of it; whatever is left is printable.
+  // The scenario reader has joined the title into one line. Only printable characters may remain.
   expect(title).toMatch(/^[\x20-\x7e]*red[\x20-\x7e]*title second line$/);
 });
 

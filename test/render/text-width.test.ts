@@ -23,7 +23,7 @@ test("Chinese breaks after punctuation, but not inside a vote or between a numbe
 
 test("wrapping loses no text, and only a single long word can exceed the width", () => {
   const words = fc.array(
-    // These keep a neighbour with them.
+    // Exclude words such as "ms" and "zxid", which wrapping keeps on the same line as their neighbour.
     fc.stringMatching(/^[a-z0-9,]{1,12}$/).filter((word) => !/\b(of|ms|zxid|sid|epoch)\b/.test(word)),
     { minLength: 1, maxLength: 20 },
   );

@@ -1,4 +1,4 @@
-/** The tables of discovery, synchronization and broadcast, held against traces written by hand. */
+/** Tests the tables of discovery, synchronization and broadcast with hand-written traces. */
 import { describe, expect, test } from "vitest";
 import { tableMessagesOf } from "../../src/locales/index.ts";
 import { blocksToMarkdown } from "../../src/render/markdown.ts";
@@ -34,7 +34,7 @@ function told(head: Header, states: Record<number, ServerState>, ...events: Trac
 
 const phases = { phases: true };
 
-/** The lines of a text from one that contains the first to one that contains the last. */
+/** Returns the lines of `text` from the first that contains `first` to the next that contains `last`. */
 function part(text: string, first: string, last: string): string[] {
   const lines = text.split("\n");
   const from = lines.findIndex((line) => line.includes(first));
@@ -42,7 +42,10 @@ function part(text: string, first: string, last: string): string[] {
   return lines.slice(from, to + 1);
 }
 
-/** 8, 8, 8, 7, 6 with leader 3: it crashes, and 2 leads 1, 4 and 5 in epoch 2; 3 returns with what nobody else has. */
+/**
+ * Five servers with zxids 8, 8, 8, 7, 6. Leader S3 crashes, S2 leads S1, S4 and S5 in epoch 2, and S3 returns with a
+ * transaction that no other server has.
+ */
 const head = header(["1:8", "1:8", "1:8", "1:7", "1:6"], { leader: 3 });
 const elected = [
   step(1, 1, { fail: [3] }),
@@ -104,7 +107,7 @@ describe("discovery", () => {
     ]);
   });
 
-  /** Leader 2 hears of 1, which is ahead of it by this. */
+  /** Builds a run in which leader S2 finds that S1 is ahead of it, with the given epoch and zxid. */
   const refused = (epoch: number, zxid: string) =>
     told(
       header([zxid, "1:8", "1:8"]),

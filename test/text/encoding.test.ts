@@ -21,7 +21,7 @@ const wide = (text: string, mark: boolean, big: boolean) => {
   return big ? bytes.swap16() : bytes;
 };
 
-// As iconv writes them.
+// Chinese texts with their bytes in GBK and Big5, as produced by iconv.
 const narrow: [name: string, text: string, hex: string][] = [
   ["GBK", "title: 领导者失败，5 台\n", "7469746c653a20c1ecb5bcd5dfcaa7b0dca3ac3520cca80a"],
   ["Big5", "title: 領導者失敗，5 台\n", "7469746c653a20bbe2bec9aacca5a2b1d1a1413520a5780a"],

@@ -11,7 +11,7 @@ const numbered = (text: string, front: (at: number) => string) => {
   return eachLine(text, (line) => `${front(++at)}${line}`);
 };
 
-/** Ways in which a text comes out of a page, a mail or an old editor. */
+/** Functions that change a text as copying it from a web page, an email or an old editor does. */
 const copies: Readonly<Record<string, (text: string) => string>> = {
   "in a Markdown block": (text) => `\`\`\`yaml\n${text}\`\`\`\n`,
   "in a block below a sentence": (text) => `Here it is:\n\n~~~\n${text}~~~\n\nWhy does it lead?\n`,

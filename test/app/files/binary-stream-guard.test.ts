@@ -1,4 +1,4 @@
-/** Devices and pipes that never end, and have no text. */
+/** Yields the same chunk endlessly, like a device such as /dev/zero. */
 import { expect, test } from "vitest";
 import { guardAgainstBinary } from "../../../src/app/files/binary-stream-guard.ts";
 import { NotTextError } from "../../../src/app/files/io.ts";

@@ -1,4 +1,4 @@
-/** Descriptions and traces that are packed, or documents of other programs. */
+/** Tests scenarios and traces that are compressed, and binary documents such as spreadsheets. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ const folder = mkdtempSync(join(tmpdir(), "packed-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const text = "servers: 3\n";
-/** The head of a zip file that begins with this member. */
+/** Returns the first bytes of a zip file whose first entry is named `member`. */
 const zip = (member: string) => `PK\x03\x04${"\0".repeat(26)}${member}`;
 
 test.each([

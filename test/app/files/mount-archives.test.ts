@@ -1,4 +1,4 @@
-/** Logs that were packed together, as somebody sends them. */
+/** Tests reading logs from tar and zip archives. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -19,7 +19,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 let folders = 0;
-/** Writes files into a new folder, and gives its name. */
+/** Writes files into a new folder, and returns the folder. */
 function placed(files: Record<string, string | Uint8Array>): string {
   const name = `case-${++folders}`;
   for (const [file, content] of Object.entries(files)) {
@@ -29,7 +29,7 @@ function placed(files: Record<string, string | Uint8Array>): string {
   return join(folder, name);
 }
 
-/** What five servers have, a directory each. */
+/** The log and zoo.cfg of five servers, with one directory per server. */
 const five = Object.fromEntries(
   [1, 2, 3, 4, 5].flatMap((sid) => [
     [`zk${sid}/zookeeper.log`, recorded(`zookeeper-${sid}.log`)],
@@ -157,12 +157,12 @@ describe("an archive is read like a directory", () => {
     const alone = placed({ ...logs, "zoo.cfg": config("zk") });
     const wanted = await runIn(alone, ["diagnose", "."]);
     expect(wanted.out).toContain("2 logs of 2 servers and 1 configuration");
-    // Those outside have grown since.
+    // The archive has older copies of the logs. The files outside it have grown since, so the copies are skipped.
     const earlier = { "a/1.log": looking(1).repeat(15), "a/2.log": looking(2).repeat(20), "a/zoo.cfg": config("zk") };
     const cwd = placed({ ...logs, "zoo.cfg": config("zk"), "logs.tgz": gzipSync(tarOf(earlier)) });
     expect(await runIn(cwd, ["diagnose", "."])).toEqual(wanted);
     expect((await runIn(cwd, ["trace", ".", "--list"])).err).not.toContain("both claim to be from");
-    // One that has more than they do is read.
+    // An archived log that is longer than the file outside the archive is read.
     const longer = { "a/1.log": looking(1).repeat(25) };
     const other = placed({ ...logs, "logs.tgz": gzipSync(tarOf(longer)) });
     expect((await runIn(other, ["diagnose", "."])).out).toContain("3 logs of 2 servers");
@@ -203,7 +203,7 @@ describe("an archive is read like a directory", () => {
     const release = gzipSync(tarOf({ "zookeeper/conf/zoo_sample.cfg": "dataDir=/tmp/zookeeper\nserver.1=nowhere\n" }));
     const cwd = placed({ "apache-zookeeper-3.8.4-bin.tar.gz": release, "zk1.log": failing, "dist.tgz": release });
     expect((await runIn(cwd, ["diagnose", "."])).out).toContain("in 1 log of 1 server ");
-    // A folder in which a server runs has the program, too.
+    // An archive of a server's folder also contains ZooKeeper's own files. Its logs must still be read.
     const folder = { "lib/zookeeper.jar": "PK", "conf/zoo_sample.cfg": "", "logs/zookeeper.out": failing };
     for (const name of ["zk1.tgz", "zookeeper-3.8.4-logs.tar.gz"]) {
       const { out } = await runIn(placed({ [name]: gzipSync(tarOf(folder)) }), ["diagnose", "."]);
@@ -303,7 +303,7 @@ describe("damaged or unsupported archives", () => {
     const members = ["zk1.log", "zk2.log"].map((name, at) => ({ name, text: at ? looking(2) + numbers : failing }));
     for (const sizes of [undefined, "short", "short, bare", "long", "long, bare", "twice"] as const) {
       const whole = zipOf(members.map((member) => ({ ...member, ...(sizes && { sizes }) })));
-      // Within its list, and within the second log.
+      // Truncate the archive inside its central directory, then inside the second log.
       for (const lost of [130, 300]) {
         const cwd = placed({ "a.zip": whole.subarray(0, whole.length - lost) });
         const { out, err } = await runIn(cwd, ["diagnose", "a.zip"]);
@@ -393,7 +393,7 @@ describe("damaged or unsupported archives", () => {
   });
 
   test("an archive that a terminal altered is repaired", async () => {
-    // More than a few line feeds, whatever it is packed to.
+    // The log is long enough that the archive contains many line feed bytes, even when compressed.
     const log = failing + Array.from({ length: 3000 }, (_, at) => `${at ** 3}\r\n`).join("");
     const said = "tar: removing leading '/' from member names\n";
     const typed = (bytes: Buffer) => Buffer.from(bytes.toString("latin1").replace(/\n/g, "\r\n"), "latin1");

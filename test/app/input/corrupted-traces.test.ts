@@ -1,4 +1,7 @@
-/** Traces of other protocols that are cut or mutated are told as far as they go, or refused with a place: never a bug. */
+/**
+ * Tests that truncated or mutated traces of other protocols are shown as far as possible, or rejected with a line
+ * number. They must never cause an internal error.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
@@ -33,7 +36,7 @@ const commands = [
   ["explain", "-f", "json"],
 ];
 
-/** What came of a command, having checked that it was told or refused well. */
+/** Runs a command on trace lines, checks that its output or error is well-formed, and returns the exit code. */
 async function told(command: readonly string[], lines: readonly string[]): Promise<number> {
   const { code, out, err } = await run([...command, "-"], { stdin: `${lines.join("\n")}\n` });
   const what = { command, code, err };
@@ -41,7 +44,7 @@ async function told(command: readonly string[], lines: readonly string[]): Promi
   expect(err).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}]/u);
   if (code === 2) {
     expect(out, JSON.stringify(what)).toBe("");
-    // Without a header it is no trace, and explain takes it for a description.
+    // Input without a trace header is read as a scenario, so its error need not have a line number.
     expect(err, JSON.stringify(what)).toMatch(
       lines[0]?.startsWith('{"type":"trace"') ? /^zk-elect: -:\d+: / : /^zk-elect: -[: ]/,
     );
@@ -80,7 +83,7 @@ test("a corrupted trace is either printed or rejected, in every format", propert
     }),
     runs(300),
   );
-  // Some are told, some refused.
+  // Some mutated traces must be accepted (exit code 0) and some rejected (exit code 2).
   expect([...codes].sort()).toEqual(expect.arrayContaining([0, 2]));
 });
 

@@ -1,6 +1,6 @@
-/** Traces as nobody writes them: lines and fields taken away, doubled, exchanged, or made into something else. */
+/** Corrupts traces for tests by removing, duplicating, swapping or replacing lines and fields. */
 
-/** A number from 0, below another one. */
+/** Returns a random integer from 0 to `below` - 1. */
 export type Draw = (below: number) => number;
 
 const values = [
@@ -15,7 +15,7 @@ interface Fields {
   [key: string]: Json;
 }
 
-/** One thing is wrong with the lines, in what one says or in what stands where; or nothing, by chance. */
+/** Applies one random change to the content or order of the trace lines. By chance, it may have no effect. */
 export function mutate(lines: readonly string[], foreign: readonly string[], draw: Draw): string[] {
   if (lines.length === 0) return [];
   const at = draw(lines.length);
@@ -45,7 +45,7 @@ export function mutate(lines: readonly string[], foreign: readonly string[], dra
   }
 }
 
-/** A line with one field, at any depth, that is gone or other than it was. */
+/** Returns a JSON line with one random field, at any depth, removed or changed. */
 function changed(line: string, other: string, draw: Draw): string {
   const whole = JSON.parse(line) as Json;
   const places = placesIn(whole);

@@ -25,7 +25,7 @@ test("simulate ignores an empty pipe, but explain reports it as an error", async
   });
 });
 
-/** How the commands of a shell line run side by side: none of them started another. */
+/** Runs `writer | zk-elect command` in a shell, so that the writing process is a sibling of the program. */
 const besideProgram = (writer: string, command: string) =>
   ended(spawn("sh", ["-c", `(${writer}) | "${process.execPath}" "${program}" ${command}`], { env: {} }));
 

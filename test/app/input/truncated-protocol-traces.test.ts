@@ -1,4 +1,4 @@
-/** Of a trace of another protocol that is cut short, what is known up to there is told, and nothing of the end. */
+/** Tests that a truncated trace of another protocol is shown up to the cut, with no claim about how the run ended. */
 import { describe, expect, test } from "vitest";
 import { protocols } from "../../../src/app/protocols/registry.ts";
 import { run } from "../../cli/fake-io.ts";
@@ -9,7 +9,9 @@ interface Line {
   readonly to?: string;
 }
 
-/** Who led at the end of these lines, by their states alone: nobody is paused here. */
+/**
+ * Returns the servers that are LEADING after these trace lines. Pauses are ignored, since these scenarios have none.
+ */
 function leadingAt(lines: readonly string[], inOffice: number): number[] {
   const leading = new Set([inOffice]);
   for (const line of lines.slice(1)) {

@@ -6,7 +6,7 @@ import { runProgram } from "../run-program.ts";
 
 const known = ["zookeeper", ...Object.keys(protocols)].join(", ");
 
-/** What the classic example has in vain. */
+/** The notes about the fields of the classic example that some protocols ignore. */
 const notes = `zk-elect: note: elasticsearch and kafka-controller ignore epoch
 zk-elect: note: curator and znode-race ignore zxid, epoch
 `;
@@ -148,7 +148,7 @@ describe("--set", () => {
       (name) => JSON.stringify(plain.get(name)) !== JSON.stringify(set.get(name)),
     );
     expect(differing).toEqual(["raft", "elasticsearch"]);
-    // Two are enough now.
+    // With minimumMasterNodes=2, Elasticsearch elects a master although there is no majority.
     expect([plain.get("elasticsearch")?.leader, set.get("elasticsearch")?.leader]).toEqual([null, 1]);
     const trace = await run(["simulate", "no-quorum", "--protocol", "raft", "--set", "raft.preVote=true", "--json"]);
     expect(JSON.parse(trace.out.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({

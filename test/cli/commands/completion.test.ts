@@ -48,7 +48,7 @@ test.each([
     ["learn", "1"],
     ["1", "10", "11", "12", "13"],
   ],
-  // Files, which the shell knows.
+  // File names are completed by the shell, so the program suggests nothing.
   [["diagnose", "log"], []],
   [["simulate", "-o", ""], []],
 ])("the completions for %j are %j", async (words, expected) => {

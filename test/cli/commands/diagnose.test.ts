@@ -133,7 +133,7 @@ S3.
       "what I saw.txt": "$ kubectl scale sts zk --replicas=2\nstatefulset.apps/zk scaled\n",
       "zookeeper.service": "[Service]\nType=simple\nExecStart=/opt/zookeeper/bin/zkServer.sh start\n",
       "todo.txt": "call the provider about server 3\n",
-      // One long line must not hold up the search for a prompt.
+      // Very long lines must not slow down the search for shell prompts.
       "key.txt": `root@${"b".repeat(65_000)}\n(${"b".repeat(65_000)}\n[${"b-zk".repeat(16_000)}\n`,
       "readme.txt": "$ kubectl scale sts zk --replicas=0\n",
       "zoo.cfg": cfg([1, 2, 3]).replace(/=zk(\d)/g, (_, id) => `=zk-${Number(id) - 1}.zk-hs`),

@@ -1,8 +1,8 @@
-/** What is told of an election holds for readers who count, and who compare it with ZooKeeper's source. */
+/** Tests that the counts in an explanation are right, and that its statements agree with ZooKeeper's source. */
 import { describe, expect, test } from "vitest";
 import { run, runIn } from "../fake-io.ts";
 
-/** What the program prints of a scenario, on one line. */
+/** Runs a command with `scenario` as my.yaml, and returns its output joined into one line. */
 async function told(command: readonly string[], scenario = ""): Promise<string> {
   const { out } = await run(command, { files: { "my.yaml": scenario } });
   return out.replace(/\s+/g, " ");

@@ -1,4 +1,4 @@
-/** `explain --why-not` and `explain --what-if`, as the program answers them. */
+/** Tests `explain --why-not` and `explain --what-if`. */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -35,7 +35,7 @@ describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (nam
   const { out: array } = await run(["simulate", name, "--format", "json"]);
   const lines = ndjson.trimEnd().split("\n");
 
-  // Every third view of each scenario: over the scenarios, each view is seen many times.
+  // Test only every third view per scenario, to save time. Across all scenarios, each view is tested many times.
   test.each(
     views.filter((_, at) => (at + turn) % 3 === 0).map((options) => [options]),
   )("gets the same explanation as a scenario and as a trace: %s", async (options) => {
@@ -43,7 +43,8 @@ describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (nam
     expect(simulated).toMatchObject({ code: 0, err: "" });
     expect(simulated.out).not.toMatch(/undefined|NaN|\[object/);
     expect(await run(["explain", ...options], { stdin: ndjson })).toEqual(simulated);
-    // The events of an array are counted as its elements stand: after the line of its opening bracket.
+    // In a JSON array, the opening bracket shifts each event down by one line. --json prints line numbers, so it is
+    // skipped.
     const byText = !options.includes("--json");
     if (byText) expect(await run(["explain", "-", ...options], { stdin: array })).toEqual(simulated);
   });
@@ -65,9 +66,9 @@ describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (nam
     expect(out).toMatch(/^[^\n]+\n$/);
     const { out: whole } = await run(["explain", name, "--full"]);
     const answer = whole.slice(0, whole.indexOf("\n\n")).replace(/\n/g, " ");
-    // Of a tie it names one vote, and the whole explanation all.
+    // For a tie, the brief explanation names one vote, and the full explanation names all.
     const brief = answer.replace(/\([^)]*\) and (\([^)]*\)) each have/, "$1 has");
-    // What became of transactions stands below it.
+    // The full answer may continue with what happened to transactions, so compare only its start.
     expect(brief.slice(0, out.trimEnd().length)).toBe(out.trimEnd());
   });
 });
@@ -281,7 +282,7 @@ test("a server that cannot be elected is not considered for the best vote", asyn
 
 test("overlapping elections are explained one after another", async () => {
   const { out: ndjson } = await run(["simulate", "three-server-first-pair", "--json"]);
-  // As if server 1 had decided in an older election.
+  // Change the trace so that server 1 decides in a different election epoch from the other servers.
   const lines = ndjson.split("\n").map((line) => {
     return line.includes('"type":"decide"') && line.includes('"sid":1,')
       ? line.replace('"electionEpoch":1', '"electionEpoch":9')

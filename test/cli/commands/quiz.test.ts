@@ -21,7 +21,7 @@ async function sheet(...argv: string[]): Promise<Sheet> {
   return JSON.parse(out) as Sheet;
 }
 
-/** At a terminal, on which these lines are typed. */
+/** Runs the quiz on a fake terminal, with `lines` as the user's input. */
 async function typed(argv: string[], lines: readonly string[]) {
   async function* keys() {
     for (const line of lines) yield `${line}\n`;

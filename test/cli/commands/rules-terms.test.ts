@@ -16,7 +16,7 @@ async function lookedUp(term: string, lang = "en"): Promise<Found> {
   return JSON.parse(out) as Found;
 }
 
-/** By what people call it, in English, Java and Chinese. */
+/** Other names for each glossary term, in English, Java identifiers and Chinese. */
 const called: Record<string, readonly string[]> = {
   election: ["leader election", "选举", "選舉", "选主", "竞选"],
   recovery: ["崩溃恢复", "崩潰恢復", "crash recovery"],
@@ -53,7 +53,7 @@ test.each(Object.entries(called))("%s is found by every name", async (id, names)
   }
 });
 
-/** As they stand in texts and in source code. */
+/** Phrases from articles and source code, each with the id of the term that it must find. */
 const phrases: Record<string, string> = {
   "sid (myid)": "sid",
   "how does leader election work": "election",
@@ -75,7 +75,7 @@ test.each(Object.entries(phrases))("the phrase %s finds its term", async (phrase
   expect((await lookedUp(phrase)).terms[0]?.id).toBe(id);
 });
 
-/** Questions in words of one's own, and which one of the page of rules answers them. */
+/** Free-form questions, grouped by the id of the question on the rules page that answers them. */
 const asked: Record<string, readonly string[]> = {
   service: [
     ...["宕机两台还能不能用", "最多宕机几台", "五台掛了三台會怎樣", "4 台里坏了 1 台还能写吗"],
@@ -147,7 +147,7 @@ test.each(Object.entries(asked))("the entry %s is found by reworded questions", 
   }
 });
 
-/** Questions of interviews and courses that a term answers, or several. */
+/** Questions from interviews and courses, after the ids of the terms that answer them. */
 const explained: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
   ["election", "选举规则", "选举流程", "zookeeper 选举机制", "投票机制", "5台服务器如何选出leader"],
   ["election", "How does ZooKeeper elect a leader?", "leader 挂了以后如何重新选举"],
@@ -174,7 +174,7 @@ test.each(explained)("%s is recognized as the subject of a question", async (ids
   }
 });
 
-/** What is often said and wrong, and the questions that it answers. */
+/** Questions, grouped by the id of the common misunderstanding that answers them. */
 const refuted: Record<string, readonly string[]> = {
   "second-to-start": [
     "second server",
@@ -207,7 +207,7 @@ test.each(Object.entries(refuted))("the answer %s is found by reworded questions
   }
 });
 
-/** Questions about other systems, and the terms of theirs that answer them. */
+/** Questions about systems other than ZooKeeper, after the ids of the terms that answer them. */
 const ofOthers: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
   ["controller ISR", "Kafka", "Kafka leader election", "How does Kafka elect a leader?", "kafka 选主"],
   ["ISR", "Kafka partition leader election", "kafka 分区 leader 选举", "What is the ISR in Kafka?"],
@@ -244,7 +244,7 @@ test("a common misunderstanding can answer a question", async () => {
   expect((await run(["rules", "lowest sequence number"])).out).toContain("The lowest znode number leads.");
 });
 
-/** Questions that nothing answers, and what is about the same. */
+/** Questions without an exact answer, after the ids of the terms that are shown as the nearest match. */
 const near: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
   ["leader", "how do I restart the leader", "怎么重启 leader"],
   ["session", "How long does a session last?"],
@@ -268,7 +268,7 @@ test("a question without any known term is rejected", async () => {
   }
 });
 
-/** What follows from the numbers in a question. */
+/** Questions that contain server counts, after the answer that must be calculated from them. */
 const counted: readonly (readonly [answer: string, ...phrases: readonly string[]])[] = [
   [
     "With 7 servers, 4 are needed and 3 may fail",
@@ -316,7 +316,7 @@ test("search keywords of a term are not listed as its synonyms", async () => {
   expect(await also("崩溃恢复")).toBe("crash recovery、recovery mode、恢复模式");
 });
 
-/** Names that articles walk through, and no entry of the glossary has. */
+/** Names from ZooKeeper's source that articles mention. They are not in the glossary, but in `rules --source`. */
 const walked = [
   ...["QuorumPeerMain", "initializeAndRun", "isDistributed", "runFromConfig", "loadDataBase", "cnxnFactory"],
   ...["startLeaderElection", "createElectionAlgorithm", "makeLEStrategy", "setCurrentVote", "lookForLeader"],

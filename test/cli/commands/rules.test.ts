@@ -40,7 +40,7 @@ describe.each(languages)("rules in %s", (language) => {
       expect(await printed(id)).toContain(packed(term + text));
       expect(await printed(term)).toContain(packed(term + text));
     }
-    // What is not on the page belongs to a term.
+    // Misunderstandings that are not on the rules page are shown with the terms "epoch" and "odd".
     const onTerms = shown + (await printed("epoch")) + (await printed("odd"));
     for (const { claim, truth, command } of page.misunderstandings) {
       expect(onTerms).toContain(packed(claim));
@@ -66,7 +66,7 @@ test("the commands next to questions and misunderstandings run as expected", asy
   expect([questions.length, misunderstandings.length]).toEqual([29, 7]);
   for (const { id, command, scenario } of [...questions, ...misunderstandings]) {
     if (command === undefined) {
-      // No election shows these.
+      // Only these entries have no example command, because no simulated election demonstrates them.
       expect(["grow", "same-id", "who-leads"]).toContain(id);
       continue;
     }

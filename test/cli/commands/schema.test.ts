@@ -18,7 +18,7 @@ const all = builtinScenarios().map(({ name }) => name);
 const ofZooKeeper = builtinScenarios().flatMap(({ name, protocol }) => (protocol === "zookeeper" ? [name] : []));
 const others = all.filter((name) => !ofZooKeeper.includes(name));
 
-/** By the name of a schema, command lines that print such a document. */
+/** For each schema name, the command lines whose output must match that schema. */
 const lines: Readonly<Record<keyof Documents, readonly string[]>> = {
   explanation: [
     ...all.map((name) => `explain ${name} --json`),

@@ -40,7 +40,7 @@ test("a follower that its leader does not hear is dropped after syncLimit ticks"
   const steps = [{ cut: [{ from: 1, to: 3 }] }, { heal: true }];
   const events = await eventsOf({ servers: 3, leader: 3, steps });
   const changes = events.filter(({ type, sid }) => type === "state" && sid === 1);
-  // It hears its leader until that closes the connection.
+  // S1 still receives from its leader, so it keeps following until the leader closes the connection.
   expect(changes.map(({ t, to, reason }) => [t, to, reason])).toEqual([
     [10_000, "LOOKING", "leader-lost"],
     [expect.any(Number), "FOLLOWING", "joined"],
@@ -59,7 +59,7 @@ test("a step does not wait for a decided server to answer a server that it canno
   expect(events.at(-1)).toMatchObject({ type: "result", leader: 4 });
 });
 
-// FLELostMessageTest: 1 never hears 0's vote, only that 0 is FOLLOWING it in the same election, and must lead.
+// As in ZooKeeper's FLELostMessageTest: S1 never receives S0's vote, only that S0 is FOLLOWING it, and must lead.
 test("a vote that a cut link holds back is replaced by the newest one", async () => {
   const servers = [0, 1, 2].map((sid) => ({ sid }));
   const steps = [{ cut: [{ from: 0, to: 1 }] }, { start: [0, 1], for: 700 }, { heal: true }];

@@ -3,7 +3,7 @@ import { problems, run } from "../fake-io.ts";
 
 const servers = [1, 2, 3].map((sid) => ({ sid, zxid: 8 }));
 
-/** All fail; those with an empty disk come back first, then the others. */
+/** Returns a scenario in which all servers crash. The servers in `sids` are wiped and restart before the others. */
 function replaced(sids: readonly number[]): string {
   const others = [1, 2, 3].filter((sid) => !sids.includes(sid));
   const steps = [{ fail: [1, 2, 3] }, { wipe: sids }, { restart: sids }, { restart: others }];

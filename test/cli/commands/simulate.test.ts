@@ -4,7 +4,7 @@ import { problems, run } from "../fake-io.ts";
 
 const names = zookeeperScenarios.map(({ name }) => name);
 
-/** The last line of the trace of a run. */
+/** Runs a command with --json, and returns the last line of its trace, parsed. */
 async function resultOf(argv: readonly string[], world?: Parameters<typeof run>[1]): Promise<unknown> {
   const { code, out, err } = await run([...argv, "--json"], world);
   expect({ code, err }).toEqual({ code: 0, err: "" });
@@ -33,7 +33,7 @@ describe.each(names.map((name, turn) => [name, turn] as const))("%s", async (nam
     expect(ndjson.trimEnd().split("\n").at(-1)).toMatch(/^\{"type":"result",.*"expect":"met"/);
   });
 
-  // Every third view of each scenario: over the scenarios, each view is seen many times.
+  // Test only every third view per scenario, to save time. Across all scenarios, each view is tested many times.
   test.each(
     views.filter((_, at) => (at + turn) % 3 === 0).map((options) => [options]),
   )("looks the same simulated and from its trace: %s", async (options) => {
@@ -95,7 +95,7 @@ describe("a scenario from flags", () => {
     const seeded = async (seed: string) =>
       (await run(["simulate", "observer", "--latency", "1-20", "--seed", seed, "--json"])).out;
     expect(await seeded("1")).toBe(await seeded("1"));
-    // The header names the seed; the rest differs by what was drawn.
+    // Skip the header, which contains the seed, so that only the random latencies can make the traces differ.
     const events = (trace: string) => trace.split("\n").slice(1);
     expect(events(await seeded("1"))).not.toEqual(events(await seeded("2")));
   });

@@ -11,7 +11,7 @@ const trace = (...argv: string[]) => runIn(folder, ["trace", ...argv]);
 
 afterAll(() => rmSync(output, { recursive: true }));
 
-/** Members are said on standard error whenever no configuration is named. */
+/** Returns the note that says which zoo.cfg supplied the members. It is printed if the user names no configuration. */
 const members = (name: string) => `zk-elect: note: members read from ${name}/zoo-1.cfg\n`;
 
 describe("a configuration among the logs", () => {
@@ -51,7 +51,7 @@ describe("trace --list", () => {
   test("has a line for each election", async () => {
     expect(await trace("leader-crash", "--list")).toEqual({
       code: 0,
-      // When servers logged "New election" and their state, in the files of that folder.
+      // The expected times are those of the "New election" and state lines in the recording's logs.
       out: `#  when                     LOOKING                          outcome                            took
 1  2026-11-22 09:53:31,030  S1, S2 and S3 (started)          S3 elected, counted S1, S2 and S3  5.212 s
 2  2026-11-22 09:53:38,692  S4 (started)                     S4 joins leader S3                 0.113 s
@@ -281,7 +281,7 @@ describe("an unreadable file", () => {
 
 describe("a log that is still being written", () => {
   const text = readFileSync(join(folder, "leader-crash/zookeeper-1.log"), "utf8");
-  /** Pieces of standard input; an empty one is a pause. */
+  /** Yields chunks of standard input. An empty chunk stands for a pause in the input. */
   async function* typed(...pieces: string[]) {
     yield* pieces;
   }
@@ -307,7 +307,7 @@ describe("a log that is still being written", () => {
   });
 
   test("has its elections listed one by one", async () => {
-    // Who was heard to look for a leader may come later.
+    // Compare only the numbers, times and winners, because a LOOKING server may only be seen after the pause.
     const told = (out: string) =>
       out.match(/^\d+|\d{4}-\d\d-\d\d \S+|S\d elected by .*/gm)?.map((part) => part.replace(/ +/g, " "));
     expect(told(await of(["--list"], before, "", after))).toEqual(told(await of(["--list"], text)));
@@ -369,7 +369,7 @@ test("a server whose better vote no other server adopts is inferred to have weig
   const { out, err } = await explained([260, "FOLLOWING"]);
   expect(err).toContain("no other server votes for S3, although that vote was better, which indicates weight 0");
   expect(out).toMatch(/S2 leads: S1 and S2 voted for it\..*S3 +a server with weight 0 cannot lead/s);
-  // Another vote for it, and it is none.
+  // Once another server votes for S3, weight 0 is no longer inferred.
   expect((await explained([250, note(1, 3)])).err).not.toContain("weight 0");
 });
 

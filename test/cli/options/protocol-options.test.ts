@@ -1,4 +1,4 @@
-/** Other protocols than ZooKeeper's on the command line, with one that only tests know. */
+/** Tests the command-line options for protocols other than ZooKeeper's, using a fake protocol. */
 import { describe, expect, test, vi } from "vitest";
 import { problems, run } from "../fake-io.ts";
 
@@ -189,7 +189,7 @@ describe("--protocol and --set", () => {
       err: "zk-elect: note: fakeProtocol ignores raft.preVote, raft.heartbeat\n",
     });
     expect(out).toBe((await run(["simulate", "talk.yaml"], { files })).out);
-    // What the description itself says to several protocols is no mistake.
+    // A scenario file may have settings for protocols that are not run. They cause no warning.
     const two = { "t.yaml": `${talk}raft: { preVote: true }\n` };
     expect(await run(["simulate", "t.yaml"], { files: two })).toMatchObject({ code: 0, err: "" });
   });

@@ -1,4 +1,4 @@
-/** What an article gives, typed: the flags of `simulate`, `explain` and `compare`. */
+/** The classic five-server example, as flags for `simulate`, `explain` and `compare`. */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { problems, run } from "../fake-io.ts";
 
 const five = ["--servers", "5", "--zxid", "8,8,8,7,7", "--epoch", "1", "--leader", "3"];
 
-/** The steps and the result of a run, as `simulate --json` has them. */
+/** Runs `simulate --json`, and returns the steps and the result from its trace. */
 async function traced(...argv: string[]) {
   const { out, err } = await run(["simulate", ...argv, "--json"]);
   const lines = out
@@ -24,7 +24,7 @@ test("explain takes the flags of simulate, alone and on top of a scenario or a p
   const file = "servers: 5\nepoch: 1\nleader: 3\n";
   expect(await run(["explain", "five-server-restart", "--fail", "3,5"])).toMatchObject(same);
   expect(await run(["explain", "--zxid", "8,8,8,7,7", "--fail", "3,5"], { stdin: file })).toMatchObject(same);
-  // Whatever standard input is then, it is not waited for.
+  // If the flags define the whole scenario, the program does not wait for standard input.
   expect(await run(["explain", ...five, "--fail", "3,5"], { stdin: "" })).toMatchObject(same);
 });
 
@@ -93,7 +93,7 @@ test("a hexadecimal zxid without its prefix is read as decimal, and a note says 
   expect(err).toBe(
     "zk-elect: note: the zxid 200000001 is read as decimal; if it is hexadecimal, as in log file names, write 0x200000001\n",
   );
-  // The same as 1:8, and many writes of which none looks like the name of a file.
+  // No note for 4294967304, which is 1:8 in decimal, or for 123456789, which does not resemble a log file's suffix.
   expect((await traced("--servers", "2", "--zxid", "4294967304,123456789")).err).toBe("");
 });
 

@@ -5,7 +5,7 @@ import { argumentsOf, run } from "../fake-io.ts";
 
 const terminal = { columns: 80 };
 
-/** The commands below an election, with what is said of each. */
+/** Runs a command on a fake terminal, and returns the follow-up commands that it suggests, with their notes. */
 async function hintsAfter(argv: readonly string[], world = {}): Promise<{ command: string; note: string }[]> {
   const { err } = await run(argv, { ...terminal, ...world });
   const hints = [...err.matchAll(/^ {2}(zk-elect .*?)(?: {2,}|\n {4,})(\S.*)$/gm)];

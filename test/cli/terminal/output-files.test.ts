@@ -17,7 +17,7 @@ import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { run, runIn } from "../fake-io.ts";
 
-// What the program does to real files.
+// These tests check how the program writes output to real files.
 
 let folder = "";
 
@@ -119,7 +119,7 @@ describe("a run that fails", () => {
   test.each(["old", "new"])("leaves the %s file as it was", async (name) => {
     writeFileSync(join(folder, "old"), "old");
     const { out: trace } = await inFolder(["simulate", "--servers", "30", "--json"]);
-    // Long enough that some of it was written before the end is missed.
+    // The truncated trace is long enough that some output is written before the missing end is detected.
     const cut = trace.split("\n").slice(0, -2).join("\n");
     expect(cut.length).toBeGreaterThan(200_000);
     writeFileSync(join(folder, "cut"), cut);

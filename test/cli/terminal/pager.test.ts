@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { main } from "../../../src/cli/main.ts";
 import { fakeIo } from "../fake-io.ts";
 
-/** What a terminal of 24 lines shows, and what its pager does. */
+/** Runs a command on a fake 24-line terminal, and returns the text written directly and the text sent to the pager. */
 async function shown(words: string[], hasPager = true): Promise<{ direct: string; paged: string }> {
   const seen = { direct: "", paged: "" };
   const stdout = {

@@ -1,4 +1,4 @@
-/** What only a real terminal shows; `script`, which Debian and macOS have, makes one. */
+/** Tests behaviour that needs a real terminal. The `script` command creates one. */
 import { spawn, spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 

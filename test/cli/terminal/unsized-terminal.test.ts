@@ -8,7 +8,7 @@ const script = (command: string) =>
   spawnSync("script", ["-qec", command, "/dev/null"], { encoding: "utf8", timeout: 20_000, input: "" });
 const hasScript = process.platform === "linux" && script("true").status === 0;
 
-/** As `script`, `docker exec -t` and some CI make them. */
+/** `script`, `docker exec -t` and some CI systems create terminals without a size. */
 test.skipIf(!hasScript)("a terminal without a size is as wide as a pipe, and has no pager", () => {
   const { stdout, status } = script(`${process.execPath} ${program} simulate`);
   const lines = stripVTControlCharacters(stdout).split(/\r?\n/);

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { knownFields } from "../../scenario/known-fields.ts";
 import { problems, run, systemError } from "../fake-io.ts";
 
-/** What is wrong with a file, without its name. */
+/** Returns the errors for a file, without the file name. Also checks that standard input gives the same errors. */
 async function problemsOf(command: "simulate" | "table", file: string, text: string): Promise<string[]> {
   const found = await problems([command, file], { files: { [file]: text } });
   expect(await problems([command, "-"], { stdin: text })).toEqual(found.map((line) => line.replace(file, "-")));

@@ -181,7 +181,7 @@ describe("the language of an error", () => {
 
 test.each(["en", "zh-CN", "zh-TW"])("hints fit a terminal of 80 columns: %s", async (lang) => {
   for (const command of ["simulate", "explain"]) {
-    // A language of the environment need not stand in the commands, which are never broken.
+    // Set the language with LANG, because --lang would lengthen the suggested commands, which are never wrapped.
     const env = { LANG: `${lang.replace("-", "_")}.UTF-8` };
     const { err } = await run([command], { columns: 80, env });
     expect(err).toContain("zk-elect ");
@@ -213,7 +213,7 @@ describe.each(["en", "zh-CN", "zh-TW"])("in %s, errors cannot inject control cha
     ["a field of a trace", ["table", "-"], `{"type":"trace","version":${quoted}}`],
     ["a property", ["simulate", "-"], `server.1=a:1:2\nserver.${evil.replaceAll("\n", "")}=b:1:2\n`],
   ])("%s", async (_, argv, stdin) => {
-    // The helper has looked for control characters, and that each line is the program's.
+    // `problems` already checks that no line has control characters, and that each starts with `zk-elect: `.
     const found = await problems([...argv, "--lang", lang], stdin === undefined ? {} : { stdin });
     for (const problem of found) expect(problem).not.toMatch(/[\u202e]|undefined|\[object/);
     expect(found.join("\n")).toContain(shown);

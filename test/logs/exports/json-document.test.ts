@@ -1,4 +1,4 @@
-/** Logs as consoles and APIs export them, in one JSON document: the diagnosis is that of the logs. */
+/** Tests that logs exported by consoles and APIs as one document get the same diagnosis as the original logs. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -11,7 +11,7 @@ interface Row {
   readonly line: string;
 }
 
-/** No line of the first shows its server; what is wrong in the other only exceptions tell. */
+/** Two recordings. In the first, no line has a server id. In the second, only the exceptions reveal the fault. */
 const recordings = ["three-confluent", "3.4.14-pause3-restart"].map((name) => {
   const folder = join(import.meta.dirname, "../../../fixtures/logs", name);
   const files = readdirSync(folder).filter((file) => file.endsWith(".log"));
@@ -100,7 +100,7 @@ test.each(Object.entries(documents))("%s", async (_, write) => {
   }
 });
 
-/** Lines are broken at the 80th column, as most programs write YAML. */
+/** Formatters for YAML exports, by tool. Long lines are folded at column 80, as most programs do. */
 const yaml: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
   "gcloud logging read": (rows) =>
     rows

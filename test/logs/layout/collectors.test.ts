@@ -16,7 +16,7 @@ const own: Layout = (line) => [
 
 type Event = Record<string, unknown>;
 
-/** The logs of all servers in a layout, as the program is given them. */
+/** Returns the logs of all servers, rewritten in `layout`, by file name. */
 function filesIn(layout: Layout): Record<string, string> {
   const written = logs.map(({ file, text }) => {
     const sid = /\d+/.exec(file)?.[0] as string;
@@ -30,7 +30,7 @@ function filesIn(layout: Layout): Record<string, string> {
   return Object.fromEntries(written);
 }
 
-/** The trace of all elections, without what a layout may change: how times are written, and on which lines. */
+/** Returns the trace of all elections, without the fields that depend on the layout: timestamps and line references. */
 async function traced(layout: Layout): Promise<Event[]> {
   const files = filesIn(layout);
   const { code, out, err } = await run(["trace", ...Object.keys(files), "--all"], { files });
@@ -61,7 +61,7 @@ test.each(
   }
 });
 
-/** Who looked for a leader, and what came of it. */
+/** Returns, for each election, the LOOKING servers with their reasons, and the outcome. */
 async function elected(layout: Layout): Promise<Event[]> {
   const files = filesIn(layout);
   const { out } = await run(["trace", ...Object.keys(files), "--list", "--json"], { files });

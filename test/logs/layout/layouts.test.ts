@@ -3,19 +3,19 @@ import type { LogRecord } from "../../../src/logs/model/record.ts";
 import { inTurn, interleaved, type Logged, layouts, logged, prefixes, versions, written } from "../support/layouts.ts";
 import { read, readOriginal, recordings } from "../support/recordings.ts";
 
-/** All that must not depend on the layout, nor on the version. */
+/** Returns the fields of a log record that must not depend on the layout or the ZooKeeper version. */
 function told({ sid, ms, entry, cause }: LogRecord) {
   return { sid, ms, entry: { ...entry, release: undefined }, cause };
 }
 
 const layoutOf = (name: string) => layouts[name] as (line: Logged) => string;
 
-/** What each prefix is tried with. */
+/** The layouts that are combined with each log collector's prefix. */
 const prefixed = ["Apache's", "Debian's", "Confluent's", "Strimzi's"];
 const inOrder = (all: object) => Object.keys(all).map((name, at) => [name, at] as const);
 
-// A version does not depend on the recording, nor a prefix on what stands behind it: each recording meets every layout
-// and every prefix once, and over the recordings every layout meets every version, every prefix the four layouts.
+// Testing every combination is unnecessary. Each recording is tested once with every layout and every prefix. Across
+// all recordings, every layout is combined with every version, and every prefix with the four layouts in `prefixed`.
 describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$name", ({ logs, turn }) => {
   test("every line that grep counts is read and attributed to the file's server", async () => {
     for (const { file, text } of logs) {
@@ -71,7 +71,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     const named = /compose|prefix|syslog|journald/.test(name);
     const all = logs.map(({ file, text }) => ({ sid: /\d+/.exec(file)?.[0] as string, lines: logged(text) }));
     const expected = await Promise.all(logs.map(async ({ text }) => (await readOriginal(text)).map(told)));
-    // Without a name before each line only the id in it tells whose it is.
+    // If the prefix has no server name, only `myid` identifies a line's server. Skip recordings with duplicate ids.
     if (!named && new Set(expected.flat().map(({ sid }) => sid)).size < logs.length) return;
     const log = interleaved(all, layoutOf(named ? inTurn(prefixed, at + turn) : "Apache's"), prefix);
     const { records } = await read(log, { year: 2026 });
@@ -175,7 +175,7 @@ test("Chinese system messages are read like the English ones", async () => {
     /^java.net.ConnectException: /,
   );
   expect(await cause(log("java.net.NoRouteToHostException: Aucun chemin d'accès"))).toMatch(/: No route to host$/);
-  // The same in GBK.
+  // A localized exception message in GBK is recognized too.
   const [before = "", after = ""] = log("java.net.ConnectException: |").split("|");
   const gbk = Buffer.concat([Buffer.from(before), Buffer.from("bedcbef8c1acbdd3", "hex"), Buffer.from(after)]);
   expect(await cause(gbk)).toBe("java.net.ConnectException: Connection refused");

@@ -18,7 +18,7 @@ const voter = (sid: number): Entry => ({ kind: "learner", sid, role: "participan
 const unlisted = (sid: number): Entry => ({ kind: "learner", sid, role: null, unlisted: 1n });
 const reconfigured: Entry = { kind: "reconfigured" };
 
-/** S1 leads S2 and S3 from the start; its log is whole. */
+/** Log entries of S1, which leads S2 and S3. They cover the time from the start of its process. */
 const led: readonly Said[] = [
   [0, 1, { kind: "start" }],
   [10, 1, { kind: "state", state: "LEADING" }],
@@ -27,7 +27,7 @@ const led: readonly Said[] = [
   [9_000, 1, { kind: "loaded", zxid: 0n }],
 ];
 
-/** S4 has another list, and follows S1. */
+/** Returns the log entries for S4 following S1 at `ms`, although S1's member list does not contain S4. */
 const joins = (ms: number): readonly Said[] => [
   [ms, 4, { kind: "state", state: "FOLLOWING" }],
   [ms, 1, unlisted(4)],
@@ -64,7 +64,7 @@ describe("the members of a reconfigured ensemble", () => {
 
   test("there is no history if the logs show no change", () => {
     expect(historyOf([...led, [20_000, 1, reconfigured]])).toBeUndefined();
-    // A new ensemble numbers its first configuration before it serves.
+    // A new ensemble assigns a version to its first configuration before it serves. That is not a reconfiguration.
     const joining: Entry = { kind: "phase", state: "LEADING", phase: "synchronization", mode: null };
     expect(historyOf([...led, [9_500, 1, joining], [20_000, 1, reconfigured]], { voters: [1], observers: [] })).toBe(
       undefined,

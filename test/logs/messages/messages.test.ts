@@ -14,7 +14,7 @@ const heardAs = (release: "3.4.0" | "3.4.6" | "3.6.0"): Entry => {
 };
 const sent: Entry = { kind: "sending", to: 2, vote };
 
-/** Texts as the versions have them, by the kind of what they say. */
+/** Log messages in the wording of each ZooKeeper version, with the entry that each must be parsed to. */
 const texts: [version: string, message: string, entry: Entry][] = [
   [
     "3.6",
@@ -314,7 +314,7 @@ test("a truncated message is not accepted as complete, and trailing text does no
     if (entry.kind !== "notification" && entry.kind !== "sending") continue;
     for (let length = 0; length < message.trimEnd().length; length++) {
       const half = parsed(message.slice(0, length));
-      // The versions of format and configuration come last, and nobody asks for them.
+      // A truncated notification may parse if it lacks only the format and configuration versions, which are unused.
       if (half && !/n\.zxid:0x[0-9a-f]+,|LOOKING \(my state\)$/.test(message.slice(0, length)))
         expect([message, length]).toEqual([]);
       if (half) expect(entry).toMatchObject(half);
@@ -326,7 +326,7 @@ test("a truncated message is not accepted as complete, and trailing text does no
 test("every message contains one of its pattern's keywords", () => {
   for (const [, message] of texts) {
     const found = electionPatterns.find(({ parse }) => parse(message, "main"));
-    // Something stands before every message, and a blank between.
+    // In a real log line, a space always precedes the message, so a keyword may start with one.
     expect([message, found?.words.some((word) => ` ${message}`.includes(word))]).toEqual([message, true]);
   }
 });
@@ -346,7 +346,7 @@ test("a message is parsed the same way whatever precedes it", () => {
   const kinds = new Map(lines.map((line) => [line.replace(/.* - |\d+/g, ""), sanitizeLine(line)]));
   const known = [...kinds.values()]
     .filter((line) => parseLine(line).certain && reader.says(line))
-    // Three numbers are nothing without their class.
+    // QuorumHierarchical logs only three numbers, which cannot be recognized without the class name.
     .filter((line) => !line.includes("QuorumHierarchical"));
   expect(known.length).toBeGreaterThan(100);
   for (const line of known) {

@@ -1,4 +1,4 @@
-/** A line that is known by its bytes says what it would say if it were taken apart. */
+/** Tests that a cached log line gives the same result as parsing the line again. */
 import { describe, expect, test } from "vitest";
 import { electionPatterns } from "../../../src/logs/messages/election.ts";
 import { LineCache } from "../../../src/logs/read/line-cache.ts";
@@ -9,7 +9,7 @@ import { recordings } from "../support/recordings.ts";
 
 const words = electionPatterns.flatMap((pattern) => pattern.words);
 
-/** What the lines say with the help of those before, what they say alone, and how many had to be taken apart. */
+/** Reads a log with the cache (`known`) and without it (`alone`). `apart` counts the cache misses. */
 function readBoth(log: string): { known: unknown[]; alone: ParsedLine[]; apart: number } {
   const lines = new LineReader(electionPatterns, []);
   const both = { known: [] as unknown[], alone: [] as ParsedLine[], apart: 0 };

@@ -1,4 +1,4 @@
-/** Logs below lines that name their servers, as in issues and mails. */
+/** Tests logs that are pasted below lines naming their servers, as in issues and emails. */
 import { expect, test } from "vitest";
 import { hasServerHeadings, normalizeServerHeadings } from "../../../src/logs/repair/server-headings.ts";
 import { logOf } from "../../diagnose/support/log-builder.ts";

@@ -1,4 +1,4 @@
-/** A log with what came along when it was copied: the diagnosis is that of the log as it was. */
+/** Tests that a log copied with markup or quoting gets the same diagnosis as the original log. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -31,7 +31,7 @@ const entries = (end: string, indent: string) => (text: string) =>
   text.replace(/\n(?!\d{4}-|$)/g, end).replaceAll(`${end}\t`, `${end}${indent}`);
 const asPage = (line: string) => line.replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/>/g, "&gt;");
 
-/** As mail programs break lines: between words, a long one alone on its line. */
+/** Wraps lines between words, as email programs do. A word longer than `width` gets its own line. */
 const wrapped = (width: number, quote: string) =>
   eachLine((line) => {
     const lines = [""];

@@ -41,7 +41,7 @@ describe("chunks", () => {
     const text = recordings[0]?.logs[0]?.text.split("\n").slice(75, 200).join("\r\n") as string;
     const whole = await read(text);
     expect(whole.records.length).toBeGreaterThan(20);
-    // Every short length, and some up to several lines.
+    // Try every chunk size up to 40 bytes, and some sizes that span several lines.
     for (let piece = 1; piece < 400; piece += piece < 40 ? 1 : 11) expect(await read(text, { piece })).toEqual(whole);
   });
 
@@ -65,7 +65,7 @@ describe("chunks", () => {
   });
 
   test("nothing at the end of a chunk is lost", async () => {
-    // The lines move over the places where what is held is full.
+    // Vary the filler so that the log lines fall just before, on and after a buffer boundary.
     for (const length of [2 ** 21 - 400, 2 ** 21 - 100, 2 ** 21, 2 ** 21 + 100]) {
       const filler = `${"x".repeat(99)}\n`.repeat(length / 100);
       const { records } = await read(`${looking}${filler}${unreachable}java.io.EOFException: gone\n${looking}`);

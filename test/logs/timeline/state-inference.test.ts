@@ -7,7 +7,7 @@ interface Listed {
   readonly outcome: object;
 }
 
-/** The elections in some of the lines of a recording. */
+/** Returns the elections found in a recording when only the lines that match `kept` are read. */
 async function elections(name: string, kept: RegExp): Promise<Listed[]> {
   const logs = recordings.find((one) => one.name === name)?.logs ?? [];
   const lines = (text: string) => text.split("\n").filter((line) => kept.test(line));

@@ -42,7 +42,7 @@ test("a vote column does not override zxids, and a pair in the zxid column is no
 });
 
 test.each([
-  // An ambiguous field order, or extra information about a server.
+  // Not read as votes: lists with an ambiguous field order, or with extra information about a server.
   "(1, 8, 3)\n(2, 8, 4)",
   "A (7, 1), B (8, 1)",
   "S1 (1, 8), S2 (2, 8) asleep",
