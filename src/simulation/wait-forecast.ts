@@ -8,7 +8,7 @@ const safetyFactor = 1.05;
  * If a cluster never stops changing, its event rate is measured only after this multiple of the protocol's `quietMs`
  * has passed, and over a span that is at least as long.
  */
-const periodsOfUnrest = 50;
+const quietPeriodsBeforeSampling = 50;
 
 interface Sample {
   readonly startMs: number;
@@ -40,7 +40,7 @@ export class WaitForecast {
     this.#endMs = endMs;
     this.#quietMs = quietMs;
     this.#limit = limit;
-    this.#warmUpEndMs = startMs + periodsOfUnrest * quietMs;
+    this.#warmUpEndMs = startMs + quietPeriodsBeforeSampling * quietMs;
   }
 
   /**
@@ -54,7 +54,7 @@ export class WaitForecast {
     if (nowMs >= this.#warmUpEndMs) this.#sinceWarmUp ??= { startMs: nowMs, startCount: count };
     return (
       this.#predictsExcess(this.#sinceNews, this.#quietMs, nowMs, count) ||
-      this.#predictsExcess(this.#sinceWarmUp, periodsOfUnrest * this.#quietMs, nowMs, count)
+      this.#predictsExcess(this.#sinceWarmUp, quietPeriodsBeforeSampling * this.#quietMs, nowMs, count)
     );
   }
 

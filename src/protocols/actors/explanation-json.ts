@@ -9,7 +9,7 @@ import type { Fact, ProtocolExplanation, Statement } from "../api/presenter.ts";
  * The data of one sentence of an explanation, plus the line numbers of the trace events that it is based on. The
  * trace's header is line 1.
  */
-type Proven<F extends Fact> = F & { readonly events: readonly number[] };
+type FactWithLines<F extends Fact> = F & { readonly events: readonly number[] };
 
 /** One section of the explanation document. It describes either one scenario step or the whole run. */
 interface PartDocument<F extends Fact> {
@@ -24,7 +24,7 @@ interface PartDocument<F extends Fact> {
   readonly start?: number;
   /** The data from which the heading of this section of the explanation is formatted. */
   readonly heading: F;
-  readonly facts: readonly (Proven<F> & {
+  readonly facts: readonly (FactWithLines<F> & {
     /** The label printed before the sentence if it is a list item, such as a sid or a partition name. */
     readonly label?: string;
   })[];
@@ -38,7 +38,7 @@ interface Envelope {
 }
 
 /** The last fields of a full explanation document: the closing notes and the result of the run. */
-interface Ending<F extends Fact> {
+interface ClosingFields<F extends Fact> {
   /** The explanation's closing notes: how current releases of the software differ, and what the simulation omits. */
   readonly today: readonly F[];
   /** The last line of the trace, which holds the result of the run. Absent if the trace is truncated. */
@@ -47,7 +47,7 @@ interface Ending<F extends Fact> {
 
 interface BriefDocument<F extends Fact> extends Envelope {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
-  readonly answer: Proven<F>;
+  readonly answer: FactWithLines<F>;
   /**
    * What the explanation could not determine. A truncated trace gives one entry, in which `line` is the number of its
    * last usable line.
@@ -57,18 +57,18 @@ interface BriefDocument<F extends Fact> extends Envelope {
   readonly expect?: { readonly leader: number | null; readonly met: boolean };
 }
 
-interface WholeDocument<F extends Fact> extends BriefDocument<F>, Ending<F> {
+interface FullDocument<F extends Fact> extends BriefDocument<F>, ClosingFields<F> {
   readonly parts: readonly PartDocument<F>[];
 }
 
 /** The output of `explain --format document`, which has the same shape for all protocols. */
-export type ProtocolExplanationDocument<F extends Fact> = WholeDocument<F> | BriefDocument<F>;
+export type ProtocolExplanationDocument<F extends Fact> = FullDocument<F> | BriefDocument<F>;
 
 /**
  * The output of `explain --json`. Each entry keeps the data of its sentence and its trace line numbers in separate
  * fields.
  */
-export interface ProtocolExplanationJson<F extends Fact> extends Envelope, Partial<Ending<F>> {
+export interface ProtocolExplanationJson<F extends Fact> extends Envelope, Partial<ClosingFields<F>> {
   /** The main answer: which server leads and by which rule, or why there is no leader. */
   readonly answer: Statement<F>;
   /** If the trace is truncated, the number of its last usable line. */
@@ -116,8 +116,8 @@ function toDocument(
   { answer, parts, today }: ProtocolExplanation<Fact>,
   { header, result }: ProtocolTrace,
   { brief, cutAfter, placeOf }: JsonOptions,
-): Omit<WholeDocument<Fact>, keyof Envelope> | Omit<BriefDocument<Fact>, keyof Envelope> {
-  const proven = ({ fact, lines }: Statement<Fact>): Proven<Fact> => ({ ...fact, events: lines.map(placeOf) });
+): Omit<FullDocument<Fact>, keyof Envelope> | Omit<BriefDocument<Fact>, keyof Envelope> {
+  const proven = ({ fact, lines }: Statement<Fact>): FactWithLines<Fact> => ({ ...fact, events: lines.map(placeOf) });
   const short = {
     answer: proven(answer),
     unknown: cutAfter === undefined ? [] : [{ kind: "cut", line: cutAfter } as const],

@@ -58,7 +58,7 @@ export async function explainActorProtocol(
   const { messages } = look;
   const { language } = messages;
   const words = protocolMessagesOf(language);
-  const cut = (fact: Fact) => words.atCut(presenter.leaderTitle(language), (fact as Cut).leading);
+  const cut = (fact: Fact) => words.atCut(presenter.leaderTitle(language), (fact as TruncatedTraceFact).leading);
   const all = { ...presenter.words(language), cut };
   const { cutAfter } = placed;
   const frame = explanationMessagesOf(language);
@@ -107,7 +107,7 @@ function formatBrief(answer: string, cut: string | undefined, language: Language
  * The explanation's main answer when the trace is truncated. It lists the servers that considered themselves leader at
  * the trace's last line.
  */
-interface Cut extends Fact {
+interface TruncatedTraceFact extends Fact {
   readonly kind: "cut";
   readonly leading: readonly number[];
 }
@@ -122,7 +122,7 @@ function replaceAnswerIfTruncated(
 ): ProtocolExplanation<Fact> {
   if (trace.result) return explanation;
   const leaders = viewOf(trace).leadersAt(trace.events.length);
-  const fact: Cut = { kind: "cut", leading: sidsOf(leaders) };
+  const fact: TruncatedTraceFact = { kind: "cut", leading: sidsOf(leaders) };
   return { ...explanation, answer: { fact, lines: leaders.flatMap(({ began }) => (began ? [began.line] : [])) } };
 }
 

@@ -29,7 +29,7 @@ export interface BoardContext<E extends OwnEvent> {
  * A row of the election table whose cells may not be filled in yet. Such cells later get the servers' states at the
  * start of the next row.
  */
-type Draft = { readonly index: number; readonly label: string } | ProtocolRow;
+type PlannedRow = { readonly index: number; readonly label: string } | ProtocolRow;
 
 export function buildChapter<E extends OwnEvent>(
   segment: Segment<ProtocolEvent<E>>,
@@ -39,7 +39,7 @@ export function buildChapter<E extends OwnEvent>(
   const changes = findLeaderChanges(view, segment);
   const label = stepLabel(segment, context);
   const ownRows = part.rows?.(segment) ?? [];
-  const drafts: Draft[] = [
+  const drafts: PlannedRow[] = [
     ...ownRows,
     ...changes.map(({ index: began, electedAt, elected, left }) => {
       // Decide where the row for this leader change goes. If the protocol has rows of its own (such as Raft terms)
@@ -51,7 +51,7 @@ export function buildChapter<E extends OwnEvent>(
   ].sort((a, b) => a.index - b.index);
   const last = drafts.at(-1);
   if (last && "cells" in last) drafts.push({ index: segment.to, label: endLabel(segment.to, context) });
-  const all: Draft[] = segment.step ? [{ index: segment.from, label }, ...drafts] : drafts;
+  const all: PlannedRow[] = segment.step ? [{ index: segment.from, label }, ...drafts] : drafts;
   const rows = all.map((draft, at): BoardRow => {
     const within = segment.step !== undefined && at > 0;
     const until = all[at + 1]?.index ?? segment.to;
@@ -67,7 +67,7 @@ function isRepeated(rows: readonly BoardRow[]): boolean {
   return before === end;
 }
 
-function rowOf<E extends OwnEvent>(draft: Draft, until: number, context: BoardContext<E>): BoardRow {
+function rowOf<E extends OwnEvent>(draft: PlannedRow, until: number, context: BoardContext<E>): BoardRow {
   if (!("cells" in draft)) return { label: draft.label, cells: cellsAt(until, context) };
   const { label, cells, index, at = index, count, decides } = draft;
   return {

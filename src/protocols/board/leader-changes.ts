@@ -27,7 +27,7 @@ const takeoverWindowMs = 100;
  */
 export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
   const changes: (LeaderChange & { readonly t: number })[] = [];
-  for (const { t, first, last } of momentsIn(view, segment)) {
+  for (const { t, first, last } of findLeadershipBoundaries(view, segment)) {
     const before = leadersAt(view, first);
     const after = leadersAt(view, last + 1);
     const elected = after.filter((sid) => !before.includes(sid));
@@ -44,7 +44,7 @@ export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segmen
 }
 
 /** Returns each millisecond in which leaderships begin or end, with the indexes of the first and last such event. */
-function momentsIn<E extends AnyEvent>(view: TraceView<E>, { from, to }: Segment<E>) {
+function findLeadershipBoundaries<E extends AnyEvent>(view: TraceView<E>, { from, to }: Segment<E>) {
   const moments = new Map<number, { readonly t: number; readonly first: number; last: number }>();
   const ends = view.leaderships.flatMap(({ began, ended }) => [began, ended].filter((at) => at !== undefined));
   const within = ends.filter(({ index, event }) => index >= from && index < to && event.type !== "step");

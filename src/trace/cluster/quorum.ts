@@ -28,15 +28,15 @@ export interface GroupSupport {
 }
 
 /** The voting servers of an ensemble with a simple majority quorum, and whether that list was guessed from logs. */
-interface SingleVotes {
+interface MajorityVoters {
   readonly voters: readonly number[];
   readonly guessed: Support["guessed"];
 }
 
 /** Caches the voters of each cluster. The value is null if the cluster has groups. */
-const singleVotes = new WeakMap<TraceCluster, SingleVotes | null>();
+const singleVotes = new WeakMap<TraceCluster, MajorityVoters | null>();
 
-function singleVotesOf({ servers }: TraceCluster): SingleVotes | null {
+function singleVotesOf({ servers }: TraceCluster): MajorityVoters | null {
   const participants = servers.filter(({ role }) => role === "participant");
   const voters = participants.filter(({ group, weight }) => group !== undefined || weight !== 0);
   if (voters.some(({ group }) => group !== undefined)) return null;

@@ -172,7 +172,7 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
     begin += chunk;
     if (begin.trim() === "") continue;
     const isObject = /^\s*\{/.test(begin);
-    if (!/^\s*[{[]/.test(begin) && begin.length < marginLength) continue;
+    if (!/^\s*[{[]/.test(begin) && begin.length < maxPreambleLength) continue;
     // Wait for the whole first line. It shows whether the input has one JSON object per line or is pretty-printed.
     if (isObject && !begin.trimStart().includes("\n") && begin.length < longLine) continue;
     splitter = splitterOf(stripByteOrderMark(begin));
@@ -187,7 +187,7 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
 }
 
 /** If a pasted trace is preceded by other text, it must begin within this many UTF-16 units of the input's start. */
-const marginLength = 4096;
+const maxPreambleLength = 4096;
 /** At most this many UTF-16 units of a trace's first line are buffered before the input's layout is decided. */
 const longLine = 1 << 16;
 
@@ -196,7 +196,7 @@ function stripByteOrderMark(begin: string): string {
 }
 
 function splitterOf(begin: string): Splitter {
-  return mayHavePasteArtifacts(begin.slice(0, marginLength))
+  return mayHavePasteArtifacts(begin.slice(0, maxPreambleLength))
     ? pastedTextSplitter(plainSplitterOf)
     : plainSplitterOf(begin);
 }
@@ -205,11 +205,11 @@ function plainSplitterOf(begin: string): Splitter {
   // Reject input that does not start like JSON at once, because it may be endless or have no line breaks.
   if (!/^\s*[{[]/.test(begin)) throw notATrace(1);
   if (begin.trimStart().startsWith("[")) return arraySplitter();
-  return isWhole(begin.trimStart().split("\n", 1)[0] ?? "") ? new LineSplitter() : objectSplitter();
+  return isCompleteJson(begin.trimStart().split("\n", 1)[0] ?? "") ? new LineSplitter() : objectSplitter();
 }
 
 /** Checks whether a line is one complete JSON value. A line longer than `longLine` is assumed to be one. */
-function isWhole(line: string): boolean {
+function isCompleteJson(line: string): boolean {
   if (line.length >= longLine) return true;
   try {
     JSON.parse(line);

@@ -18,7 +18,7 @@ export interface Splitter {
 /**
  * Maximum number of JSON values yielded in one batch. It is needed because one chunk of input may hold a whole trace.
  */
-const maxPieces = 1000;
+const maxValuesPerBatch = 1000;
 
 /** Splits NDJSON into its non-empty lines. */
 export class LineSplitter implements Splitter {
@@ -33,7 +33,7 @@ export class LineSplitter implements Splitter {
       this.#rest = "";
       this.#line++;
       begin = end + 1;
-      if (pieces.length === maxPieces) {
+      if (pieces.length === maxValuesPerBatch) {
         yield pieces;
         pieces = [];
       }
@@ -69,7 +69,7 @@ class WholeSplitter implements Splitter {
 
   *end(): Generator<JsonFragment[]> {
     const pieces = this.#split(this.#text);
-    for (let at = 0; at < pieces.length; at += maxPieces) yield pieces.slice(at, at + maxPieces);
+    for (let at = 0; at < pieces.length; at += maxValuesPerBatch) yield pieces.slice(at, at + maxValuesPerBatch);
   }
 }
 

@@ -21,7 +21,7 @@ export interface Silence {
  * A healthy server notices within this many ms that it has lost its leader or its quorum, because connections break at
  * once. A server that takes longer is treated as frozen or cut off.
  */
-const noticedMs = 1000;
+const maxNoticeDelayMs = 1000;
 
 /**
  * Infers from real logs which servers were frozen or cut off: a leader that keeps leading after losing its quorum, or a
@@ -39,7 +39,7 @@ export function findSilentServers(
   end = events.at(-1)?.t ?? 0,
 ): ReadonlyMap<number, readonly Silence[]> {
   if (source !== "log") return new Map();
-  const sides = new Sides(cluster, states);
+  const sides = new FollowedLeaders(cluster, states);
   const ahead = new Map<number, RoleEvent[]>();
   for (const event of [...events].reverse()) {
     if (event.type !== "state") continue;
@@ -65,7 +65,7 @@ export function findSilentServers(
       if (next?.reason === "quorum-never") return [];
       const until = next?.t ?? end;
       const isReplaced = elected.some((one) => one.sid !== sid && one.t > event.t && one.t < until);
-      if (!isReplaced && until - event.t <= noticedMs) return [];
+      if (!isReplaced && until - event.t <= maxNoticeDelayMs) return [];
       silent.add(sid);
       return [{ sid, kind: next?.to === "DOWN" && next.reason === "crash" ? "gone" : "unheard" }];
     });
@@ -75,7 +75,7 @@ export function findSilentServers(
 }
 
 /** Tracks which leader each server follows. */
-class Sides {
+class FollowedLeaders {
   #cluster: TraceCluster;
   readonly #states: Map<number, ServerState>;
   readonly #leaders = new Map<number, number>();

@@ -197,7 +197,7 @@ function divergenceIn(
 ): FirstDivergence | undefined {
   const [one, other] = pair.parts;
   const [ones, others]: [Acts, Acts] = [one ? actsOf[0](one) : new Map(), other ? actsOf[1](other) : new Map()];
-  let first: { act: Act; sid: number; acts: Unlike } | undefined;
+  let first: { act: Act; sid: number; acts: MismatchedActs } | undefined;
   for (const sid of sortUnique([...ones.keys(), ...others.keys()])) {
     const acts = findFirstMismatch(ones.get(sid) ?? [], others.get(sid) ?? [], aspect);
     const act = acts && earlier(...acts);
@@ -220,9 +220,9 @@ function divergenceIn(
   };
 }
 
-type Unlike = readonly [Act | undefined, Act | undefined];
+type MismatchedActs = readonly [Act | undefined, Act | undefined];
 
-function findFirstMismatch(ones: readonly Act[], others: readonly Act[], aspect: Aspect): Unlike | undefined {
+function findFirstMismatch(ones: readonly Act[], others: readonly Act[], aspect: Aspect): MismatchedActs | undefined {
   for (let at = 0; at < Math.max(ones.length, others.length); at++) {
     const [one, other] = [ones[at], others[at]];
     if ((one && aspect(one)) !== (other && aspect(other))) return [one, other];

@@ -35,7 +35,7 @@ function isBack({ sid }: TraceServer, { header, standings }: ElectionTracker): b
 }
 
 /** The explanation of why a server lost, before the reason is filled in: the server's vote and the winning vote. */
-type Against = Omit<Loss, "criterion">;
+type LossWithoutReason = Omit<Loss, "criterion">;
 
 /**
  * Explains why a server could not have won with any vote: it is not a member, is down, is an observer, or has weight 0.
@@ -45,7 +45,7 @@ function findDisqualification(
   { role, weight, member }: TraceServer,
   standing: VoteTracker | undefined,
   isDown: boolean,
-  against: Against,
+  against: LossWithoutReason,
 ) {
   if (member === false) return { ...against, criterion: "member", events: [] } as const;
   if (isDown)

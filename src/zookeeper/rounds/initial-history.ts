@@ -33,7 +33,7 @@ function runs(zxids: readonly bigint[]): ZxidRange[] {
 
 /** Returns the zxid ranges that some servers have when the trace begins, but that are not known to be committed. */
 export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
-  const parts = partsOf(disks);
+  const parts = splitIntoSharedRanges(disks);
   const known = findInitialCommitPoint(cluster, disks, parts);
   return parts.filter((part) => part[1] > known && findServersWithRange(disks, part).length > 0);
 }
@@ -42,7 +42,7 @@ export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap
  * Splits the transactions on all servers' disks into zxid ranges, so that each server has either all or none of a
  * range.
  */
-function partsOf(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
+function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
   const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
   const ends = [...new Set(ranges.flatMap(([first, last]) => [first - 1n, last]))].sort(compareZxids);
   return ends.slice(1).flatMap((last, at): ZxidRange[] => {
@@ -61,7 +61,7 @@ function partsOf(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
 export function findInitialCommitPoint(
   cluster: TraceCluster,
   disks: ReadonlyMap<number, ZxidSet>,
-  parts: readonly ZxidRange[] = partsOf(disks),
+  parts: readonly ZxidRange[] = splitIntoSharedRanges(disks),
 ): bigint {
   if (cluster.committed !== undefined) return cluster.committed;
   const voters = cluster.servers.filter(({ role }) => role === "participant");

@@ -20,7 +20,7 @@ import type { Batch } from "./transaction-batch.ts";
 /**
  * The section of the output (one scenario step or election) that shows a server's Zab events, and its sequence number.
  */
-interface Home {
+interface NumberedSection {
   readonly section: Section;
   readonly number: number;
 }
@@ -44,7 +44,7 @@ export class RoundLogBuilder {
    * is the one in which the server entered discovery, even if a new election has begun since. If the server's leader
    * entered discovery in another section, the leader's section is used.
    */
-  readonly #homes = new Map<number, Home>();
+  readonly #homes = new Map<number, NumberedSection>();
   /** The sids of the leaders that are serving. */
   readonly #served = new Set<number>();
   #opened = 0;

@@ -44,7 +44,7 @@ export function contenderStep(contender: Contender, input: Input<CuratorMessage>
   if (input.kind === "start") changeRole(draft, "LOOKING", input.reason);
   if (input.kind === "timer" && input.name === "turn") endTurn(draft);
   if (input.kind === "command" && input.name === "close") close(draft, input.argument);
-  if (input.kind === "release") release(draft);
+  if (input.kind === "release") onScenarioStepStart(draft);
   if (step.news !== null) onSessionChange(draft, step.news);
   for (const reply of step.replies) onReply(draft, reply);
   return draft;
@@ -192,7 +192,7 @@ function requeue(draft: Draft): void {
  * Runs at the start of each scenario step and resets the count of the server's turns as leader. If the server is in its
  * second turn, which has no timer yet, this starts the timer that ends it.
  */
-function release(draft: Draft): void {
+function onScenarioStepStart(draft: Draft): void {
   const { role, options, turns } = draft.contender;
   draft.contender = { ...draft.contender, turns: 0 };
   if (role === "LEADING" && turns > 1) draft.effects.push({ kind: "timer", name: "turn", ms: options.turnMs });

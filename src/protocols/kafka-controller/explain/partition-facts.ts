@@ -13,7 +13,7 @@ import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace-types.ts";
 type KafkaStatement = Statement<KafkaFact> & { readonly label?: string };
 
 /** If a scenario step has at most this many partition changes, the explanation gives each one its own sentence. */
-const maxSingle = 12;
+const maxSeparateChanges = 12;
 /**
  * Maximum number of groups of similarly changed partitions that the explanation describes. Partitions in further groups
  * are only counted.
@@ -53,7 +53,7 @@ function changedFacts(
   firsts: ReadonlySet<number>,
   events: readonly AnyEvent[],
 ): KafkaStatement[] {
-  const single = found.length <= maxSingle;
+  const single = found.length <= maxSeparateChanges;
   const still = notRunningAt(events, new Set(found.map(({ line }) => line)));
   const leaderStill = ({ event: { was, leader }, line }: IndexedEvent<"partition">) =>
     leader !== null && leader !== was && still.get(line)?.has(leader) === true;
@@ -65,7 +65,7 @@ function changedFacts(
     if (single) return [partition, epoch];
     return [sid, selector, reason, was, leader, fromBefore(placed), leaderStill(placed), missing(placed)];
   });
-  const shown = groups.slice(0, Math.max(maxGroups, single ? maxSingle : 0)).map((group) => {
+  const shown = groups.slice(0, Math.max(maxGroups, single ? maxSeparateChanges : 0)).map((group) => {
     const [first] = group;
     return changedFact(group, group.every(fromBefore), leaderStill(first), missing(first));
   });

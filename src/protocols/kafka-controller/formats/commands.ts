@@ -10,7 +10,12 @@ export function validateCommands({ steps, servers }: Cluster, partitions: readon
   const faultsOf = (path: Path, name: string): LocatedError[] =>
     known.has(name)
       ? []
-      : [{ path: formatPath(path), fault: unknownNameErrorCode("partition", name, partitions.slice(0, maxNamed)) }];
+      : [
+          {
+            path: formatPath(path),
+            fault: unknownNameErrorCode("partition", name, partitions.slice(0, maxSuggestedNames)),
+          },
+        ];
   const shutDown = findStepCommands(steps, "shut-down").flatMap(({ argument, path }) =>
     findUnknownSids(path, argument as number[], servers),
   );
@@ -27,4 +32,4 @@ export function validateCommands({ steps, servers }: Cluster, partitions: readon
 }
 
 /** Maximum number of partition names suggested in an error message. */
-const maxNamed = 12;
+const maxSuggestedNames = 12;

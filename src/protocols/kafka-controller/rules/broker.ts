@@ -45,7 +45,7 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
     return { state, effects };
   }
   if (broker.role === "DOWN" && input.kind !== "start") return { state: broker, effects: [] };
-  const answers = heartbeatAnswers(broker, input);
+  const answers = handleRoutineInput(broker, input);
   if (answers !== null) return { state: broker, effects: answers };
   const { client, effects, news, replies } = clientStep(broker.client, input);
   const draft = draftOf(broker, client, effects);
@@ -60,7 +60,7 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
  * Handles routine inputs, such as pings, that do not change the broker's state. This is a fast path that avoids copying
  * the state. Returns the effects, or null if the input needs full handling.
  */
-function heartbeatAnswers(broker: Broker, input: Input<KafkaMessage>): readonly KafkaEffect[] | null {
+function handleRoutineInput(broker: Broker, input: Input<KafkaMessage>): readonly KafkaEffect[] | null {
   if (input.kind === "timer") {
     if (input.name === "ping") return clientStep(broker.client, input).effects;
     return input.name === "fetch" ? repeatFetches(broker) : null;

@@ -5,7 +5,7 @@ import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/stat
  * Maximum number of times that a broker asks the controller for a controlled shutdown
  * (controlled.shutdown.max.retries). `retryMs` is the delay between them (retry.backoff.ms).
  */
-const attempts = 3;
+const maxShutdownAttempts = 3;
 const retryMs = 5000;
 
 /**
@@ -45,7 +45,7 @@ export const shutdownTimer = "shut-down";
 /** Repeats the shutdown request after the delay, or shuts down anyway after the last attempt. */
 export function retryControlledShutdown(draft: Draft): void {
   if (draft.leaving === null) return;
-  if (draft.leaving.failed < attempts) requestControlledShutdown(draft);
+  if (draft.leaving.failed < maxShutdownAttempts) requestControlledShutdown(draft);
   else leave(draft, draft.leaving.remaining);
 }
 

@@ -8,13 +8,13 @@ import { writeOutcomeOf } from "./writes.ts";
 export function summarize(trace: RaftTrace): Summary {
   return {
     watches: null,
-    attempts: { count: termsOf(trace), unit: "term" },
+    attempts: { count: countElectionTerms(trace), unit: "term" },
     write: writeOutcomeOf(trace),
     ...measureTimeWithoutService(trace, availabilityRequirementsOf(trace)),
   };
 }
 
 /** Counts the terms in which a candidate requested votes, ignoring pre-votes. */
-function termsOf({ events }: RaftTrace): number {
+function countElectionTerms({ events }: RaftTrace): number {
   return new Set(events.flatMap((event) => (event.type === "candidate" && !event.pre ? [event.term] : []))).size;
 }

@@ -14,7 +14,7 @@ import {
 } from "./analyze-run.ts";
 
 /** Raft log entries that no leader has committed yet: those in `log` from index `first` onwards. */
-interface Pending {
+interface UncommittedEntries {
   readonly log: Log;
   readonly first: number;
   /** The term of the leader that was responsible for committing the entries. */
@@ -22,7 +22,7 @@ interface Pending {
 }
 
 /** The longest log that every later leader is known to contain, and the term in which this became known. */
-interface Decided {
+interface CommittedLog {
   readonly log: Log;
   readonly term: number;
 }
@@ -82,7 +82,7 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
  * Returns the uncommitted (`pending`) and committed (`decided`) log entries before the first scenario step. Both are
  * empty without an initial leader, because it is then unknown which entries are committed.
  */
-function initialEntries({ header, events }: RaftTrace): { pending: Pending[]; decided: Decided } {
+function initialEntries({ header, events }: RaftTrace): { pending: UncommittedEntries[]; decided: CommittedLog } {
   const { leader, servers } = header.cluster;
   if (leader == null) return { pending: [], decided: { log: emptyLog, term: 0 } };
   const config = configOf(header);
@@ -111,9 +111,9 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
  * whose outcome is still open.
  */
 function classifyPending(
-  { log, first, term }: Pending,
-  decided: Decided,
-): { kept: boolean; lost: boolean; rest: Pending[] } {
+  { log, first, term }: UncommittedEntries,
+  decided: CommittedLog,
+): { kept: boolean; lost: boolean; rest: UncommittedEntries[] } {
   const later = decided.term > term;
   const shared = commonPrefixLength(log, decided.log);
   const kept = later && shared >= first;

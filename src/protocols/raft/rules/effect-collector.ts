@@ -6,7 +6,7 @@ import { isRetryingWithoutProgress, isVoter, type Role, type Server, stateOf } f
 type StateReason = Extract<RaftEvent, { type: "state" }>["reason"];
 
 /** Collects a server's state changes and effects while it handles one input. */
-export class Turn {
+export class EffectCollector {
   server: Server;
   readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
   /**

@@ -1,61 +1,67 @@
 /** Terms and voting (Raft paper §5.1, §5.2, §5.4.1), and pre-vote (Ongaro's thesis §9.6; PreVote in etcd-io/raft). */
 
-import type { Turn } from "./effect-collector.ts";
+import type { EffectCollector } from "./effect-collector.ts";
 import type { BallotReason, RaftEvent } from "./events.ts";
 import { endOf, isUpToDate } from "./log.ts";
 import type { VoteRequest, VoteResult } from "./messages.ts";
 import { becomeLeader } from "./replication.ts";
 
 /** Starts an election or a pre-vote after the server has neither heard from a leader nor voted for a full timeout. */
-export function onElectionTimeout(turn: Turn): void {
-  const { tries, unanswered, config } = turn.server;
-  turn.set({ tries: tries + 1, unanswered: unanswered + 1 });
-  if (config.options.preVote) startPreVote(turn);
-  else campaign(turn, "timeout");
+export function onElectionTimeout(collector: EffectCollector): void {
+  const { tries, unanswered, config } = collector.server;
+  collector.set({ tries: tries + 1, unanswered: unanswered + 1 });
+  if (config.options.preVote) startPreVote(collector);
+  else campaign(collector, "timeout");
 }
 
 /** Asks the voters whether they would vote for this server. Its term stays unchanged until a majority agrees. */
-function startPreVote(turn: Turn): void {
-  const { sid, currentTerm } = turn.server;
-  turn.become("pre-candidate", "timeout", { leader: null, leaderAlive: false, votes: [sid], answered: [sid] });
-  requestVotes(turn, "PreVote", currentTerm + 1, "timeout");
-  if (turn.server.config.majority === 1) campaign(turn, "pre-vote");
+function startPreVote(collector: EffectCollector): void {
+  const { sid, currentTerm } = collector.server;
+  collector.become("pre-candidate", "timeout", { leader: null, leaderAlive: false, votes: [sid], answered: [sid] });
+  requestVotes(collector, "PreVote", currentTerm + 1, "timeout");
+  if (collector.server.config.majority === 1) campaign(collector, "pre-vote");
 }
 
 /** Starts a new term, votes for this server and requests the other votes. */
-function campaign(turn: Turn, cause: "timeout" | "pre-vote"): void {
-  const { sid, currentTerm, config } = turn.server;
+function campaign(collector: EffectCollector, cause: "timeout" | "pre-vote"): void {
+  const { sid, currentTerm, config } = collector.server;
   const term = currentTerm + 1;
   const own = { votedFor: sid, leader: null, leaderAlive: false, votes: [sid], answered: [sid] };
-  turn.become("candidate", "timeout", { currentTerm: term, ...own });
-  requestVotes(turn, "RequestVote", term, cause);
-  if (config.majority === 1) becomeLeader(turn);
+  collector.become("candidate", "timeout", { currentTerm: term, ...own });
+  requestVotes(collector, "RequestVote", term, cause);
+  if (config.majority === 1) becomeLeader(collector);
 }
 
-function requestVotes(turn: Turn, kind: VoteRequest["kind"], term: number, cause: "timeout" | "pre-vote"): void {
-  const { sid, log, config } = turn.server;
+function requestVotes(
+  collector: EffectCollector,
+  kind: VoteRequest["kind"],
+  term: number,
+  cause: "timeout" | "pre-vote",
+): void {
+  const { sid, log, config } = collector.server;
   const { term: lastLogTerm, index: lastLogIndex } = endOf(log);
-  turn.tell({ type: "candidate", sid, term, pre: kind === "PreVote", cause, lastLogTerm, lastLogIndex });
-  turn.resetElection();
-  for (const voter of config.voters) if (voter !== sid) turn.send(voter, { kind, term, lastLogTerm, lastLogIndex });
+  collector.tell({ type: "candidate", sid, term, pre: kind === "PreVote", cause, lastLogTerm, lastLogIndex });
+  collector.resetElection();
+  for (const voter of config.voters)
+    if (voter !== sid) collector.send(voter, { kind, term, lastLogTerm, lastLogIndex });
 }
 
 /** Answers a vote request. A server grants one vote per term, to the first candidate whose log is up to date. */
-export function onVoteRequest(turn: Turn, from: number, request: VoteRequest): void {
+export function onVoteRequest(collector: EffectCollector, from: number, request: VoteRequest): void {
   const pre = request.kind === "PreVote";
-  if (!pre) learnTerm(turn, from, request);
-  const why = decideVote(turn, from, request);
+  if (!pre) learnTerm(collector, from, request);
+  const why = decideVote(collector, from, request);
   const voteGranted = why === "granted";
-  emitBallot(turn, from, request, why);
+  emitBallot(collector, from, request, why);
   if (voteGranted && !pre) {
-    turn.set({ votedFor: from });
-    turn.resetElection();
+    collector.set({ votedFor: from });
+    collector.resetElection();
   }
   const kind = pre ? "PreVoteResult" : "RequestVoteResult";
-  turn.send(from, { kind, term: turn.server.currentTerm, asked: request.term, voteGranted });
+  collector.send(from, { kind, term: collector.server.currentTerm, asked: request.term, voteGranted });
 }
 
-function decideVote({ server }: Turn, from: number, request: VoteRequest): BallotReason {
+function decideVote({ server }: EffectCollector, from: number, request: VoteRequest): BallotReason {
   const { currentTerm, votedFor, log, role, leaderAlive } = server;
   if (request.term < currentTerm) return "older-term";
   if (request.kind === "PreVote" && (role === "leader" || leaderAlive)) return "leader-alive";
@@ -64,8 +70,8 @@ function decideVote({ server }: Turn, from: number, request: VoteRequest): Ballo
   return isUpToDate(candidate, endOf(log)) ? "granted" : "log-behind";
 }
 
-function emitBallot(turn: Turn, candidate: number, request: VoteRequest, why: BallotReason): void {
-  const { sid, currentTerm, log, votedFor, leader } = turn.server;
+function emitBallot(collector: EffectCollector, candidate: number, request: VoteRequest, why: BallotReason): void {
+  const { sid, currentTerm, log, votedFor, leader } = collector.server;
   const { term: lastLogTerm, index: lastLogIndex } = endOf(log);
   const ballot: Extract<RaftEvent, { type: "ballot" }> = {
     type: "ballot",
@@ -83,23 +89,23 @@ function emitBallot(turn: Turn, candidate: number, request: VoteRequest, why: Ba
     ...(why === "already-voted" && votedFor !== null && { votedFor }),
     ...(why === "leader-alive" && leader !== null && { leader }),
   };
-  turn.tell(ballot);
+  collector.tell(ballot);
 }
 
 /** Handles a voter's answer. Answers to an earlier candidacy are ignored. */
-export function onVoteResult(turn: Turn, from: number, result: VoteResult): void {
+export function onVoteResult(collector: EffectCollector, from: number, result: VoteResult): void {
   const pre = result.kind === "PreVoteResult";
   // A server that grants a pre-vote may already be in the requested term with its vote unused, so do not step down.
-  if (!(pre && result.voteGranted)) learnTerm(turn, from, result);
-  const { server } = turn;
+  if (!(pre && result.voteGranted)) learnTerm(collector, from, result);
+  const { server } = collector;
   const { role, currentTerm, config } = server;
   if (role !== (pre ? "pre-candidate" : "candidate") || result.asked !== currentTerm + (pre ? 1 : 0)) return;
   const answered = withSid(server.answered, from);
   const votes = result.voteGranted ? withSid(server.votes, from) : server.votes;
-  turn.set({ answered, votes, ...(answered.length >= config.majority && { unanswered: 0 }) });
+  collector.set({ answered, votes, ...(answered.length >= config.majority && { unanswered: 0 }) });
   if (votes.length < config.majority) return;
-  if (pre) campaign(turn, "pre-vote");
-  else becomeLeader(turn);
+  if (pre) campaign(collector, "pre-vote");
+  else becomeLeader(collector);
 }
 
 function withSid(sids: readonly number[], sid: number): readonly number[] {
@@ -110,18 +116,22 @@ function withSid(sids: readonly number[], sid: number): readonly number[] {
  * Adopts a message's term and becomes a follower if that term is higher than the server's current one (Raft paper
  * §5.1).
  */
-export function learnTerm(turn: Turn, from: number, { term, kind }: { term: number; kind: string }): void {
-  const { sid, currentTerm: was } = turn.server;
+export function learnTerm(
+  collector: EffectCollector,
+  from: number,
+  { term, kind }: { term: number; kind: string },
+): void {
+  const { sid, currentTerm: was } = collector.server;
   if (term <= was) return;
-  turn.set({ currentTerm: term, votedFor: null });
-  turn.tell({ type: "term", sid, term, was, from, by: kind });
-  stepDown(turn, "higher-term");
+  collector.set({ currentTerm: term, votedFor: null });
+  collector.tell({ type: "term", sid, term, was, from, by: kind });
+  stepDown(collector, "higher-term");
 }
 
 /** Makes the server a follower that does not know a leader yet. */
-export function stepDown(turn: Turn, reason: "higher-term" | "leader"): void {
-  const led = turn.server.role === "leader";
-  turn.become("follower", reason, {
+export function stepDown(collector: EffectCollector, reason: "higher-term" | "leader"): void {
+  const led = collector.server.role === "leader";
+  collector.become("follower", reason, {
     leader: null,
     leaderAlive: false,
     votes: [],
@@ -130,6 +140,6 @@ export function stepDown(turn: Turn, reason: "higher-term" | "leader"): void {
     hold: null,
   });
   if (!led) return;
-  turn.cancel("heartbeat");
-  turn.resetElection();
+  collector.cancel("heartbeat");
+  collector.resetElection();
 }

@@ -1,4 +1,4 @@
-import type { Turn } from "./effect-collector.ts";
+import type { EffectCollector } from "./effect-collector.ts";
 import { initialCommitIndex, initialTerm } from "./initial-state.ts";
 import { commonPrefixLength, emptyLog, type Log, lengthOf } from "./log.ts";
 import type { Config, Progress } from "./server.ts";
@@ -7,17 +7,17 @@ import type { Config, Progress } from "./server.ts";
  * Initializes a server for a scenario that starts with a leader. All running servers know the leader, and the voters
  * among them have voted for it. The leader knows how far their logs match its own.
  */
-export function startWithLeader(turn: Turn, leader: number, up: readonly number[]): void {
-  const { sid, config, log } = turn.server;
+export function startWithLeader(collector: EffectCollector, leader: number, up: readonly number[]): void {
+  const { sid, config, log } = collector.server;
   const term = initialTerm(config, leader, up);
   const own = logOf(config, leader);
   const commitIndex = Math.min(initialCommitIndex(config, leader), commonPrefixLength(log, own));
   const votedFor = config.voters.includes(sid) ? leader : null;
-  turn.set({ currentTerm: term, votedFor, leader, commitIndex, role: sid === leader ? "leader" : "follower" });
+  collector.set({ currentTerm: term, votedFor, leader, commitIndex, role: sid === leader ? "leader" : "follower" });
   if (sid !== leader) {
-    turn.set({ leaderAlive: true });
-    turn.resetElection();
-    if (config.options.preVote) turn.setTimer("lease", config.options.electionTimeout[0]);
+    collector.set({ leaderAlive: true });
+    collector.resetElection();
+    if (config.options.preVote) collector.setTimer("lease", config.options.electionTimeout[0]);
     return;
   }
   const others = [...config.voters, ...config.learners].filter((other) => other !== sid);
@@ -26,8 +26,8 @@ export function startWithLeader(turn: Turn, leader: number, up: readonly number[
     const match = commonPrefixLength(logOf(config, other), own);
     return [other, { match, next: match + 1, probing: false }];
   });
-  turn.set({ progress: new Map(progress) });
-  turn.setTimer("heartbeat", config.options.heartbeat);
+  collector.set({ progress: new Map(progress) });
+  collector.setTimer("heartbeat", config.options.heartbeat);
 }
 
 function logOf({ disks }: Config, sid: number): Log {

@@ -1,5 +1,5 @@
 import type { Input, Step } from "../../../simulation/actors/protocol.ts";
-import { Turn } from "./effect-collector.ts";
+import { EffectCollector } from "./effect-collector.ts";
 import { learnTerm, onElectionTimeout, onVoteRequest, onVoteResult } from "./election.ts";
 import type { RaftEvent } from "./events.ts";
 import { onAppendEntries } from "./follower.ts";
@@ -17,64 +17,64 @@ import type { Server } from "./server.ts";
 
 /** Handles one input of a Raft server and returns its new state and effects (figure 2 of the paper). */
 export function step(server: Server, input: Input<RaftMessage>): Step<Server, RaftMessage, RaftEvent> {
-  const turn = new Turn(server, input.kind === "message" && input.message.vain === true);
-  handle(turn, input);
-  return { state: turn.server, effects: turn.effects };
+  const collector = new EffectCollector(server, input.kind === "message" && input.message.vain === true);
+  handle(collector, input);
+  return { state: collector.server, effects: collector.effects };
 }
 
-function handle(turn: Turn, input: Input<RaftMessage>): void {
+function handle(collector: EffectCollector, input: Input<RaftMessage>): void {
   switch (input.kind) {
     case "initial-leader":
-      startWithLeader(turn, input.leader, input.up);
+      startWithLeader(collector, input.leader, input.up);
       break;
     case "start":
-      turn.become("follower", input.reason);
-      turn.resetElection();
+      collector.become("follower", input.reason);
+      collector.resetElection();
       break;
     case "message":
-      if (typeof input.from === "number") receive(turn, input.from, input.message);
+      if (typeof input.from === "number") receive(collector, input.from, input.message);
       break;
     case "timer":
-      expire(turn, input.name);
+      expire(collector, input.name);
       break;
     case "disconnected":
-      onPeerDisconnected(turn, input.from);
+      onPeerDisconnected(collector, input.from);
       break;
     case "write":
-      appendClientEntries(turn, input.count, input.reach);
+      appendClientEntries(collector, input.count, input.reach);
       break;
     case "release":
-      turn.set({ tries: 0, unanswered: 0 });
-      releaseHeldEntries(turn);
+      collector.set({ tries: 0, unanswered: 0 });
+      releaseHeldEntries(collector);
       break;
     case "command":
       break;
   }
 }
 
-function receive(turn: Turn, from: number, message: RaftMessage): void {
+function receive(collector: EffectCollector, from: number, message: RaftMessage): void {
   switch (message.kind) {
     case "RequestVote":
     case "PreVote":
-      onVoteRequest(turn, from, message);
+      onVoteRequest(collector, from, message);
       break;
     case "RequestVoteResult":
     case "PreVoteResult":
-      onVoteResult(turn, from, message);
+      onVoteResult(collector, from, message);
       break;
     case "AppendEntries":
-      onAppendEntries(turn, from, message);
+      onAppendEntries(collector, from, message);
       break;
     case "AppendEntriesResult":
-      learnTerm(turn, from, message);
-      onAppendEntriesResult(turn, from, message);
+      learnTerm(collector, from, message);
+      onAppendEntriesResult(collector, from, message);
       break;
   }
 }
 
-function expire(turn: Turn, name: string): void {
-  if (name === "election") onElectionTimeout(turn);
-  else if (name === "heartbeat") sendHeartbeats(turn);
-  else if (name === "answers") countAnswers(turn);
-  else turn.set({ leaderAlive: false });
+function expire(collector: EffectCollector, name: string): void {
+  if (name === "election") onElectionTimeout(collector);
+  else if (name === "heartbeat") sendHeartbeats(collector);
+  else if (name === "answers") countAnswers(collector);
+  else collector.set({ leaderAlive: false });
 }

@@ -60,7 +60,7 @@ export function sessionExpiryFacts<E extends OwnEvent>(
     const { sid, session, change, t } = event as unknown as Timed<Extract<ZnodeEvent, { type: "session" }>>;
     if (change !== "expired") return [];
     const at = step.from + offset;
-    const crash = crashIn(events.slice(0, at), sid, session);
+    const crash = findCrashIndex(events.slice(0, at), sid, session);
     const znodes = step.events.filter(
       (other) => other.type === "znode" && "session" in other && other.session === session && other.t === t,
     ).length;
@@ -74,7 +74,7 @@ export function sessionExpiryFacts<E extends OwnEvent>(
  * Returns the index of the trace event in which the session's server crashed, possibly in an earlier scenario step, or
  * -1 if it did not crash.
  */
-function crashIn<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: number, session: number): number {
+function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: number, session: number): number {
   const opened = events.findLastIndex(
     (event) =>
       event.type === "session" &&

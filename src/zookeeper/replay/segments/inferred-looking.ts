@@ -1,9 +1,9 @@
 import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
 
 /** How long an election's votes may keep arriving after a server has decided, in ms. */
-const lateMs = 1000;
+const maxLateVoteMs = 1000;
 /** A LOOKING server resends its vote within this time, in ms: maxNotificationInterval plus a margin for delivery. */
-const againMs = 65_000;
+const maxResendIntervalMs = 65_000;
 
 /**
  * Classifies a LOOKING notification from a server whose log is missing: its first attempt to find the leader, or a
@@ -39,11 +39,11 @@ export class InferredLookingTracker {
     else if (entry.kind === "broken") this.#looked.delete(entry.to);
     if (entry.kind !== "notification") return undefined;
     this.#become(sid, entry.myState !== "LOOKING", ms);
-    const isLate = ms - (this.#decided.get(sid) ?? Number.NEGATIVE_INFINITY) <= lateMs;
+    const isLate = ms - (this.#decided.get(sid) ?? Number.NEGATIVE_INFINITY) <= maxLateVoteMs;
     if (isLate || entry.state !== "LOOKING" || this.#logged.has(entry.from)) return undefined;
     const since = ms - (this.#looked.get(entry.from) ?? Number.NEGATIVE_INFINITY);
     this.#looked.set(entry.from, ms);
-    return since > againMs ? "first" : "again";
+    return since > maxResendIntervalMs ? "first" : "again";
   }
 
   #become(sid: number, hasLeader: boolean, ms: number): void {

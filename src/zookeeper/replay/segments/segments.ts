@@ -1,12 +1,12 @@
 import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
 import { type InferredLooking, InferredLookingTracker } from "./inferred-looking.ts";
 
-/** Maximum number of log records per batch between elections. During an election, `longestPiece` applies instead. */
-const idlePiece = 1000;
-const longestPiece = 50_000;
+/** Maximum number of log records per batch between elections. During an election, `maxElectionBatchSize` applies instead. */
+const maxIdleBatchSize = 1000;
+const maxElectionBatchSize = 50_000;
 
 /** Servers that lose the same leader notice it within this time of each other, in ms. */
-const togetherMs = 1000;
+const sameLeaderLossMs = 1000;
 
 /**
  * A log record. `heard` is set if it shows that a server whose own log is missing is looking for the existing leader.
@@ -54,7 +54,7 @@ export class Segmenter {
     const opens = this.#opens(timed);
     if (!this.#isOpen && (opens || heard === "first")) {
       // Do not start a second election if another server was seen LOOKING just before: both lost the same leader.
-      const isSame = timed.ms - this.#heardMs <= togetherMs;
+      const isSame = timed.ms - this.#heardMs <= sameLeaderLossMs;
       if (!isSame) {
         this.#flush();
         this.#sink.cut();
@@ -66,7 +66,7 @@ export class Segmenter {
     }
     this.#trackLooking(timed);
     if (isReplayed(timed)) this.#records.push(heard ? { ...timed, heard } : timed);
-    if (this.#records.length >= (this.#isOpen ? longestPiece : idlePiece)) this.#flush();
+    if (this.#records.length >= (this.#isOpen ? maxElectionBatchSize : maxIdleBatchSize)) this.#flush();
   }
 
   /** Flushes the buffered records unless an election is in progress. Returns true if it flushed. */

@@ -4,20 +4,20 @@ import { sameVote } from "../../election/vote.ts";
 import { ballotOf } from "./log-record-cursor.ts";
 import type { Ballot } from "./replay-context.ts";
 
-type Heard = Extract<Entry, { kind: "notification" }>;
+type NotificationEntry = Extract<Entry, { kind: "notification" }>;
 
 const maxKept = 8;
 /** The maximum time between two consecutive log lines of a server that is not blocked, in ms. */
-const soonMs = 1000;
+const maxLogLineGapMs = 1000;
 
 /**
  * Remembers the votes that a server recently received while its log says that it was not LOOKING. It should only have
  * replied to them, but its next vote may show that it did count one.
  */
 export class AnsweredVotes {
-  #kept: readonly { readonly heard: Heard; readonly ms: number }[] = [];
+  #kept: readonly { readonly heard: NotificationEntry; readonly ms: number }[] = [];
 
-  add(heard: Heard, { ms }: TimedRecord): void {
+  add(heard: NotificationEntry, { ms }: TimedRecord): void {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
@@ -25,10 +25,10 @@ export class AnsweredVotes {
    * Removes and returns a recently received vote that equals the server's own new vote. The server must have adopted
    * it.
    */
-  take(own: Ballot, ms: number): Heard | undefined {
+  take(own: Ballot, ms: number): NotificationEntry | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {
       const { vote, electionEpoch } = ballotOf(heard);
-      return heardMs > ms - soonMs && electionEpoch === own.electionEpoch && sameVote(vote, own.vote);
+      return heardMs > ms - maxLogLineGapMs && electionEpoch === own.electionEpoch && sameVote(vote, own.vote);
     });
     this.#kept = this.#kept.filter((each) => each !== late);
     return late?.heard;

@@ -18,7 +18,7 @@ interface Arrows {
 
 export function buildArrows(frame: Frame, before: Frame | undefined, { words, notation }: Wording): Arrows {
   const columns = new Map([...frame.holdings.keys()].map((sid, column) => [sid, column]));
-  const taken = takenIn(frame.changes, columns, notation);
+  const taken = buildVoteChangeArrows(frame.changes, columns, notation);
   const elected = before && electedBy(frame, before, columns, words);
   return { ...(taken.length > 0 && { taken }), ...(elected && { elected }) };
 }
@@ -27,7 +27,7 @@ export function buildArrows(frame: Frame, before: Frame | undefined, { words, no
  * Builds the arrows that show vote changes in a picture: one from the new candidate to each server that adopted its
  * vote.
  */
-function takenIn(
+function buildVoteChangeArrows(
   changes: readonly VoteChange[],
   columns: ReadonlyMap<number, number>,
   notation: BoardNotation,
@@ -75,7 +75,7 @@ function electedBy(
   const decided = election?.decisions.find(({ sid }) => sid === cause.leader);
   const counted = election?.quorumAt.get(cause.leader);
   const waitMs = decided && counted !== undefined ? decided.t - counted : 0;
-  const isWait = waitMs >= shownMs;
+  const isWait = waitMs >= minShownWaitMs;
   return {
     leader,
     voters,
@@ -86,4 +86,4 @@ function electedBy(
 }
 
 /** A leader's wait for better votes is shown in the picture only if it lasts at least this many ms. */
-const shownMs = 20;
+const minShownWaitMs = 20;

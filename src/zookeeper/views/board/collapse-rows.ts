@@ -13,8 +13,8 @@ export function collapseChapters(chapters: readonly Chapter[], most: number): re
   return foldChapters(chapters, most, {
     countRows,
     electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
-    toOneRow: inOneRow,
-    leaveOut: (folded, last) => withGaps(folded, last, most),
+    toOneRow: collapseToOneRow,
+    leaveOut: (folded, last) => omitStepsToFit(folded, last, most),
   });
 }
 
@@ -38,7 +38,7 @@ function rowsIn(chapters: readonly Chapter[]): number {
   return chapters.reduce((sum, chapter) => sum + countRows(chapter), 0);
 }
 
-function inOneRow(chapter: Chapter): Chapter {
+function collapseToOneRow(chapter: Chapter): Chapter {
   // Keep the row of a reconfiguration when collapsing a step, because it decides whose votes count in all later rows.
   const changes = chapter.frames.filter(({ cause }) => cause.kind === "members");
   const frames = chapter.frames.filter((frame) => !changes.includes(frame));
@@ -62,7 +62,7 @@ function inOneRow(chapter: Chapter): Chapter {
  * Omits scenario steps until the table has at most `most` rows. It always keeps the first step, the last step, and the
  * step with the last election, at index `last`.
  */
-function withGaps(chapters: readonly Chapter[], last: number, most: number): readonly Chapter[] {
+function omitStepsToFit(chapters: readonly Chapter[], last: number, most: number): readonly Chapter[] {
   const end = chapters.length - 1;
   const kept = new Set([0, Math.max(last, 0), end]);
   // The order in which further scenario steps are kept while they fit: the second, the third, then backwards from the

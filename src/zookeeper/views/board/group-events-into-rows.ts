@@ -34,14 +34,14 @@ export interface Move {
 export const maxGapMs = 1000;
 
 export function findMoves(segment: ZooKeeperSegment, elections: readonly Election[], timeline: Timeline): Move[] {
-  const cutter = new MoveCutter(segment, elections, timeline);
+  const cutter = new EventGrouper(segment, elections, timeline);
   segment.events.forEach((event, at) => {
     cutter.add(event, segment.from + at);
   });
   return cutter.moves;
 }
 
-class MoveCutter {
+class EventGrouper {
   readonly moves: Move[] = [];
   readonly #end: number;
   readonly #elections: readonly Election[];

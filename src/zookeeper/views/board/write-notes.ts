@@ -19,16 +19,16 @@ interface Context {
 /** Describes what happened to the writes: which were copied, deleted or kept, and which are uncommitted. */
 export function describeWrites(view: ZooKeeperView, context: Context): string[] {
   return [
-    ...unableTexts(view, context),
-    ...fatesTexts(view, context),
+    ...describeFailedStarts(view, context),
+    ...describeWriteOutcomes(view, context),
     ...anyWriteTexts(view, context),
     ...inTreeTexts(view, context),
-    ...broughtTexts(view, context),
+    ...describeCatchUps(view, context),
   ];
 }
 
 /** Describes each server that could not start. */
-function unableTexts(view: ZooKeeperView, { words, notation }: Context): string[] {
+function describeFailedStarts(view: ZooKeeperView, { words, notation }: Context): string[] {
   const unable = new Map<number, string>();
   for (const { event } of view.ofType("state")) {
     const { sid, reason, zxid = 0n } = event;
@@ -38,7 +38,7 @@ function unableTexts(view: ZooKeeperView, { words, notation }: Context): string[
   return [...unable.values()];
 }
 
-function fatesTexts(view: ZooKeeperView, context: Context): string[] {
+function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] {
   const { words } = context;
   const account = new TransactionTracker(view.trace.header);
   view.trace.events.forEach((event, index) => {
@@ -52,8 +52,8 @@ function fatesTexts(view: ZooKeeperView, context: Context): string[] {
     const what = rangeText([range], context);
     switch (kind) {
       case "lost":
-        if (left.length > 0) return [words.lost(what, had, doubtOf(fate, view))];
-        return inTree ? [] : [words.deleted(what, dropped, doubtOf(fate, view))];
+        if (left.length > 0) return [words.lost(what, had, findWhyMaybeConfirmed(fate, view))];
+        return inTree ? [] : [words.deleted(what, dropped, findWhyMaybeConfirmed(fate, view))];
       case "undone":
         return [words.undone(what, leader, left)];
       case "survived":
@@ -63,13 +63,13 @@ function fatesTexts(view: ZooKeeperView, context: Context): string[] {
       case "committed-lost":
         return [words.committedLost(what, sids)];
       case "kept":
-        return isNews(fates, view) ? [words.kept] : [];
+        return shouldMentionSurvivingWrites(fates, view) ? [words.kept] : [];
     }
   }
 }
 
 /** Returns the reason why clients may have been told that lost writes succeeded, if there is one. */
-function doubtOf({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
+function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
   return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
 }
@@ -126,12 +126,12 @@ function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
  * Returns whether to mention that committed writes survived. That is so only if the scenario wrote data and no other
  * outcome is reported.
  */
-function isNews(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
+function shouldMentionSurvivingWrites(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);
 }
 
 /** Describes the missing writes that the last leader sent to its followers. */
-function broughtTexts(view: ZooKeeperView, { words, notation }: Context): string[] {
+function describeCatchUps(view: ZooKeeperView, { words, notation }: Context): string[] {
   const crashes = view.ofType("state").flatMap(({ event: state }) => {
     return state.zxid === undefined ? [] : [state];
   });
@@ -147,7 +147,7 @@ function broughtTexts(view: ZooKeeperView, { words, notation }: Context): string
   const last = learned.filter(({ leader }) => leader === learned.at(-1)?.leader);
   const groups = groupBy(last, ({ isSnapshot, received }) => `${isSnapshot} ${received}`);
   const [first] = last;
-  if (first && groups.length > mostLacks) {
+  if (first && groups.length > maxCatchUpSentences) {
     const counts = last.map(({ received }) => countOf(received));
     return [words.sendsAll(first.leader, sortUnique(new Set(sidsOf(last))), Math.max(...counts))];
   }
@@ -161,7 +161,7 @@ function broughtTexts(view: ZooKeeperView, { words, notation }: Context): string
  * Maximum number of sentences about the writes that a leader sent to followers. If more are needed, one summarizes
  * them.
  */
-const mostLacks = 2;
+const maxCatchUpSentences = 2;
 
 function countOf(ranges: readonly ZxidRange[]): number {
   return Number(ranges.reduce((sum, [first, last]) => sum + last - first + 1n, 0n));

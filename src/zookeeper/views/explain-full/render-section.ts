@@ -186,7 +186,7 @@ function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonl
  * Maximum number of different sets of supporters that are listed for one vote. If there are more, one sentence
  * summarizes them.
  */
-const maxCounted = 4;
+const maxListedSupporterSets = 4;
 
 /** Describes which servers reached a quorum for which vote. Servers that saw the same supporters share a sentence. */
 function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
@@ -200,11 +200,11 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const voted = supportOf({ servers: explanation.servers }, voters);
     // Check whether more servers cast this vote than any one server counted, since each stops counting at a quorum.
     const isMore = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
-    if (isMore && groups.length <= maxCounted && voters.length === facts.length) {
+    if (isMore && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));
       return [words.voted(voters, vote, voted), words.stopped(counts)];
     }
-    if (groups.length <= maxCounted) {
+    if (groups.length <= maxListedSupporterSets) {
       return groups.flatMap((group) => {
         const sids = sidsOf(group);
         const counted = words.counted(sids, vote, group[0].support, group[0].supporters);

@@ -9,10 +9,10 @@ import type { ProtocolRow } from "../../../board/board-extension.ts";
 import type { ZnodeEvent } from "../../rules/events.ts";
 import type { ZnodeBoardMessages } from "../en/board.ts";
 
-type Of<T extends ZnodeEvent["type"]> = Extract<ZnodeEvent, { type: T }> & { readonly t: number };
+type ServiceEventOf<T extends ZnodeEvent["type"]> = Extract<ZnodeEvent, { type: T }> & { readonly t: number };
 
 interface IndexedEvent<T extends ZnodeEvent["type"]> {
-  readonly event: Of<T>;
+  readonly event: ServiceEventOf<T>;
   readonly index: number;
 }
 
@@ -63,7 +63,7 @@ export function buildDeletionRow<E extends AnyEvent>(
   { event, index }: IndexedEvent<"znode">,
   words: ZnodeBoardMessages,
 ): ProtocolRow {
-  const { first, last } = momentOf(view, index);
+  const { first, last } = findSimultaneousEvents(view, index);
   const fired = serviceEventsOfType(view, "watch", { from: first, to: last + 1 }).filter(
     ({ event: watch }) => watch.change === "fired" && watch.path === event.path,
   );
@@ -75,7 +75,7 @@ export function buildDeletionRow<E extends AnyEvent>(
  * Returns the indexes of the first and last trace event in the same millisecond and scenario step as the event at
  * `index`.
  */
-function momentOf<E extends AnyEvent>(
+function findSimultaneousEvents<E extends AnyEvent>(
   view: TraceView<E>,
   index: number,
 ): { readonly first: number; readonly last: number } {
