@@ -1,4 +1,4 @@
-/** The columns of a protocol's CSV are the same for every run: scripts count on their places. */
+/** Tests that a protocol's CSV columns are the same for every run, because scripts rely on their positions. */
 import { describe, expect, test } from "vitest";
 import { protocols } from "../../src/app/protocols/registry.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
@@ -10,7 +10,7 @@ async function headerOf(argv: readonly string[], files: Record<string, string> =
   return out.slice(0, out.indexOf("\r\n")).split(",");
 }
 
-/** A step of every kind. */
+/** One scenario step of every kind. */
 const steps = [
   { write: 2 },
   { fail: [1], for: 300 },
@@ -33,7 +33,8 @@ describe.each(Object.entries(protocols))("%s", (name, { load }) => {
     const { columns } = (await load()).presenter;
     const header = await headerOf([scenario]);
     expect(header.slice(0, columns.length)).toEqual(columns);
-    // What is named in the description alone has no place that could be known before.
+    // Only columns named after a partition of the scenario may follow the fixed ones, because they cannot be known in
+    // advance.
     expect(header.slice(columns.length).filter((column) => !column.startsWith("action.command.reassign."))).toEqual([]);
   });
 

@@ -1,4 +1,4 @@
-/** No valid scenario ends in an internal error (exit code 3), under any protocol, command or format. */
+/** Tests that no valid scenario ends in an internal error (exit code 3), under any protocol, command or format. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { comparableProtocolNames } from "../../src/app/protocols/protocol-names.ts";
@@ -20,7 +20,7 @@ const commands = [
   ["explain", "--format", "markdown"],
 ];
 const comparisons = ["table", "markdown", "csv", "json"].map((format) => ["compare", "--format", format]);
-/** For large clusters: the other commands print every message, which takes seconds. */
+/** The commands that are tested on large clusters. The remaining commands print every message, which takes seconds. */
 const summaries = [["simulate"], ["simulate", "--format", "svg"], ["simulate", "--format", "markdown"], ["explain"]];
 
 /** Generates a scenario as JSON: an election, then up to `maxSteps` faults, writes and waits. */
@@ -62,13 +62,14 @@ type Terminal = typeof terminals extends fc.Arbitrary<infer T> ? T : never;
 async function expectOutput(command: readonly string[], scenario: string, { lang, columns }: Terminal): Promise<void> {
   const argv = [...command, "--lang", lang, "scenario.json"];
   const { code, out, err } = await run(argv, { files: { "scenario.json": scenario }, columns });
-  // A refusal would leave the renderers untested, so only a limit may cause one.
+  // Accept a rejected scenario only if it exceeded a size limit. Any other rejection would leave the renderers
+  // untested.
   if (code === 2 && /\b(5000000|500000)\b/.test(err)) return;
   expect(code, `${argv.join(" ")}: ${err}`).toBe(0);
   expect(out).not.toBe("");
 }
 
-/** Large clusters take seconds on a busy machine. */
+/** A longer test timeout, because large clusters take seconds on a busy machine. */
 const slowProperty = { timeout: 4 * property.timeout };
 
 const small = scenarios(fc.integer({ min: 1, max: 12 }), 5);

@@ -1,4 +1,4 @@
-/** What the protocols must not have in common. */
+/** Tests that the protocols' names and command names do not clash. */
 import { expect, test } from "vitest";
 import { protocols } from "../../src/app/protocols/registry.ts";
 

@@ -1,4 +1,7 @@
-/** A wait that would exceed a limit is refused after a small sample of it, not when the limit is reached. */
+/**
+ * Tests that a scenario's `wait` step that would exceed a limit is refused after a short sample of it, and not only
+ * when the limit is reached.
+ */
 import { describe, expect, test } from "vitest";
 import { loadProtocol } from "../../src/app/protocols/load-protocol.ts";
 import { normalize } from "../../src/app/protocols/scenarios.ts";
@@ -64,7 +67,10 @@ describe("a long wait", () => {
 });
 
 describe("WaitForecast", () => {
-  /** Returns the first time at which a wait of 100,000 ms with a limit of a million is refused. */
+  /**
+   * Returns the first time at which the forecast refuses a wait of 100,000 ms with a limit of a million events, or
+   * undefined if it never does.
+   */
   function refusedAt(countAt: (ms: number) => number, lastNewsAt: (ms: number) => number): number | undefined {
     const forecast = new WaitForecast(0, 100_000, 100, 1_000_000);
     for (let ms = 0; ms <= 100_000; ms++) if (forecast.exceedsLimit(ms, countAt(ms), lastNewsAt(ms))) return ms;

@@ -1,4 +1,4 @@
-/** What a quick check takes, valibot takes too, and makes the same of it. */
+/** Tests that every trace line that the fast validator accepts is also accepted by valibot, with the same output. */
 import fc from "fast-check";
 import * as v from "valibot";
 import { expect, test } from "vitest";
@@ -13,7 +13,7 @@ import { property, runs } from "../property-runs.ts";
 import { complaint, linesOf, read, restart } from "./helpers.ts";
 
 const vote = '{"leader":2,"zxid":"0x8","peerEpoch":1}';
-/** Every type of line, and every field that may be missing. */
+/** Sample trace lines that cover every line type and every optional field. */
 const samples = [
   ...new Map((await linesOf(restart)).map((line) => [line.type, encodeLine(line).trimEnd()])).values(),
   `{"type":"send","t":3,"sid":1,"to":2,"electionEpoch":1,"round":1,"vote":${vote},"state":"LOOKING","lost":true}`,
@@ -33,13 +33,13 @@ const samples = [
 
 type Json = Record<string, unknown>;
 
-/** Every object and array in a value, itself first. */
+/** Returns every object and array nested in a value, starting with the value itself. */
 function containers(value: unknown): Json[] {
   if (typeof value !== "object" || value === null) return [];
   return [value as Json, ...Object.values(value).flatMap(containers)];
 }
 
-/** Values as JSON writes them, among them what JSON.stringify never would. */
+/** Generates unusual JSON texts for field values, including some that JSON.stringify never writes. */
 const odd = fc.oneof(
   fc.constantFrom(
     ..."null true false 0 -0 -1 1.5 1e3 1e400 9007199254740991 9007199254740992 123456789012345678".split(" "),
@@ -62,7 +62,7 @@ const odd = fc.oneof(
 );
 const names = ["__proto__", "constructor", "prototype", "toString", "length", "0", "comment", "zxid", "sid", "type"];
 
-/** A change at one place of a line: a field taken away, replaced, added, or moved to the end. */
+/** Generates one change to a trace line: a field is removed, replaced, added, or moved to the end. */
 const change = fc.record({
   container: fc.nat(),
   field: fc.nat(),
@@ -84,14 +84,17 @@ function changed(line: string, changes: readonly Change[]): string {
     const before = at[key];
     if (how !== "replace" && !Array.isArray(at)) delete at[key];
     if (how === "remove") continue;
-    // Stands for the text, which may be none that JSON.stringify writes.
+    // Insert a placeholder for the new value, because its text may be one that JSON.stringify cannot write.
     const stand = how === "last" ? before : `<${written.push(text) - 1}>`;
     Object.defineProperty(at, key, { value: stand, enumerable: true, configurable: true, writable: true });
   }
   return JSON.stringify(value).replace(/"<(\d+)>"/g, (_, at) => written[at] ?? "");
 }
 
-/** A value with everything that can be told apart in it, whatever its fields are called. */
+/**
+ * Converts a value to a form that can be compared exactly, whatever its field names are. Bigints and -0 become distinct
+ * strings.
+ */
 function plain(value: unknown): unknown {
   if (typeof value === "bigint") return `bigint ${value}`;
   if (Object.is(value, -0)) return "minus zero";
@@ -106,7 +109,10 @@ const checks = new Map([...schemas].map(([type, schema]) => [type, createFastVal
 let accepted = 0;
 let refused = 0;
 
-/** Reads a line in both ways, as one of this type, and compares. */
+/**
+ * Validates a trace line with both the fast validator and valibot, using the schema for `type`, and checks that they
+ * agree.
+ */
 function compare(type: string, line: string): void {
   const byValibot = v.safeParse(schemas.get(type) as LineSchema, JSON.parse(line));
   const checked = checks.get(type)?.(JSON.parse(line));

@@ -1,4 +1,4 @@
-/** Traces to read, and what reading them gives. */
+/** Helpers that create traces and read them back. */
 import { readScenario } from "../../src/app/protocols/scenarios.ts";
 import { TraceError } from "../../src/errors/trace-error.ts";
 import { readTrace } from "../../src/library/trace.ts";
@@ -7,7 +7,7 @@ import { encodeLine } from "../../src/trace/format/encode.ts";
 import type { TraceLine } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 
-/** The lines of a description's trace, as objects. */
+/** Simulates a scenario and returns the lines of its trace as objects. */
 export async function linesOf(description: object): Promise<TraceLine[]> {
   const cluster = await readScenario(JSON.stringify(description), "cluster.json");
   const lines: TraceLine[] = [traceHeader(cluster)];
@@ -25,7 +25,7 @@ export async function read(...chunks: string[]): Promise<TraceLine[]> {
   return lines;
 }
 
-/** What is wrong with a trace, as `3:vote.zxid: message`; empty when nothing is. */
+/** Reads a trace and returns its error in the form `3:vote.zxid: message`, or an empty string if it is valid. */
 export async function complaint(text: string): Promise<string> {
   try {
     await read(text);
@@ -36,7 +36,7 @@ export async function complaint(text: string): Promise<string> {
   return "";
 }
 
-/** A small trace with a line of nearly every type. */
+/** A small scenario whose trace has a line of nearly every type. */
 export const restart = {
   title: "Leader 3 and server 5 fail",
   servers: [8, 8, 8, 7, 7].map((zxid, index) => ({ sid: index + 1, zxid })),

@@ -1,4 +1,4 @@
-/** A trace says the same, however programs and terminals have laid out its lines. */
+/** Tests that a trace is read the same way however other programs or terminals have reformatted its lines. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { property, runs } from "../property-runs.ts";

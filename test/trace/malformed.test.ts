@@ -1,4 +1,4 @@
-/** What is wrong with a trace is named by its line and the path of the field. */
+/** Tests that an error in a trace is reported with its line number and the path of the field. */
 import { describe, expect, test } from "vitest";
 import { toJson } from "../../src/trace/format/encode.ts";
 import { complaint, linesOf, ndjson, restart } from "./helpers.ts";
@@ -8,10 +8,10 @@ const text = ndjson(lines);
 const written = text.trimEnd().split("\n");
 const count = written.length;
 
-/** The number of the first line of that type. */
+/** Returns the number of the first trace line of the given type. */
 const lineOf = (type: string): number => lines.findIndex((line) => line.type === type) + 1;
 
-/** The trace with the first line of that type changed. */
+/** Returns the trace's text with `from` replaced by `to` in the first line of the given type. */
 function changed(type: string, from: string | RegExp, to: string): string {
   const at = lineOf(type) - 1;
   const line = written[at]?.replace(from, to) ?? "";

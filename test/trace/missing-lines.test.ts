@@ -66,7 +66,7 @@ test("any missing state or initial vote is detected, except a state that the ser
     fc.property(fc.constantFrom(...told), (at) => {
       const gap = gapIn(lines.toSpliced(at, 1));
       const { sid } = lines[at] as { sid: number };
-      // Whoever never decides is not waited for.
+      // A missing initial vote is detected only if the server later decides on a leader.
       const decides = lines.slice(at).some((line) => line.type === "decide" && line.sid === sid);
       if (lines[at]?.type === "state" || decides) expect(gap).toMatchObject({ sid });
     }),

@@ -8,7 +8,10 @@ interface Span {
   readonly ms: number;
 }
 
-/** Asks at every moment of a simulation, from its beginning anew, whether a write could be committed. */
+/**
+ * A slow reference implementation for finding outages. At every moment of a simulation, it works out from the start of
+ * the trace whether a write could be committed.
+ */
 export function naiveOutages(cluster: Cluster, all: readonly TraceEvent[]): Span[] {
   if (cluster.until === "elected") return [];
   const events = all.filter(({ type }) => !["send", "receive", "timeout"].includes(type));
@@ -32,7 +35,7 @@ export function naiveOutages(cluster: Cluster, all: readonly TraceEvent[]): Span
   return spans;
 }
 
-/** From one moment to the next, but for the quiet time before a step has settled. */
+/** Returns the ms between two moments of a trace, excluding the idle time at the end of a scenario step. */
 function lengthOf(from: number, to: number, events: readonly TraceEvent[]): number {
   const settled = events.find((event) => event.type === "settled" && event.t >= to);
   const before = events.filter((event) => settled && events.indexOf(event) < events.indexOf(settled));
@@ -53,7 +56,7 @@ function canCommit(cluster: Cluster, events: readonly TraceEvent[]): boolean {
   });
 }
 
-/** Whether it has come to broadcast since it last looked or started. */
+/** Whether the leader has reached Zab's broadcast phase since it was last LOOKING or down. */
 function isServing(leader: number, cluster: Cluster, events: readonly TraceEvent[]): boolean {
   const own = events.filter((event) => "sid" in event && event.sid === leader);
   const left = own.findLastIndex((event) => event.type === "state" && (event.to === "LOOKING" || event.to === "DOWN"));

@@ -1,4 +1,7 @@
-/** Traces of other protocols: what is read is what was written, and what is wrong is named. */
+/**
+ * Tests that traces of protocols other than ZooKeeper's are read back as they were written, and that errors in them are
+ * reported.
+ */
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { eventSchemas } from "../../src/app/protocols/event-schemas.ts";

@@ -31,7 +31,7 @@ const partsOf = ({ noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs }: Ou
     Object.entries({ noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs }).filter(([, ms]) => ms > 0),
   );
 
-/** `207 until 4: {…}` for each. */
+/** Simulates the steps and returns each outage as [duration in ms, next leader, durations of its phases]. */
 async function told(steps: readonly object[], more?: object) {
   const { outages } = await trackerOf(steps, more);
   return outages.map((outage) => [outage.ms, outage.leader, partsOf(outage)]);
@@ -76,7 +76,8 @@ describe("outages", () => {
 
   test("an outage continues while too few servers are up for a quorum", async () => {
     const steps = [{ fail: [1, 2, 3] }, { wait: 3000 }, { restart: [3] }];
-    // The leader looks at its followers after a tick; for 2 ms those who are left exchange their votes, then they only wait.
+    // The leader checks its followers after one tick. The remaining servers then exchange votes for 2 ms, and after
+    // that they only wait.
     expect(await told(steps)).toEqual([[5209, 5, { noticedMs: 2000, tooFewMs: 3002, ...election }]]);
   });
 
@@ -91,11 +92,11 @@ describe("outages", () => {
       (await trackerOf(steps)).outages.map(({ revival, ...outage }) => [revival, partsOf(outage)]);
     const restart = { restart: [3] };
     expect(await revivals([{ fail: [3, 4, 5] }, restart])).toEqual([[{ action: restart, ms: 208 }, expect.anything()]]);
-    // All of them at once, with an empty disk: nothing happens, so no time passes.
+    // Restart all servers at once, one with a wiped disk. Nothing happens while they are down, so no time passes.
     const all = { restart: [1, 2, 3, 4, 5] };
     const steps = [{ fail: [1, 2, 3, 4, 5] }, { wipe: [2] }, all];
     expect(await revivals(steps)).toEqual([[{ action: all, ms: 207 }, election]]);
-    // Who says how long it takes gets the whole time.
+    // If the scenario states how long the servers stay down, the outage includes that whole time.
     expect(await revivals([{ fail: [3, 4, 5] }, { wait: 3000 }, restart])).toEqual([[undefined, expect.anything()]]);
     expect(await revivals([{ fail: [3, 4, 5], for: 3000 }, restart])).toEqual([[undefined, expect.anything()]]);
   });

@@ -1,4 +1,4 @@
-/** How near supporters come to a quorum, as tables tell it. */
+/** Tests how a candidate's supporters are counted towards a quorum, as the tables show it. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { supportOf } from "../../src/trace/cluster/quorum.ts";

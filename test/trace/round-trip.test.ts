@@ -1,4 +1,4 @@
-/** What is written is read again, however it is cut into chunks and lines. */
+/** Tests that a written trace is read back unchanged, however it is split into chunks and lines. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
@@ -12,7 +12,7 @@ import { linesOf, ndjson, read, restart } from "./helpers.ts";
 const lines = await linesOf(restart);
 const text = ndjson(lines);
 
-/** The text, cut at these places. */
+/** Splits a text into chunks at the given positions. */
 function cutAt(whole: string, places: readonly number[]): string[] {
   const cuts = [0, ...places.map((place) => place % whole.length).sort((a, b) => a - b), whole.length];
   return cuts.slice(1).map((end, at) => whole.slice(cuts[at], end));
@@ -34,7 +34,7 @@ test("the trace of any simulation is read as it was written", property, async ()
       const result = simulate(cluster, (event) => written.push(event));
       written.push(result);
       const back = await read(ndjson(written));
-      // Nothing is undefined on the way, and the order of fields stays.
+      // Compare the JSON texts too, to check that no field becomes undefined and that the fields keep their order.
       expect(back.map((line) => JSON.stringify(toJson(line)))).toEqual(
         written.map((line) => JSON.stringify(toJson(line))),
       );

@@ -8,7 +8,7 @@ import { TraceView, viewOf, type WholeTrace } from "../../src/trace/view/trace-v
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { read } from "../scenario/helpers.ts";
 
-/** A trace of five servers, written by hand. */
+/** Builds a trace of five servers from handwritten events. */
 function traced(leader: number | null, events: readonly AnyEvent[], end?: number): WholeTrace {
   const servers = [1, 2, 3, 4, 5].map((sid) => {
     return { sid, zxid: 0n, epoch: 0, electionEpoch: 0, role: "participant" } as const;
@@ -25,7 +25,10 @@ const state = (t: number, sid: number, to: ServerState, more: Partial<RoleEvent>
   ({ type: "state", t, sid, from: "FOLLOWING", to, reason: "elected", ...more }) as AnyEvent;
 const settled = (t: number): AnyEvent => ({ type: "settled", t, leader: null }) as AnyEvent;
 
-/** From which line to which; null: from before the first event, or to the end. */
+/**
+ * Returns the first and last trace line of a period. Null means that it began before the first event, or lasts to the
+ * end.
+ */
 const linesOf = ({ began, ended }: Span) => [began?.line ?? null, ended?.line ?? null];
 
 describe("steps", () => {

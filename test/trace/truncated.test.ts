@@ -1,4 +1,4 @@
-/** A trace that stops in the middle is read up to there, and told apart from one in which something is wrong. */
+/** Tests that a truncated trace is read up to where it stops, and is distinguished from an invalid trace. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TraceError } from "../../src/errors/trace-error.ts";
@@ -19,7 +19,9 @@ interface Read {
   error: TraceError | undefined;
 }
 
-/** What is handed out before the end, or before what is wrong. */
+/**
+ * Reads a trace and returns the lines that were yielded before its end or its first error, together with that error.
+ */
 async function readUpTo(chunks: Iterable<string>, unwanted?: ReadonlySet<TraceEvent["type"]>): Promise<Read> {
   const read: Read = { lines: [], error: undefined };
   try {
@@ -35,7 +37,7 @@ describe("NDJSON", () => {
   test("a trace truncated anywhere is read up to the last complete line", async () => {
     for (let end = 0; end < text.length - 1; end += 31) {
       const read = await readUpTo([text.slice(0, end)]);
-      // Whole lines, and one that lacks but its line end.
+      // Count the complete lines, including one that lacks only its line break.
       const whole = text.slice(0, end + (text[end] === "\n" ? 1 : 0)).split("\n").length - 1;
       expect(read.lines, `the first ${end} characters`).toEqual(placed.slice(0, whole));
       expect(read.error?.cut, `the first ${end} characters`).toBe(end >= headerEnd);
@@ -109,7 +111,10 @@ describe("an array", () => {
     }
   });
 
-  /** Where an element ends: an array of the elements up to it has its bracket there. */
+  /**
+   * Returns the offset in the JSON array's text at which the element at `index` ends. It serializes the elements up to
+   * that one and subtracts the closing bracket.
+   */
   function endOf(array: string, index: number): number {
     const some = lines.slice(0, index + 1).map(toJson);
     return array === oneLine ? JSON.stringify(some).length - 1 : JSON.stringify(some, null, 1).length - 2;
@@ -135,7 +140,7 @@ describe("an array", () => {
     const { lines: read } = await readUpTo([indented]);
     const begin = indented.split("\n").flatMap((line, index) => (line === " {" ? [index + 1] : []));
     expect(read.map(({ place }) => place)).toEqual(begin);
-    // Places tell their order, too, where all begin on one.
+    // If all elements are on one line of the input, each still gets its own line number, in order.
     const inOne = (await readUpTo([oneLine])).lines;
     expect(inOne.map(({ place }) => place)).toEqual(inOne.map((_, at) => at + 1));
   });
@@ -183,7 +188,7 @@ test("damaged or truncated input gives the same result in chunks of any size", p
       const chunks = borders.slice(1).map((border, index) => whole.slice(borders[index], border));
       const [inOne, inMany] = [await readUpTo([whole]), await readUpTo(chunks)];
       expect(inMany).toEqual(inOne);
-      // Errors are equal when their messages are.
+      // Compare the errors' fields separately, because `toEqual` treats errors with the same message as equal.
       expect({ ...inMany.error }).toEqual({ ...inOne.error });
     }),
     runs(150),

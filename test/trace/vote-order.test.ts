@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { firstDifference, isBetterVote, sameVote } from "../../src/trace/cluster/vote-order.ts";
 import { compareVotes } from "../../src/zookeeper/election/vote.ts";
 
-// Few distinct values, so that ties in each field are common.
+// Generates votes from few distinct values, so that ties in each field are common.
 const vote = fc.record({
   leader: fc.integer({ min: 0, max: 3 }),
   zxid: fc.constantFrom(0n, 8n, 0x1_0000_0000n, 0x1_0000_0008n, 0x7fff_ffff_ffff_fffen, 0x7fff_ffff_ffff_ffffn),

@@ -1,4 +1,4 @@
-/** Traces of Zab by hand: events as a simulation emits them, in few words. */
+/** Short helpers for writing Zab trace events by hand, in the form in which a simulation emits them. */
 import type {
   Header,
   PhaseEvent,
@@ -11,13 +11,13 @@ import type {
   ZxidRange,
 } from "../../src/trace/format/events.ts";
 
-/** `"1:8"` as a zxid. */
+/** Parses a zxid written as `"1:8"` (epoch and counter). */
 export function z(text: string): bigint {
   const [epoch = "0", counter = "0"] = text.split(":");
   return (BigInt(epoch) << 32n) | BigInt(counter);
 }
 
-/** `"1:9-1:10"` as a range, or one zxid. */
+/** Parses a zxid range written as `"1:9-1:10"`, or as a single zxid. */
 export function range(text: string): ZxidRange {
   const [first = "", last = first] = text.split("-");
   return [z(first), z(last)];
@@ -25,10 +25,13 @@ export function range(text: string): ZxidRange {
 
 export const zxidText = (zxid: bigint) => `${zxid >> 32n}:${zxid & 0xffff_ffffn}`;
 
-/** A server's last zxid, or more of it. */
+/** Describes a server for a test: either just its last zxid, or an object with further fields. */
 type Given = string | ({ zxid: string; log?: string[] } & Partial<Omit<TraceServer, "sid" | "zxid" | "log">>);
 
-/** An ensemble of servers 1, 2, … with these last zxids, the epoch of which is their currentEpoch. */
+/**
+ * Builds a trace header for servers 1, 2, … with the given last zxids. Each server's currentEpoch is the epoch of its
+ * zxid.
+ */
 export function header(servers: readonly Given[], cluster: { leader?: number; committed?: string } = {}): Header {
   const { committed, ...more } = cluster;
   return {
@@ -57,7 +60,7 @@ export function state(t: number, sid: number, from: ServerState, to: ServerState
   return { type: "state", t, sid, electionEpoch: 2, from, to, reason };
 }
 
-/** The vote with which a server begins to look. */
+/** Builds the event for a server's initial vote, which it casts for itself when it becomes LOOKING. */
 export function initial(t: number, sid: number, zxid: string, peerEpoch: number): TraceEvent {
   const vote = { leader: sid, zxid: z(zxid), peerEpoch };
   return { type: "vote", t, sid, electionEpoch: 2, round: 1, vote, was: null, by: "initial" };
@@ -133,7 +136,7 @@ export function commit(t: number, sid: number, count: number, zxid: string, serv
   return { type: "commit", t, sid, count, zxid: z(zxid), servers };
 }
 
-/** The last line; of every server its sid and state alone say anything. */
+/** Builds a trace's result line. For each server, only the sid and the state are meaningful. */
 export function result(t: number, leader: number | null, states: Record<number, ServerState>): ResultEvent {
   const servers = Object.entries(states).map(([sid, is]) => ({
     ...{ sid: Number(sid), state: is, leader, zxid: 0n, peerEpoch: 0, electionEpoch: 2, currentEpoch: 0 },

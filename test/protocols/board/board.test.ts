@@ -15,7 +15,7 @@ const state = (t: number, sid: number, to: ServerState, reason = "any"): Event =
   return { type: "state", t, sid, from: "FOLLOWING", to, reason };
 };
 
-/** A trace of three servers, written by hand. */
+/** Builds a trace of three servers from handwritten events. */
 function traced(leader: number | null, events: readonly Event[], end: number): ProtocolTrace {
   const servers = [1, 2, 3].map((sid) => {
     return { sid, zxid: 0n, epoch: 0, electionEpoch: 0, role: "participant" } as const;

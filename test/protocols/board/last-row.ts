@@ -2,10 +2,13 @@ import type { Block } from "../../../src/render/blocks.ts";
 import type { Board } from "../../../src/render/board/board.ts";
 import type { ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 
-/** What the last row of a board must show of a server, by the result of the trace and its steps alone. */
+/** A server's state at the end of a run, as the last row of the election table must show it. */
 type End = "leads" | "down" | "paused" | "other";
 
-/** What the last row with cells says, by server: leading, not running, paused, or anything else. */
+/**
+ * Reads each server's final state from the last row of the election table that has cells: leading, not running, paused,
+ * or anything else.
+ */
 export function shownAtTheEnd(blocks: readonly Block[], leads: RegExp): Map<string, End> {
   const board = blocks.find((block): block is Block & { readonly board: Board } => block.kind === "board")?.board;
   if (!board) throw new Error("no board");
@@ -20,7 +23,10 @@ export function shownAtTheEnd(blocks: readonly Block[], leads: RegExp): Map<stri
   );
 }
 
-/** The same, from the result; who is paused is known from the steps. */
+/**
+ * Returns each server's true final state, from the trace's result line. Which servers are paused is taken from the
+ * scenario steps.
+ */
 export function trueAtTheEnd({ events, result }: ProtocolTrace): Map<string, End> {
   const paused = new Set<unknown>();
   for (const event of events) {

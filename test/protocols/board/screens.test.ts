@@ -1,4 +1,7 @@
-/** What Raft and Elasticsearch print fits a screen, calls a server by its name, and ends with what came out. */
+/**
+ * Tests that the output for Raft and Elasticsearch fits a screen, names servers in the form S3, and ends with the true
+ * result.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { elasticsearch } from "../../../src/protocols/elasticsearch/index.ts";

@@ -42,7 +42,9 @@ test("crashes and partitions never cause two simultaneous leaders", property, as
   );
 });
 
-/** Curator's Tech Note 10; ConnectionStateManager.processEvents tells LeaderLatch.handleStateChange of SUSPENDED. */
+/**
+ * See Curator's Tech Note 10. ConnectionStateManager.processEvents reports SUSPENDED to LeaderLatch.handleStateChange.
+ */
 test("after a pause longer than the session timeout, two servers lead until the old one sees SUSPENDED", async () => {
   const paused = async (ms: number) => {
     const cluster = await read(
@@ -55,7 +57,8 @@ test("after a pause longer than the session timeout, two servers lead until the 
     return { most, ledOn: stopped && stopped.t - (resumed?.t ?? 0), reason: stopped?.["reason"] };
   };
   expect(await paused(10_000)).toEqual({ most: 2, ledOn: 1, reason: "suspended" });
-  // Its session lives: it keeps its place, though it stops leading for a moment.
+  // After a shorter pause the leader's session is still alive, so it keeps its place in the queue, although it briefly
+  // stops leading.
   expect(await paused(4500)).toEqual({ most: 1, ledOn: 1, reason: "suspended" });
   expect(await paused(1000)).toEqual({ most: 1, ledOn: undefined, reason: undefined });
 });
@@ -139,7 +142,7 @@ test("a selector that was interrupted while cut off leaves the queue if it recon
     [2, "begins"],
     [3, "begins"],
   ]);
-  // Its session goes on: it is the znode alone that goes.
+  // The server's session does not expire; only its znode is deleted.
   expect(events.filter(({ type, change }) => type === "session" && change === "expired")).toEqual([]);
 });
 

@@ -1,6 +1,6 @@
 /**
- * Curator's rules one by one, as LeaderLatch and LeaderSelector of Curator 5.9 have them, the latter with
- * InterProcessMutex (LockInternals) and LeaderSelectorListenerAdapter.
+ * Tests Curator's rules one by one, as implemented by LeaderLatch and LeaderSelector in Curator 5.9. The selector is
+ * used with InterProcessMutex (LockInternals) and LeaderSelectorListenerAdapter.
  */
 import { describe, expect, test } from "vitest";
 import { curator } from "../../../src/protocols/curator/rules/curator.ts";
@@ -36,7 +36,7 @@ class One extends AnyOne<CuratorState, CuratorMessage, CuratorEvent, CuratorOpti
     return curator.status(this.state).state;
   }
 
-  /** How its turns changed. */
+  /** The changes to the server's turn as leader that its last input caused, such as "begins" or "ends". */
   get turns(): string[] {
     return this.effects.flatMap((effect) =>
       effect.kind === "event" && effect.event.type === "turn" ? [effect.event.change] : [],
@@ -72,7 +72,7 @@ const children = (options: CuratorOptions, ...counters: number[]): Reply => {
   const path = options.recipe === "LeaderLatch" ? "/latch" : "/selector";
   return { kind: "names", path, names: counters.map((counter) => nameOf(options, counter)) };
 };
-/** What getData answers: the znode of server 3 in line before. */
+/** Builds ZooKeeper's reply to getData for the preceding znode in the queue, which server 3 owns. */
 const held = (options: CuratorOptions, counter: number): Reply => {
   const path = pathOf(options, counter);
   return { kind: "znode", path, znode: { path, owner: 3, session: 8, data: "3", version: 0, czxid: counter } };
@@ -81,14 +81,14 @@ const gone = (options: CuratorOptions, counter: number): Reply => {
   return { kind: "watch", session: 7, path: pathOf(options, counter), change: "deleted" };
 };
 
-/** Server 2 with session 7, its znode asked for. */
+/** Returns server 2 just after it has got session 7 and asked to create its znode. */
 const connected = (options: CuratorOptions) =>
   new One(options).give({ kind: "start", reason: "start" }).hear({ kind: "connected", session: 7 });
-/** Its znode has the number 3; it asks who else is there. */
+/** Returns server 2 after its znode was created with the number 3. It has asked for the list of queued znodes. */
 const queued = (options: CuratorOptions) => connected(options).hear(created(options, 3));
-/** First in line. */
+/** Returns server 2 as the first in the queue, and so the leader. */
 const leader = (options: CuratorOptions) => queued(options).hear(children(options, 3, 5));
-/** Second in line, behind server 3, whose znode has the number 1. */
+/** Returns server 2 as the second in the queue, behind server 3, whose znode has the number 1. */
 const follower = (options: CuratorOptions) =>
   queued(options)
     .hear(children(options, 1, 3))
@@ -151,7 +151,7 @@ describe.each(either)("a queued %s", (_, options) => {
     const one = cutOff(leader(options)).hear({ kind: "expired", session: 7 });
     expect([one.role, one.asked]).toEqual(["LOOKING", []]);
     expect(one.hear({ kind: "connected", session: 9 }).asked).toEqual([creates(options, 9)]);
-    // There is none to delete yet.
+    // Closing deletes nothing, because the new znode has not been created yet.
     expect(one.close(2).asked).toEqual([]);
   });
 
@@ -172,7 +172,7 @@ describe.each(either)("a queued %s", (_, options) => {
   test("leaves the queue if it is closed while waiting, but stays if others are closed", () => {
     const one = follower(options).close(1, 3);
     expect([one.role, one.asked]).toEqual(["FOLLOWING", []]);
-    // A latch takes its watch back (internalClose: removeWatchers), a selector leaves it behind.
+    // A latch removes its watch when it is closed (internalClose: removeWatchers), but a selector leaves it in place.
     const watch = options.recipe === "LeaderLatch" ? [takesBack(options, 1)] : [];
     expect([one.close(2).role, one.asked]).toEqual(["OBSERVING", [deletes(options, 3), ...watch]]);
   });
@@ -195,7 +195,7 @@ describe.each(either)("a queued %s", (_, options) => {
 describe("a latch", () => {
   test("leads indefinitely", () => {
     expect(leader(latch).effects.filter(({ kind }) => kind === "timer" || kind === "cancel")).toEqual([
-      // Of its session, of which it has just heard.
+      // The only timer is the session's read timeout, which the last reply from ZooKeeper restarted.
       { kind: "timer", name: "silent", ms: 4000 },
     ]);
     expect(leader(latch).role).toBe("LEADING");
@@ -259,7 +259,7 @@ describe("a selector", () => {
     const one = cutOff(leader(once));
     expect(one.role).toBe("OBSERVING");
     expect([isBack(one).asked, one.role]).toEqual([[deletes(once, 3)], "OBSERVING"]);
-    // Its session is over, and the znode with it.
+    // If the session has expired, its znode is already gone, so there is nothing to delete.
     const late = cutOff(leader(once)).hear({ kind: "expired", session: 7 }, { kind: "connected", session: 9 });
     expect([isBack(cutOff(late)).asked, late.role]).toEqual([[], "OBSERVING"]);
   });
@@ -275,7 +275,8 @@ describe("a selector", () => {
     expect([again.role, again.turns]).toEqual(["LEADING", ["begins"]]);
     expect(again.effects).not.toContainEqual(turn);
     expect(again.give({ kind: "release" }).effects).toEqual([turn]);
-    // A first turn has its time already; and in the next step there is a first one again.
+    // A first turn as leader already has its timer, and the next scenario step starts counting turns from the
+    // beginning.
     expect(leader(selector).give({ kind: "release" }).effects).toEqual([]);
     const next = leader(selector).timer("turn").give({ kind: "release" });
     expect(next.hear(created(selector, 6), children(selector, 6)).effects).toContainEqual(turn);
@@ -310,7 +311,7 @@ describe.each(either)("with an initial %s leader", (_, options) => {
       },
     ]);
     const { store } = service.state as Extract<CuratorState, { kind: "service" }>;
-    // Sessions are counted in the order of the sids.
+    // The watches are listed by session id. Sessions are numbered in sid order.
     expect([0, 1, 2].map((place) => store.dataWatches.get(pathOf(options, place)))).toEqual([[1], [3], undefined]);
     const behind = up.map((sid) => curator.status(inOffice(sid).state));
     expect(behind).toEqual([
@@ -335,7 +336,7 @@ describe.each(either)("with an initial %s leader", (_, options) => {
   test("the leader is first in the queue and knows it; the first available server is eligible", () => {
     expect(outcome({})).toEqual({ leader: 2, eligible: [2], watches: 2 });
     expect(outcome({ running: (sid) => sid !== 2 })).toMatchObject({ leader: null, eligible: [1] });
-    // It is out of ZooKeeper's reach, and does not know it yet.
+    // Server 2 cannot reach ZooKeeper but has not noticed yet, so it is still the leader.
     expect(outcome({ reachable: (a) => a !== 2 })).toMatchObject({ leader: 2, eligible: [1] });
     const { states } = view();
     const suspended = new Map(states).set(2, cutOff(inOffice(2)).state);

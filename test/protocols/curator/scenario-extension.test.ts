@@ -1,4 +1,4 @@
-/** What a description cannot ask of Curator. */
+/** Tests the validation and the defaults of Curator's scenario options and commands. */
 
 import { expect, test } from "vitest";
 import { readScenario, resolveProtocolOptions } from "../../../src/app/protocols/scenarios.ts";
@@ -10,7 +10,10 @@ test("a close command for an unknown server is rejected", async () => {
   );
 });
 
-/** CuratorFrameworkFactory.DEFAULT_SESSION_TIMEOUT_MS is 60 s; ZooKeeperServer.getMaxSessionTimeout, 20 ticks of 2 s. */
+/**
+ * Curator asks for 60 s (CuratorFrameworkFactory.DEFAULT_SESSION_TIMEOUT_MS), but a server grants at most 20 ticks of 2
+ * s (ZooKeeperServer.getMaxSessionTimeout).
+ */
 test("the default session timeout is what a ZooKeeper server grants for Curator's default request", async () => {
   const cluster = await readScenario(JSON.stringify({ servers: 3, protocol: "curator" }), "c.json");
   expect(resolveProtocolOptions(cluster)).toMatchObject({ sessionTimeout: Math.min(60_000, 20 * 2000) });

@@ -1,4 +1,4 @@
-/** Clusters of a few nodes with crashes, restarts, pauses and partitions, of which the network may be slow. */
+/** Generates random clusters of a few nodes, with crashes, restarts, pauses and partitions. The network may be slow. */
 import fc from "fast-check";
 import type { Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultTiming } from "../../../src/scenario/model/defaults.ts";
@@ -14,7 +14,7 @@ const wish = fc.record({
 interface Kind {
   readonly minimum: "majority" | "any";
   readonly pauses: boolean;
-  /** When everything else has happened, all are resumed, healed and restarted. */
+  /** If set, the generated scenario ends by healing the network and resuming and restarting all nodes. */
   readonly mend?: true;
 }
 

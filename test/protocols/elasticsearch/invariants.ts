@@ -1,9 +1,9 @@
-/** What is true of every trace, read from its events alone, with nothing of the protocol's own code. */
+/** Checks the invariants of an Elasticsearch trace from its events alone, without using the protocol's code. */
 import type { ZenTrace } from "../../../src/protocols/elasticsearch/explain/collect-facts.ts";
 
 type Fields = Record<string, unknown>;
 
-/** Each violation in words; none is as it should be. */
+/** Returns a description of each violated invariant. The list is empty if the trace is correct. */
 export function violations(trace: ZenTrace, options: { minimum: number; order: string }): string[] {
   const eligible = trace.header.cluster.servers.filter(({ role }) => role !== "observer").map(({ sid }) => sid);
   const events = trace.events as unknown as Fields[];
@@ -16,7 +16,10 @@ export function violations(trace: ZenTrace, options: { minimum: number; order: s
   ];
 }
 
-/** ZenDiscovery.findMaster: a named master before any candidate; the first candidate only when there are enough. */
+/**
+ * Checks a node's choice of master (ZenDiscovery.findMaster). A master that others report comes before any candidate,
+ * and the best candidate is chosen only if there are enough candidates.
+ */
 function choice(
   event: Fields,
   eligible: readonly number[],
@@ -42,7 +45,7 @@ function choice(
   return bad;
 }
 
-/** Who becomes master has chosen itself, has enough joins after that, and as many who have its cluster state. */
+/** Checks that a new master chose itself, then received enough joins, and that enough nodes have its cluster state. */
 function election(events: readonly Fields[], at: number, eligible: readonly number[], minimum: number): string[] {
   const { sid, t } = events[at] as Fields;
   const before = events.slice(0, at);
@@ -62,7 +65,7 @@ function election(events: readonly Fields[], at: number, eligible: readonly numb
   return bad;
 }
 
-/** Who follows a master has acknowledged a cluster state of it. */
+/** Checks that a node that follows a master has acknowledged a cluster state from that master. */
 function following(events: readonly Fields[], at: number): string[] {
   const { sid, t, master } = events[at] as Fields;
   const acked = events
@@ -71,7 +74,7 @@ function following(events: readonly Fields[], at: number): string[] {
   return acked ? [] : [`${sid} at ${t} follows ${master}, whose cluster state it never acknowledged`];
 }
 
-/** For how long, at most, two servers were LEADING and not paused. */
+/** Returns the longest time, in ms, for which two servers were both LEADING and not paused. */
 export function longestOverlap(trace: ZenTrace): number {
   const leading = new Set<number>();
   const paused = new Set<number>();

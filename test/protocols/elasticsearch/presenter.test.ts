@@ -45,7 +45,7 @@ describe.each(names)("the explanation of %s", (name) => {
   });
 });
 
-/** Which events prove a fact. */
+/** For each kind of explanation entry, the type of the trace events that it must cite. */
 const proof: Partial<Record<ZenFact["kind"], string>> = {
   started: "state",
   lost: "state",

@@ -23,7 +23,8 @@ describe("under crashes, pauses and partitions", () => {
     );
   });
 
-  // Both sides notice within the same time. A process that is paused notices nothing: of that, below.
+  // Both sides of a partition notice it within the same time. Pauses are tested separately, because a paused process
+  // notices nothing.
   test("if minimumMasterNodes is a majority, two masters overlap only until the old one notices", property, () => {
     fc.assert(
       fc.property(clusters({ minimum: "majority", pauses: false }), (cluster) => {
@@ -75,7 +76,10 @@ function resultOf(cluster: Cluster) {
   return result;
 }
 
-/** interval and retries times timeout, by default; and what its messages may take. */
+/**
+ * The longest time in ms until a node notices a failure: the default ping interval, three ping timeouts, and a margin
+ * for message latency.
+ */
 const noticedMs = 1_000 + 3 * 30_000 + 5_000;
 
 test("if minimumMasterNodes is below a majority, two masters coexist during and after a partition", async () => {
@@ -92,7 +96,8 @@ test("if minimumMasterNodes is below a majority, two masters coexist during and 
   expect(trace.result).toMatchObject({ masters: [1, 3] });
 });
 
-// NodesFaultDetection asks no node whom it follows. Only a publication would tell the old master: it would be refused.
+// NodesFaultDetection never asks a node which master it follows. The old master would find out only if it published a
+// cluster state, which would be refused.
 test("an old master stays master without followers if the new master is not one of its nodes", async () => {
   const steps = [
     { partition: [[1], [2, 3]] },

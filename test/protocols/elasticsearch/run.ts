@@ -1,4 +1,4 @@
-/** Runs of Elasticsearch's discovery, told as events. */
+/** Helpers that simulate Elasticsearch's Zen discovery and return its trace events. */
 
 import { resolveProtocolOptions } from "../../../src/app/protocols/scenarios.ts";
 import type { ZenTrace } from "../../../src/protocols/elasticsearch/explain/collect-facts.ts";
@@ -10,7 +10,7 @@ import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { OwnEvent } from "../../../src/trace/format/protocol-events.ts";
 import { read } from "../../scenario/helpers.ts";
 
-/** A description, run under this protocol. */
+/** Simulates a scenario with the Elasticsearch protocol and returns its trace. */
 export async function told(description: object): Promise<ZenTrace> {
   return run(await read(JSON.stringify({ protocol: "elasticsearch", ...description }), "cluster.json"));
 }
@@ -24,7 +24,7 @@ export function run(cluster: Cluster): ZenTrace {
   return { header: traceHeader(cluster), events, result } as unknown as ZenTrace;
 }
 
-/** Who could be elected each time a step leaves nobody in office. */
+/** Returns the nodes that could be elected, for each time that a scenario step leaves the cluster without a master. */
 export function vacancies(cluster: Cluster): (readonly number[])[] {
   const options = resolveProtocolOptions({ ...cluster, protocol: "elasticsearch" }) as ReturnType<
     typeof elasticsearchExtension.options
@@ -35,7 +35,7 @@ export function vacancies(cluster: Cluster): (readonly number[])[] {
   return found;
 }
 
-/** The events of one type, of which the fields are those of the protocol. */
+/** Returns the trace's events of one type, as untyped records. */
 export function of(trace: ZenTrace, type: string): Record<string, unknown>[] {
   return trace.events.filter((event) => event.type === type) as unknown as Record<string, unknown>[];
 }

@@ -1,4 +1,7 @@
-/** A protocol for tests alone: its servers do what commands tell them to, and say what comes to them. */
+/**
+ * A fake protocol for tests. Its servers do what the scenario's commands tell them, and emit an event for each input
+ * that they receive.
+ */
 import type { Address, Effect, Protocol, Step } from "../../../src/simulation/actors/protocol.ts";
 
 export interface Say {
@@ -39,7 +42,7 @@ export interface FakeOptions {
 type Done = Step<FakeProtocol, Say, FakeEvent>;
 type Told = Readonly<Record<string, unknown>>;
 
-/** What commands are given. */
+/** The arguments of the fake protocol's commands. */
 interface Spoken {
   readonly from: number;
   readonly to: number;
@@ -71,7 +74,7 @@ export const protocol: Protocol<FakeProtocol, Say, FakeEvent, FakeOptions> = {
       case "timer":
         return emitted(state, { type: "woke", sid: state.sid, name: input.name });
       case "disconnected":
-        // A service notices, and says nothing.
+        // The ZooKeeper service also receives this input, but emits no event for it.
         if (typeof state.sid !== "number") return { state, effects: [] };
         return emitted(state, { type: "alone", sid: state.sid, gone: input.from });
       case "write":
@@ -92,7 +95,10 @@ export const protocol: Protocol<FakeProtocol, Say, FakeEvent, FakeOptions> = {
   },
 };
 
-/** `say: { from, to, text }`, `wake: { sid, name, ms }`, `lead: sid`. */
+/**
+ * Handles the fake protocol's commands: `say: { from, to, text }` sends a message, `wake: { sid, name, ms }` sets a
+ * timer, and `lead: sid` names the leader.
+ */
 function commanded(state: FakeProtocol, name: string, argument: Told): Done {
   const { from, sid, to, text, ms, heartbeat, redundant, awaited } = argument as unknown as Spoken;
   if (name === "lead") return become(state, Number(argument), "command");

@@ -1,4 +1,4 @@
-/** The fake protocol as a registry has it. A test of the whole program mocks the registry with `withFakeProtocol`. */
+/** Registers the fake protocol. A test of the whole program mocks the protocol registry with `withFakeProtocol`. */
 import * as v from "valibot";
 import { InputError } from "../../../src/errors/input-error.ts";
 import type { Fact, Presenter } from "../../../src/protocols/api/presenter.ts";
@@ -108,12 +108,12 @@ const presenter: Presenter<FakeEvent & { t: number }, Spoken> = {
   decides: () => "obedience",
 };
 
-/** What a description may say where the fakeProtocol is the only protocol beside ZooKeeper's own. */
+/** The scenario extensions for tests in which the fake protocol is the only one besides ZooKeeper's own. */
 export const fakeAlone = { fakeProtocol: part } satisfies ProtocolExtensions;
 
 const fakeProtocol = { part, load: async () => ({ protocol, presenter }) };
 
-/** The module `src/app/protocols/registry.ts` with the fakeProtocol among the protocols. */
+/** Returns a copy of the module `src/app/protocols/registry.ts` with the fake protocol added to its protocols. */
 export function withFakeProtocol<Registry extends { protocols: object; protocolExtensions: object }>(
   registry: Registry,
 ): Registry {

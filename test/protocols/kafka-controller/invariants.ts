@@ -1,13 +1,11 @@
-/**
- * What must hold of every trace of Kafka, worked out anew from the events alone, and told in sentences where it does not.
- */
+/** Checks the invariants of a Kafka trace from its events alone. Returns one sentence for each violation. */
 import type { AnyEvent, KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
 
 export function broken({ events }: KafkaTrace, unclean: boolean): string[] {
   return [...epochs(events), ...fencing(events), ...leaders(events, unclean), ...(unclean ? [] : losses(events))];
 }
 
-/** Controller epochs only rise, and each controller elected has one of its own. */
+/** Checks that controller epochs only increase, and that each elected controller has its own epoch. */
 function epochs(events: readonly AnyEvent[]): string[] {
   const found: string[] = [];
   let last = 1;
@@ -23,7 +21,10 @@ function epochs(events: readonly AnyEvent[]): string[] {
   return found;
 }
 
-/** A broker takes nothing of a lower controller epoch than it has seen, and partitions change in rising epochs. */
+/**
+ * Checks that a broker accepts no RPC with a lower controller epoch than it has seen, and that partition changes never
+ * go back to a lower controller epoch.
+ */
 function fencing(events: readonly AnyEvent[]): string[] {
   const found: string[] = [];
   const seen = new Map<number, number>();
@@ -44,7 +45,10 @@ function fencing(events: readonly AnyEvent[]): string[] {
   return found;
 }
 
-/** A leader is in sync, live as far as the controller knows, and of a higher leader epoch than the one before it. */
+/**
+ * Checks that each new partition leader is in sync, is live as far as the controller knows, and has a higher leader
+ * epoch than its predecessor.
+ */
 function leaders(events: readonly AnyEvent[], unclean: boolean): string[] {
   const found: string[] = [];
   const last = new Map<string, { epoch: number; isr: readonly number[] }>();
@@ -72,7 +76,7 @@ function leaders(events: readonly AnyEvent[], unclean: boolean): string[] {
   return found;
 }
 
-/** Whoever begins to lead has every record that was committed in an earlier leader epoch. */
+/** Checks that each new partition leader has every record that was committed in an earlier leader epoch. */
 function losses(events: readonly AnyEvent[]): string[] {
   const found: string[] = [];
   const committed = new Map<string, { epoch: number; to: number }[]>();

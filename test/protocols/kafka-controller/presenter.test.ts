@@ -69,7 +69,7 @@ test("a partition without a leader is not described as keeping its leader", () =
   expect(said(trace)[1]?.[0]).toBe(
     "b still has no leader: the preferred replica is not live (PreferredReplicaPartitionLeaderSelector).",
   );
-  // The story ends with such an election: it says when Kafka holds one by itself.
+  // The scenario ends with a preferred leader election, so the explanation also says when Kafka runs one automatically.
   expect(said(trace)[1]?.slice(1)).toEqual([expect.stringContaining("auto.leader.rebalance.enable")]);
 });
 

@@ -1,4 +1,4 @@
-/** What must hold however brokers crash, pause and lose each other. */
+/** Tests Kafka's invariants under random crashes, pauses and network partitions. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
@@ -34,7 +34,7 @@ const draw = fc.record({
   forMs: fc.constantFrom(undefined, undefined, 0, 1, 2, 3, 5, 8, 700, 6002, 6005, 6009),
 });
 
-/** Only what can be: who is down does not fail. */
+/** Converts random draws to scenario steps, skipping impossible ones, such as failing a broker that is already down. */
 function stepsOf(draws: readonly Draw[]): Step[] {
   const down = new Set<number>();
   const paused = new Set<number>();
@@ -85,7 +85,7 @@ test("epochs increase, fenced controllers change nothing, leaders are in sync, a
       const cluster = clusterOf(counts, begun, leader, seed, latency);
       const trace = traceOf(cluster, { partitions: 3, uncleanElection });
       expect(broken(trace, uncleanElection)).toEqual([]);
-      // Whatever happens can be told.
+      // Check that the explanation of any run can be formatted in every language.
       for (const language of ["en", "zh-CN", "zh-TW"] as const) {
         const words = presenter.words(language) as Record<string, (fact: unknown) => string>;
         const told = presenter.explain(trace);

@@ -10,7 +10,7 @@ import {
   truncateLog,
 } from "../../../src/protocols/kafka-controller/rules/model/replica-log.ts";
 
-/** Offsets 0-7 of epoch 0, 8-9 of epoch 2, 10-12 of epoch 5. */
+/** A log with offsets 0-7 from leader epoch 0, 8-9 from epoch 2, and 10-12 from epoch 5. */
 const log = appendRecords(appendRecords(logOf(8), 2, 2), 5, 3);
 
 test("records have offsets and leader epochs", () => {

@@ -1,4 +1,4 @@
-/** Runs Kafka on a description, without the command line. */
+/** Helpers that simulate Kafka on a scenario directly, without the command line. */
 
 import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
 import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/formats/scenario-extension.ts";
@@ -29,7 +29,7 @@ export function clusterOf(
   };
 }
 
-/** The whole trace; only what the presenter needs is in its header. */
+/** Simulates Kafka and returns the whole trace. Its header has only the fields that the presenter needs. */
 export function traceOf(cluster: Cluster, part?: unknown): KafkaTrace {
   const events: unknown[] = [];
   const options = kafkaControllerExtension.options(part, cluster);
@@ -39,7 +39,10 @@ export function traceOf(cluster: Cluster, part?: unknown): KafkaTrace {
 
 export const at = (action: Step["action"], forMs?: number): Step => ({ action, ...(forMs !== undefined && { forMs }) });
 
-/** Who could be elected each time a step leaves nobody in office. */
+/**
+ * Returns the brokers that could be elected, for each time that a scenario step leaves the cluster without a
+ * controller.
+ */
 export function vacancies(cluster: Cluster): (readonly number[])[] {
   const found: (readonly number[])[] = [];
   const options = kafkaControllerExtension.options(undefined, cluster);

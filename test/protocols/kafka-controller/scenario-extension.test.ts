@@ -1,4 +1,4 @@
-/** What a description says to Kafka, and what it cannot say. */
+/** Tests the defaults and the validation of Kafka's scenario options and commands. */
 
 import { expect, test } from "vitest";
 import { readScenario } from "../../../src/app/protocols/scenarios.ts";

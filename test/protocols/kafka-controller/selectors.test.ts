@@ -1,4 +1,4 @@
-/** Each selector by hand, against PartitionLeaderSelector.scala of Kafka 0.8 to 1.0. */
+/** Tests each rule for selecting a partition's leader against PartitionLeaderSelector.scala of Kafka 0.8 to 1.0. */
 import { describe, expect, test } from "vitest";
 import {
   selectControlledShutdown,
@@ -14,7 +14,7 @@ const partition = (replicas: number[], isr: number[], leader: number | null) => 
 
 describe("the offline selector", () => {
   test("picks the first assigned replica that is live and in sync", () => {
-    // 3 is gone; 1 is live, but not in sync; 4 stands before 2.
+    // Broker 3 is down, broker 1 is live but not in sync, and broker 4 comes before broker 2 in the replica list.
     expect(selectOffline(partition([3, 1, 4, 2], [2, 3, 4], 3), live(1, 2, 4), false)).toEqual({
       leader: 4,
       isr: [2, 4],
@@ -58,7 +58,7 @@ describe("the preferred replica selector", () => {
 
 describe("the controlled shutdown selector", () => {
   test("picks the first live in-sync replica that is not leaving, and removes leaving brokers from the ISR", () => {
-    // 2 shuts down as well as 1.
+    // Brokers 1 and 2 are both shutting down.
     expect(selectControlledShutdown(partition([1, 2, 3], [1, 2, 3], 1), live(1, 2, 3), live(1, 2))).toEqual({
       leader: 3,
       isr: [3],

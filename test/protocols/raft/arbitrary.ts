@@ -1,4 +1,7 @@
-/** Clusters small enough for logs that are written out entry by entry, with faults of every kind. */
+/**
+ * Generates random Raft clusters with faults of every kind. They are small enough for their logs to be listed entry by
+ * entry.
+ */
 import fc from "fast-check";
 import type { RaftOptions } from "../../../src/protocols/raft/rules/server.ts";
 import type { Action, Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
@@ -44,7 +47,11 @@ export interface Run {
   readonly options: RaftOptions;
 }
 
-/** @param calm at the end everything is healed, and everybody is up for a while */
+/**
+ * Generates a random Raft cluster with its scenario steps and options.
+ *
+ * @param calm whether the scenario ends with the network healed and all servers running for a while
+ */
 export function runOf({ calm = false } = {}): fc.Arbitrary<Run> {
   const parts = {
     list: fc.array(server, { minLength: 1, maxLength: maxServers }),
@@ -72,7 +79,10 @@ export function runOf({ calm = false } = {}): fc.Arbitrary<Run> {
   });
 }
 
-/** A tail is in the log of this server alone, from an epoch that nobody else has had. */
+/**
+ * Builds a server from random values. A `tail` adds log entries that only this server has, from an epoch that no other
+ * server has had.
+ */
 function serverOf(one: typeof server extends fc.Arbitrary<infer S> ? S : never, index: number): Server {
   const zxid = (BigInt(one.zxidEpoch) << 32n) + BigInt(one.counter);
   const role = one.observer && index > 0 ? "observer" : "participant";
@@ -127,7 +137,10 @@ function actionOf({ kind, picks, count, ms, held }: Wish, conditions: Map<number
   }
 }
 
-/** Heals, resumes and restarts; the last step is long. */
+/**
+ * Returns scenario steps that end all faults: they heal the network, and resume and restart servers. The last step is
+ * long.
+ */
 function calming(servers: readonly Server[], before: readonly Step[]): Step[] {
   const conditions = new Map(servers.map(({ sid }): [number, Condition] => [sid, "up"]));
   const after = { fail: "down", restart: "up", pause: "paused", resume: "up", start: "up" } as const;

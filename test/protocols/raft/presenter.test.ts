@@ -1,4 +1,4 @@
-/** What is told of any run can be told in every language, and comes from the trace alone. */
+/** Tests that any Raft run can be explained in every language, from its trace alone. */
 
 import fc from "fast-check";
 import * as v from "valibot";
@@ -118,7 +118,7 @@ describe("the summary reports the outcome of uncommitted writes:", () => {
 test("a summary counts the terms since a leader was lost", async () => {
   const servers = [8, 8, 8, 7, 7].map((counter, index) => ({ sid: index + 1, zxid: `1:${counter}` }));
   const trace = await told({ servers, leader: 3, steps: [{ fail: [3, 5] }] });
-  // Term 2 of server 4, whose log is behind, and term 3 of server 1.
+  // The two terms are term 2, started by server 4, whose log is behind, and term 3, started by server 1.
   expect(presenter.summary(trace).attempts).toEqual({ count: 2, unit: "term" });
 });
 
@@ -158,7 +158,7 @@ test("a candidate that is paused before its votes arrive wins when it resumes, a
   const whole = await told({ servers: 3, leader: 1, steps: [{ fail: [1] }] });
   const [asks] = whole.events.flatMap((event) => (event.type === "candidate" ? [event] : []));
   const { sid = 0, t = 0, term } = asks ?? {};
-  // The answers leave one ms after it asked, and would be there after another one.
+  // Pause the candidate 1 ms after it requests votes. The answers are sent at that time and would arrive 1 ms later.
   const steps = [{ fail: [1], for: t + 1 }, { pause: [sid], for: 10 }, { resume: [sid] }];
   const { answer, parts } = presenter.explain(await told({ servers: 3, leader: 1, steps }));
   expect(answer.fact).toMatchObject({ kind: "leads-late", leader: sid, term, of: 3 });
@@ -268,7 +268,7 @@ test("a write that a later step commits is not reported as lost", async () => {
     "Leader S3 appends entry 1 in term 1. Only S3 has it: 1 of 3, and 2 are needed; committed only in step 3.",
   ]);
   expect((await writtenIn(alone)).join()).toContain("2 are needed; not committed.");
-  // The next leader has it, and commits it with the first entry of its own term.
+  // The next leader has the written entry, and commits it together with the first entry of its own term.
   expect((await writtenIn([{ write: { n: 1, reach: [2] } }, { fail: [3] }])).join()).toContain(
     "S2 and S3 have it, 2 of 3, but S3 gets no confirmation; committed only in step 2.",
   );

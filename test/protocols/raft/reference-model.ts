@@ -1,11 +1,14 @@
 /**
- * Raft's promises (figure 3 of the paper), checked from a trace: every log is a plain list of entries, each of which
- * knows who made it. Nothing here is shared with the protocol.
+ * Checks Raft's guarantees (figure 3 of the Raft paper) on a trace. Each log is a plain list of entries that record
+ * which leader created them. No code is shared with the simulated protocol.
  */
 import type { Cluster, Server } from "../../../src/scenario/model/cluster.ts";
 import type { ProtocolResult } from "../../../src/trace/format/protocol-events.ts";
 
-/** Names an entry, whatever its place: who made it, and which of its entries it is. */
+/**
+ * A log entry. Its `id` identifies it regardless of its position: which leader created it, and which of that leader's
+ * entries it is.
+ */
 interface Entry {
   readonly term: number;
   readonly id: string;
@@ -19,19 +22,19 @@ interface Member {
   readonly votes: Map<number, number>;
 }
 
-/** Any event, as a line of a trace has it. */
+/** Any trace event, with untyped fields. */
 export type Line = { readonly type: string; readonly t: number } & Readonly<Record<string, unknown>>;
 
 export class NaiveRaft {
   readonly #members = new Map<number, Member>();
   readonly #voters: readonly number[];
   readonly #leaders = new Map<number, number>();
-  /** What each leader had in its term: entries reach others from there. */
+  /** The log that each leader had during its term. Followers' new entries are copied from it. */
   readonly #led = new Map<string, Entry[]>();
   readonly #committed: Entry[] = [];
-  /** In which term each was first committed. */
+  /** For each committed log entry, the term in which it was first committed. */
   readonly #committedIn: number[] = [];
-  /** How many leaders, ballots and committed entries it has looked at. */
+  /** Counts of the leaders, ballots, commits and discards that have been checked. */
   readonly seen = { leaders: 0, ballots: 0, commits: 0, discards: 0 };
 
   constructor({ servers, leader }: Cluster) {
@@ -49,7 +52,8 @@ export class NaiveRaft {
     const highest = Math.max(...[...this.#members.values()].map((member) => member.term));
     const own = this.#member(leader).log.filter((entry) => entry.term === highest).length;
     const most = [...this.#members.values()].map(({ log }) => log.filter((entry) => entry.term === highest).length);
-    // §5.2: a candidate raises its term, which is 0 at first.
+    // The first leader's term is at least 1, because a candidate increments its term, which starts at 0 (Raft paper
+    // §5.2).
     const term = Math.max(1, Math.max(...most) > own ? highest + 1 : highest);
     this.#leaders.set(term, leader);
     for (const [sid, member] of this.#members) {
@@ -160,7 +164,8 @@ export class NaiveRaft {
     this.#hold(before === undefined || before === sid, `term ${term} has two leaders, ${before} and ${sid}`);
     this.#leaders.set(term, sid);
     const { log } = this.#member(sid);
-    // Who only now hears that it won an old term lacks what later ones have committed.
+    // Check that the new leader has all committed entries. Entries from later terms are exempt, because a server may
+    // learn late that it won an old term.
     for (const [at, entry] of this.#committed.entries())
       this.#hold(
         log[at]?.id === entry.id || (this.#committedIn[at] ?? 0) > term,
@@ -208,7 +213,10 @@ export class NaiveRaft {
     for (const other of this.#members.values()) this.#match(member, other);
   }
 
-  /** Log Matching: the same term at the same index is the same entry, after the same entries. */
+  /**
+   * Checks Raft's Log Matching property: if two logs have the same term at an index, they have the same entries up to
+   * that index.
+   */
   #match(one: Member, other: Member): void {
     let at = Math.min(one.log.length, other.log.length) - 1;
     while (at >= 0 && one.log[at]?.term !== other.log[at]?.term) at--;
@@ -230,7 +238,7 @@ export class NaiveRaft {
     this.seen.commits++;
   }
 
-  /** State Machine Safety: nobody takes another entry for committed at an index. */
+  /** Checks Raft's State Machine Safety property: no two servers commit different entries at the same index. */
   #agree(sid: number, index: number, term: number): void {
     const { log } = this.#member(sid);
     this.#hold(index <= log.length, `${sid} takes ${index} for committed, and has ${log.length}`);
@@ -253,7 +261,10 @@ export class NaiveRaft {
   }
 }
 
-/** Every transaction of the history that servers share, up to its zxid; or, before its own log, up to that. */
+/**
+ * Builds a server's initial Raft log from the history that all servers share, up to its zxid. If the server has an
+ * explicit `log`, the shared history ends where that log begins.
+ */
 function logOf({ zxid, log }: Server, servers: readonly Server[]): Entry[] {
   const shared = log ? (log[0] ?? 1n) - 1n : zxid;
   const entries: Entry[] = [];

@@ -1,4 +1,7 @@
-/** Raft's rules one by one, as the paper has them (figure 2 and §5.1 to §5.4; pre-vote: thesis, §9.6). */
+/**
+ * Tests Raft's rules one by one, as in the Raft paper (figure 2 and §5.1 to §5.4) and, for pre-vote, Ongaro's thesis
+ * (§9.6).
+ */
 import { describe, expect, test } from "vitest";
 import type { RaftEvent } from "../../../src/protocols/raft/rules/events.ts";
 import { createInitialServers } from "../../../src/protocols/raft/rules/initial-state.ts";
@@ -10,7 +13,7 @@ import type { Effect, Ensemble, Input } from "../../../src/simulation/actors/pro
 const options: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };
 const zxid = (epoch: number, counter: number) => (BigInt(epoch) << 32n) + BigInt(counter);
 
-/** Of five servers, all in term 2 with the log (2, 8); the second is another one. */
+/** Returns five servers in term 2, whose logs end at term 2, index 8. `second` gives server 2 a different last zxid. */
 function five(preVote = false, second = zxid(2, 8)): Ensemble<RaftOptions> {
   const servers = [1, 2, 3, 4, 5].map((sid) => ({
     sid,
@@ -23,7 +26,7 @@ function five(preVote = false, second = zxid(2, 8)): Ensemble<RaftOptions> {
 
 type Own = Effect<RaftMessage, RaftEvent>;
 
-/** One server, and what it wanted done last. */
+/** A test harness that feeds inputs to one Raft server and keeps the effects of the last input. */
 class One {
   server: Server;
   effects: readonly Own[] = [];
@@ -83,7 +86,7 @@ const sends = (
   leaderCommit,
 });
 
-/** Server 1 after it won term 3, by the votes of 2 and 3. */
+/** Returns server 1 after it has won term 3 with the votes of servers 2 and 3. */
 const leader = () => new One(1).timeOut().hear(2, agrees(3)).hear(3, agrees(3));
 
 describe("a candidate (§5.2)", () => {
@@ -170,7 +173,7 @@ describe("a leader", () => {
   test("commits what a majority has, if it is of its own term (§5.4.2)", () => {
     const one = leader().hear(2, { kind: "AppendEntriesResult", term: 3, success: true, index: 8 });
     one.hear(3, { kind: "AppendEntriesResult", term: 3, success: true, index: 8 });
-    // Three have entry 8, but it is of term 2.
+    // Three servers have entry 8, but it is from term 2, so it is not committed yet.
     expect(one.server.commitIndex).toBe(0);
     one.hear(2, { kind: "AppendEntriesResult", term: 3, success: true, index: 9 });
     expect(one.server.commitIndex).toBe(0);
@@ -214,7 +217,8 @@ describe("a leader", () => {
     expect(one.effects.flatMap((effect) => (effect.kind === "send" ? [effect.to] : []))).toEqual([2, 3]);
     for (const sid of [2, 3]) one.hear(sid, { kind: "AppendEntriesResult", term: 3, success: true, index: 11 });
     expect(one.server.commitIndex).toBe(9);
-    // The answers may have to wait: a leader that is paused now has sent everything, but reads nothing.
+    // The followers' replies are counted only when a timer fires, so a leader that is paused now has sent everything
+    // but commits nothing.
     expect(one.give({ kind: "release" }).server.commitIndex).toBe(9);
     expect(one.effects).toContainEqual({ kind: "timer", name: "answers", ms: 0 });
     expect(one.give({ kind: "timer", name: "answers" }).server.commitIndex).toBe(11);

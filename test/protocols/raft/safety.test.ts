@@ -1,4 +1,6 @@
-/** What Raft promises (figure 3 of the paper) holds of every run, and what would break it is noticed. */
+/**
+ * Tests that Raft's guarantees (figure 3 of the Raft paper) hold in every run, and that the checker detects violations.
+ */
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -27,7 +29,7 @@ test("each term has at most one leader, logs match, and no committed entry is lo
     }),
     runs(400),
   );
-  // The runs are about something.
+  // Make sure that the random runs included enough elections and discarded entries for the check to mean something.
   expect(seen.leaders).toBeGreaterThan(150);
   expect(seen.discards).toBeGreaterThan(20);
 });
@@ -55,7 +57,7 @@ test("the same cluster gives the same trace", () => {
   );
 });
 
-/** A run in which everything happens: a stale leader's entries are discarded, others commit. */
+/** A run that covers all cases: a replaced leader's entries are discarded, and other entries are committed. */
 const eventful: Run = {
   cluster: {
     servers: [1, 2, 3, 4, 5].map((sid) => ({

@@ -1,7 +1,7 @@
 /**
- * The naive way's rules one by one: an ephemeral znode for each partition, on which everybody has a watch, as in the
- * paragraph of ZooKeeper's recipes ("Leader Election") that says how it wakes the whole herd. There is no class of it:
- * what a client may ask, and what it is answered, is in ZooKeeper.java and DataTree.
+ * Tests the rules of the naive election one by one: each partition has an ephemeral znode, which all replicas watch.
+ * ZooKeeper's recipes ("Leader Election") describe this as causing a herd effect. No Java class implements it; the
+ * requests and replies are those of ZooKeeper.java and DataTree.
  */
 import { describe, expect, test } from "vitest";
 import type { RaceEvent, RaceMessage, RaceOptions, RaceState } from "../../../src/protocols/znode-race/rules/types.ts";
@@ -16,12 +16,12 @@ class One extends AnyOne<RaceState, RaceMessage, RaceEvent, RaceOptions> {
     super(znodeRace, { partitions, sessionTimeout: 6000 }, address);
   }
 
-  /** The service is asked. */
+  /** Delivers a request from client `from` to the ZooKeeper service. */
   ask(from: number, message: Request): this {
     return this.give({ kind: "message", from, message });
   }
 
-  /** Its state, and whom it takes for the leader of each partition. */
+  /** The server's state, followed by the leader of each partition as far as the server knows. */
   get believes() {
     const { state } = znodeRace.status(this.state);
     return [state, ...(this.state.kind === "replica" ? this.state.leaders : [])];
@@ -57,7 +57,7 @@ const gone = (partition: number): Reply => {
   return { kind: "watch", session: 7, path: pathOf(partition), change: "deleted" };
 };
 
-/** Server 2 with session 7, in the race for both partitions. */
+/** Returns server 2 just after it has got session 7 and tried to create the znodes of both partitions. */
 const connected = () => new One().give({ kind: "start", reason: "start" }).hear({ kind: "connected", session: 7 });
 const leader = () => connected().hear(created(1), refused(2), heldBy(2, 1), heldBy(3, 2));
 const follower = () => connected().hear(refused(1), created(2), heldBy(3, 1), heldBy(2, 2));
@@ -124,13 +124,16 @@ describe("a replica", () => {
     expect(one.believes).toEqual(["DOWN", null, null]);
     one.give({ kind: "start", reason: "restart" });
     expect([one.asked, one.believes]).toEqual([[], ["LOOKING", null, null]]);
-    // Of the session that it had.
+    // A watch notification from the session before the crash is ignored.
     expect(one.hear(gone(1)).asked).toEqual([]);
     expect(one.hear({ kind: "connected", session: 9 }).asked).toEqual([creates(1, 9), creates(2, 9)]);
   });
 });
 
-/** With server 2 in office, which leads both partitions; sessions are those of the sids. */
+/**
+ * Returns a server, or the ZooKeeper service, in a cluster where server 2 leads both partitions. Each server's session
+ * id equals its sid.
+ */
 const inOffice = (address: Address) => new One(address).give({ kind: "initial-leader", leader: 2, up: [1, 2, 3] });
 
 describe("the service", () => {
@@ -148,7 +151,7 @@ describe("the service", () => {
     expect(service.sent).toEqual([]);
     expect(service.ask(1, creates(1, 1, "1")).sent).toMatchObject([{ to: 1, message: { reason: "exists" } }]);
     service.give({ kind: "timer", name: "session-2" });
-    // DataTree.killSession deletes them in no order that anybody could name.
+    // Check each partition separately, because DataTree.killSession deletes the znodes in no defined order.
     const woken = (partition: number) =>
       service.sent.flatMap(({ to, message }) =>
         message.kind === "watch" && message.path === pathOf(partition) ? [to] : [],
@@ -184,7 +187,8 @@ describe("with an initial leader", () => {
   test("the leader owns the first partition's znode, knows it and reaches ZooKeeper; every connected server is eligible", () => {
     expect(outcome({})).toEqual({ leader: 2, eligible: [1, 2, 3], watches: 6 });
     expect(outcome({ running: (sid) => sid !== 2 })).toMatchObject({ leader: null, eligible: [1, 3] });
-    // It is out of ZooKeeper's reach: it believes to lead, but its session ends soon.
+    // Server 2 cannot reach ZooKeeper. It still believes that it leads, but does not count as leader, because its
+    // session will end soon.
     expect(outcome({ reachable: (a) => a !== 2 })).toMatchObject({ leader: null, eligible: [1, 3] });
     const { states } = view();
     const expired = inOffice("zookeeper").give({ kind: "timer", name: "session-2" }).state;

@@ -9,13 +9,16 @@ import type {
   UntimedEvent,
 } from "../../../src/simulation/actors/protocol.ts";
 
-/** Three servers of a protocol that asks ZooKeeper, nobody in office. */
+/** Returns a cluster of three servers without a leader, for a protocol that uses the ZooKeeper service. */
 export function ofThree<O>(options: O): Ensemble<O> {
   const servers = [1, 2, 3].map((sid) => ({ sid, zxid: 0n, epoch: 0, role: "participant" as const }));
   return { servers, leader: null, timing: { tickTime: 2000 }, options };
 }
 
-/** One of three servers, or the service, and what it wanted done last. */
+/**
+ * A test harness that feeds inputs to one of three servers, or to the ZooKeeper service, and keeps the effects of the
+ * last input.
+ */
 export class One<S, M extends Message, E extends UntimedEvent, O> {
   state: S;
   effects: readonly Effect<M, E>[] = [];
@@ -46,7 +49,7 @@ export class One<S, M extends Message, E extends UntimedEvent, O> {
     );
   }
 
-  /** What it asks of the service, but for its session. */
+  /** The requests that the last input made the server send to ZooKeeper, except for `connect` and `ping`. */
   get asked(): Request[] {
     const requests = this.sent.map(({ message }) => message as unknown as Request);
     return requests.filter(({ kind }) => kind !== "connect" && kind !== "ping");

@@ -1,4 +1,7 @@
-/** The boards of protocols that ask ZooKeeper: the last row is how it ended, whatever fails on the way. */
+/**
+ * Tests the election tables of the protocols that use the ZooKeeper service: the last row shows the true result,
+ * whatever faults occur.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { protocols } from "../../../src/app/protocols/registry.ts";
@@ -15,7 +18,10 @@ import { read } from "../../scenario/helpers.ts";
 import { faulty, type Traced } from "./faults.ts";
 
 const all = ["fail", "restart", "pause", "resume", "partition", "heal", "wait"] as const;
-/** How each calls a leader, and the path of its znode; Curator's stand in line. */
+/**
+ * For each protocol, the table's word for a leader and the path of the leader znode. Curator has a queue of znodes
+ * instead of one path.
+ */
 const subjects = [
   { name: "kafka-controller", leads: "CONTROLS", path: "/controller" },
   { name: "znode-race", leads: "LEADS", path: "/partition-1/leader" },
@@ -38,7 +44,7 @@ function boardOf({ presenter }: ProtocolModule, trace: ProtocolTrace): Board {
   return block.board;
 }
 
-/** By the events alone: who is paused at the end. */
+/** Returns the servers that are paused at the end of the trace, computed from its events alone. */
 function pausedIn(events: readonly Traced[]): Set<number> {
   const paused = new Set<number>();
   for (const event of events) {
@@ -50,7 +56,10 @@ function pausedIn(events: readonly Traced[]): Set<number> {
   return paused;
 }
 
-/** By the events alone: what the service holds at the end. */
+/**
+ * Returns the text that the table's ZooKeeper column must show at the end (the znode's owner, or Curator's queue),
+ * computed from the events alone.
+ */
 function heldIn(events: readonly Traced[], path: string | undefined, leader: number | null): string {
   if (path === undefined) {
     const places = events.findLast(({ type }) => type === "queue")?.["places"] as { sid: number }[];

@@ -1,4 +1,7 @@
-/** Random faults, and what any trace of clients of the ZooKeeper service must keep to, checked from the trace alone. */
+/**
+ * Generates random faults for the protocols that use the ZooKeeper service, and checks their invariants from the trace
+ * alone.
+ */
 import fc from "fast-check";
 
 export interface Traced {
@@ -20,7 +23,10 @@ const fault = (kinds: readonly Fault["kind"][], servers: number): fc.Arbitrary<F
     ms: fc.integer({ min: 1, max: 9000 }),
   });
 
-/** With `well` all who are up run and are in reach at the end. A description, as JSON, of a cluster with a leader in office or none, and faults that are possible when their turn comes. */
+/**
+ * Generates a scenario as JSON: a cluster with or without an initial leader, and faults that are possible at the time
+ * they occur. With `well`, the scenario ends with no paused server and no network partition.
+ */
 export function faulty(kinds: readonly Fault["kind"][], well = false): fc.Arbitrary<string> {
   return fc.integer({ min: 2, max: 5 }).chain((servers) =>
     fc
@@ -48,7 +54,7 @@ function possible(faults: readonly Fault[], servers: number, well: boolean): obj
   const paused = new Set<number>();
   let whole = true;
   const steps = faults.flatMap(({ kind, sid, ms }): object[] => {
-    // Some steps end before everything has come to rest.
+    // Give half of the steps a time limit, so that some end before the cluster is stable.
     const limit = ms % 2 === 0 ? { for: ms } : {};
     switch (kind) {
       case "fail":
@@ -84,7 +90,10 @@ function possible(faults: readonly Fault[], servers: number, well: boolean): obj
   return [...steps, ...(whole ? [] : [{ heal: true }]), ...resumed, { wait: 20_000 }];
 }
 
-/** What is wrong with a trace: watches that fire without being set, znodes that outlive their sessions, twins. */
+/**
+ * Returns the violations in a trace, such as watches that fire without being set, znodes that outlive their sessions,
+ * and znodes that are created twice.
+ */
 export function faultsIn(events: readonly Traced[]): string[] {
   const found: string[] = [];
   const set = new Set<string>();
@@ -114,7 +123,8 @@ export function faultsIn(events: readonly Traced[]): string[] {
       }
       if (event.change === "deleted") owners.delete(path);
     }
-    // An expiry and what it deletes are of one moment.
+    // A session's expiry and the deletion of its znodes happen at the same moment, so check for leftover znodes only at
+    // other events.
     if (event.type !== "znode" && event.type !== "session" && event.type !== "watch" && event.type !== "message") {
       if (event.type === "queue") continue;
       for (const [path, session] of owners) if (ended.has(session)) found.push(`${path} outlives session ${session}`);
@@ -123,12 +133,17 @@ export function faultsIn(events: readonly Traced[]): string[] {
   return found;
 }
 
-/** Sessions of those in office set their first watch before the trace begins. */
+/**
+ * Whether a session may be one of those that exist at the start of a scenario with a leader. Such sessions set their
+ * first watch before the trace begins.
+ */
 function inOffice(session: number): boolean {
   return session <= 5;
 }
 
-/** Who believes to lead and is not paused, at the end of every instant. */
+/**
+ * Yields, at the end of each millisecond with events, the servers that consider themselves leader and are not paused.
+ */
 export function* believers(events: readonly Traced[], leader: number | null): Generator<readonly number[]> {
   const leads = new Set(leader === null ? [] : [leader]);
   const paused = new Set<number>();

@@ -1,4 +1,7 @@
-/** Whoever is in office when a run begins pinged ZooKeeper some time before: client and service mean the same ping. */
+/**
+ * In a scenario with an initial leader, each server last pinged ZooKeeper at a random time before the start. These
+ * tests check that the client and the service use the same time for that ping.
+ */
 import { expect, test } from "vitest";
 import { curator } from "../../../src/protocols/curator/rules/curator.ts";
 import { runProtocol } from "../../../src/simulation/actors/run-protocol.ts";
@@ -23,10 +26,10 @@ test("a partitioned leader gives up before its session expires, by the differenc
     const at = (fits: (event: Traced) => boolean) => events.find(fits)?.t ?? Number.NaN;
     const stopped = at((event) => event.type === "state" && event["reason"] === "suspended");
     const expired = at((event) => event.type === "session" && event["change"] === "expired");
-    // Silent for two thirds of 6000 ms against 6000 ms.
+    // The client gives up after two thirds of the 6000 ms session timeout, which is 2000 ms before the session expires.
     expect(expired - stopped).toBe(2000);
     gaveUp.add(stopped);
-    // It pings every 1000 ms: the last one was that long ago at most.
+    // The client pings every 1000 ms, so its last ping was at most that long before the start.
     expect(stopped).toBeGreaterThan(3000);
     expect(stopped).toBeLessThanOrEqual(4000);
   }

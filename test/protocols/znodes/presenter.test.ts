@@ -14,7 +14,10 @@ async function tracedBy(protocol: ProtocolModule, options: object, description: 
   return { header: traceHeader(cluster), events, result };
 }
 
-/** What is told of each step of a race among three, of whom 1 leads. */
+/**
+ * Simulates a znode race among three servers, with server 1 as the initial leader. Returns the trace and the
+ * explanation's entries for each scenario step.
+ */
 async function raced(steps: readonly object[], partitions = 1) {
   const options = { partitions, sessionTimeout: 6000 };
   const description = { protocol: "znode-race", servers: 3, leader: 1, "znode-race": { partitions }, steps };
@@ -103,12 +106,15 @@ test("Curator's queue changes are reported in chronological order", async () => 
   }
 });
 
-/** LeaderSelector.WrappedListener.stateChanged; a latch has a policy instead (LeaderLatch.handleStateChange). */
+/**
+ * A selector stops in LeaderSelector.WrappedListener.stateChanged. A latch has an error policy instead
+ * (LeaderLatch.handleStateChange).
+ */
 test("the explanation states the condition under which a selector stops by itself", async () => {
   const split = [{ partition: [[1], [2, 3]] }];
   const latch = { recipe: "LeaderLatch", sessionTimeout: 6000, turnMs: 60_000, autoRequeue: true };
   const notes = async (options: object, steps: object[]) => {
-    // As a trace has them: given by the description.
+    // Put the options into the scenario too, because the explanation reads them from the trace's header.
     const description = { protocol: "curator", servers: 3, leader: 1, curator: options, steps };
     return curator.presenter.explain((await tracedBy(curator, options, description)) as never).today;
   };

@@ -1,4 +1,6 @@
-/** What the protocols that ask ZooKeeper print fits a screen, and calls a server by its name. */
+/**
+ * Tests that the output of the protocols that use the ZooKeeper service fits a screen and names servers in the form S3.
+ */
 import { expect, test } from "vitest";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";

@@ -4,7 +4,10 @@ import type { Store } from "../../../src/protocols/znodes/rules/store-state.ts";
 import { emptyStore, storeStep } from "../../../src/protocols/znodes/rules/zookeeper-store.ts";
 import type { Effect } from "../../../src/simulation/actors/protocol.ts";
 
-/** A service that is asked one thing after another, and what it did about the last. */
+/**
+ * A test harness that sends requests to the simulated ZooKeeper service one by one, and keeps the effects of the last
+ * one.
+ */
 export class Service {
   store: Store;
   effects: readonly Effect<Reply, ZnodeEvent>[] = [];
@@ -31,7 +34,7 @@ export class Service {
     return this;
   }
 
-  /** What it said, and to whom. */
+  /** The messages that the service sent in response to the last input, each with its receiver. */
   get said(): [number | "zookeeper", Reply][] {
     return this.effects.flatMap((effect) =>
       effect.kind === "send" ? [[effect.to, effect.message] as [number, Reply]] : [],
@@ -42,7 +45,7 @@ export class Service {
     return this.effects.flatMap((effect) => (effect.kind === "event" ? [effect.event] : []));
   }
 
-  /** sids whose watches fired, in that order. */
+  /** The sids of the servers whose watches the last input fired, in order. */
   get woken(): number[] {
     return this.told.flatMap((event) => (event.type === "watch" && event.change === "fired" ? [event.sid] : []));
   }

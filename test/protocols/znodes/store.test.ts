@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { create, Service } from "./service-harness.ts";
 
-/** Sessions 1, 2, 3 of servers 1, 2, 3. */
+/** Returns a ZooKeeper service in which servers 1, 2 and 3 have opened sessions 1, 2 and 3. */
 function withThree(paths: readonly string[] = []): Service {
   const service = new Service(paths);
   for (const sid of [1, 2, 3]) service.ask(sid, { kind: "connect", timeoutMs: 6000 });

@@ -1,4 +1,7 @@
-/** What ZooKeeper's clients say of a run, against what was counted by hand in its trace. */
+/**
+ * Tests the run summaries of the protocols that use the ZooKeeper service against numbers counted by hand in their
+ * traces.
+ */
 
 import { expect, test } from "vitest";
 import { protocols } from "../../../src/app/protocols/registry.ts";
@@ -23,7 +26,7 @@ async function told(protocol: string, description: object) {
     events,
     summary: loaded.presenter.summary(trace),
     fact: (kind: string) => parts.find(({ fact }) => fact.kind === kind)?.fact as unknown as Record<string, unknown>,
-    /** The events that prove a fact. */
+    /** Returns the trace events that the first explanation entry of the given kind cites. */
     proof: (kind: string) => parts.find(({ fact }) => fact.kind === kind)?.lines.map((line) => events[line - 2]),
   };
 }
@@ -37,7 +40,7 @@ test("znode-race: all replicas wake and race for every partition, and one wins e
     steps: [{ fail: [1] }],
     "znode-race": { partitions: 3 },
   });
-  // 4 replicas that are left, 3 partitions.
+  // Each of the 4 remaining replicas is woken, and races, for each of the 3 partitions.
   expect(summary).toMatchObject({ watches: 12, attempts: { count: 12, unit: "attempt" }, write: "outside" });
   expect(fact("herd")).toMatchObject({ fired: 12, partitions: 3, before: 12, after: 12 });
   expect([...(fact("herd")["woken"] as number[])].sort()).toEqual([2, 3, 4, 5]);
@@ -52,7 +55,7 @@ test("znode-race: all replicas wake and race for every partition, and one wins e
   expect(proof("race")).toEqual(requests);
   const expired = at(events, { type: "session", sid: 1, change: "expired" });
   expect(fact("expired")).toMatchObject({ sid: 1, crashed: true, since: expired, znodes: 3 });
-  // The crash is at 0 ms.
+  // The crash is at 0 ms, so the time without a leader equals the time at which the next one takes over.
   expect(fact("gap")).toMatchObject({ ms: at(events, { type: "state", to: "LEADING" }) });
 });
 

@@ -1,4 +1,7 @@
-/** The engine of other protocols, with one whose servers do what commands say: what comes when, and in which order. */
+/**
+ * Tests the simulator of the protocols other than ZooKeeper's own, using a fake protocol whose servers obey commands.
+ * The tests check which inputs reach each server, when, and in which order.
+ */
 
 import { describe, expect, test } from "vitest";
 import { readDescription } from "../../../src/scenario/importers/read-description.ts";
@@ -32,7 +35,7 @@ const say = (from: number, to: number | "zookeeper", text: string, more: object 
 });
 const wake = (sid: number, name: string, ms: unknown) => ({ command: { wake: { sid, name, ms } }, for: 0 });
 
-/** `t sid what` of the events that tell what came to servers. */
+/** Formats each input that a server received as `time sid input`, for example `30 2 write 4`. */
 function came({ events }: Ran): string[] {
   return events.flatMap(({ type, t, sid, text, name, gone }) =>
     ["heard", "woke", "told", "alone"].includes(type) ? [`${t} ${sid} ${text ?? name ?? `alone ${gone}`}`] : [],
@@ -200,7 +203,7 @@ describe("a step", () => {
     const steps = [all, { command: { lead: 2 } }, { pause: [2], for: 0 }, say(1, 2, "it is over"), { wait: 30 }];
     const run = await ran([...steps, { resume: [2], for: 0 }, { write: 4 }]);
     expect(came(run)).toEqual(["30 2 write 4", "31 2 it is over"]);
-    // Paused anew, or gone, before it has read that.
+    // The server gets no input if it is paused again, or crashes, before it has read the waiting message.
     const again = await ran([...steps, { resume: [2], for: 0 }, { pause: [2] }, { wait: 10 }]);
     expect(came(again)).toEqual([]);
     const gone = await ran([...steps, { resume: [2], for: 0 }, { fail: [2] }, { restart: [2] }, { wait: 10 }]);
@@ -233,7 +236,7 @@ describe("run options", () => {
     expect(endsAt(true, false)).toEqual([0, 20, 50]);
     expect(endsAt(false, true)).toEqual([0, 20, 50]);
     expect(endsAt(true, true)).toEqual([0, 20, 20]);
-    // What is lost comes later than anybody can say.
+    // With message loss, a retransmission can arrive arbitrarily late, so the last step does not end early.
     expect(endsAt(true, true, { ...cluster.network, loss: 0.1 })).toEqual([0, 20, 50]);
   });
 

@@ -3,7 +3,10 @@ import { expect, test } from "vitest";
 import { interleave } from "../../../src/simulation/actors/interleave-queues.ts";
 import { createSeededRandom } from "../../../src/simulation/random.ts";
 
-/** The definition, in quadratic time. Seeded traces depend on exactly this order. */
+/**
+ * A simple reference implementation of the random interleaving of queues, in quadratic time. Seeded traces depend on
+ * exactly this order.
+ */
 function interleaveSlowly(queues: readonly (readonly number[])[], random: () => number): unknown[] {
   const left = queues.map((queue) => [...queue]);
   const merged: unknown[] = [];

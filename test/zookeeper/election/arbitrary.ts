@@ -1,11 +1,16 @@
-/** Ensembles, votes and notifications few enough to meet each other often. */
+/**
+ * Generates random ensembles, votes and notifications. The values come from small ranges, so that they often coincide.
+ */
 import fc from "fast-check";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/notification.ts";
 import { QuorumVerifier, type Voter } from "../../../src/zookeeper/election/quorum.ts";
 import type { ServerConfig } from "../../../src/zookeeper/election/server-state.ts";
 import type { Vote } from "../../../src/zookeeper/election/vote.ts";
 
-/** The majority case, and the hierarchical one with weights and groups of nothing. */
+/**
+ * Generates the voters of an ensemble: either a simple majority quorum, or a hierarchical one in which servers and
+ * whole groups may have weight 0.
+ */
 export function votersOf(maxLength: number): fc.Arbitrary<Voter[]> {
   const sids = fc.uniqueArray(fc.nat(maxLength + 3), { minLength: 1, maxLength });
   const majority = sids.map((list) => list.map((sid) => ({ sid, weight: 1, group: 0 })));
@@ -22,7 +27,7 @@ export function voteFor(leaders: readonly (number | null)[]): fc.Arbitrary<Vote>
   return fc.record({ leader: fc.constantFrom(...leaders), zxid, peerEpoch: fc.nat(2) });
 }
 
-/** What may come in from any of `senders`, about any of `leaders`. */
+/** Generates a notification from one of `senders` with a vote for one of `leaders`. */
 export function notificationOf(senders: readonly number[], leaders: readonly (number | null)[]) {
   return fc.record<Notification>({
     from: fc.constantFrom(...senders),
@@ -33,7 +38,9 @@ export function notificationOf(senders: readonly number[], leaders: readonly (nu
   });
 }
 
-/** One server of such an ensemble; a sid that is no voter's is an observer's. */
+/**
+ * Returns the configuration of one server in an ensemble. The server is an observer if its sid is not among `voters`.
+ */
 export function selfOf(sid: number, voters: readonly Voter[]): ServerConfig {
   const verifier = new QuorumVerifier(voters);
   const waits = { minNotificationInterval: 200, maxNotificationInterval: 60_000, finalizeWait: 200 };

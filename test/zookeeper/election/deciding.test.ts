@@ -1,8 +1,8 @@
-/** A quorum of votes, finalizeWait, and the decision. */
+/** Tests how a server decides on a leader: reaching a quorum of votes, finalizeWait, and the decision itself. */
 import { describe, expect, test } from "vitest";
 import { from, handled, hears, looking, take, timesOut, vote } from "./harness.ts";
 
-/** Server 1 of five, waiting out finalizeWait: itself, 2 and 3 vote for 3. */
+/** Server 1 of five during finalizeWait, after servers 1, 2 and 3 have voted for server 3. */
 const finalizing = hears(looking({ voters: 5 }), from(3, vote(3)), from(1, vote(3)), from(2, vote(3)));
 
 describe("during finalizeWait", () => {

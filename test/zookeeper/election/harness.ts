@@ -1,4 +1,4 @@
-/** One server among sids 1 to n, and what one may say to it. */
+/** A test harness for the election of a single server in an ensemble with sids 1 to n. */
 
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import type { ElectionEffect, ElectionInput } from "../../../src/zookeeper/election/inputs-and-effects.ts";
@@ -11,23 +11,23 @@ import type { Done } from "./java-reference.ts";
 import { doneBy } from "./step-results.ts";
 
 export interface Given {
-  /** How many voters; 3 without it. */
+  /** The ensemble's voters, or their number. Defaults to 3. */
   readonly voters?: number | readonly Voter[];
   readonly sid?: number;
   readonly zxid?: bigint;
   readonly currentEpoch?: number;
-  /** Its logical clock once it is LOOKING; 1 without it. */
+  /** The server's logical clock (electionEpoch) once it is LOOKING. Defaults to 1. */
   readonly clock?: number;
 }
 
-/** A server and what its last step did. */
+/** The server under test, with the effects of its last input. */
 export interface Subject {
   readonly state: ServerState;
   readonly done: Done;
   readonly effects: readonly ElectionEffect[];
 }
 
-/** A server that has just begun to look for a leader. */
+/** Returns a server that has just begun to look for a leader. */
 export function looking({ voters = 3, sid = 1, zxid = 0n, currentEpoch = 0, clock = 1 }: Given = {}): Subject {
   const list =
     typeof voters === "number"
@@ -41,7 +41,10 @@ export function take(state: ServerState, input: ElectionInput): Subject {
   return { state: result.state, effects: result.effects, done: doneBy(result.effects, result.state) };
 }
 
-/** What becomes of a server that hears these one after another; `done` is of the last. */
+/**
+ * Delivers notifications to a server one after another and returns its new state. `done` holds the effects of the last
+ * one.
+ */
 export function hears(subject: Subject, ...notifications: Notification[]): Subject {
   return notifications.reduce((before, notification) => take(before.state, { kind: "receive", notification }), subject);
 }
@@ -54,12 +57,12 @@ export function vote(leader: number | null, zxid = 0n, peerEpoch = 0): Vote {
   return { leader, zxid, peerEpoch };
 }
 
-/** A notification of somebody LOOKING in election 1, unless said otherwise. */
+/** Builds a notification from server `sid`. By default, the sender is LOOKING in election 1. */
 export function from(sid: number, theirs: Vote, more: Partial<Notification> = {}): Notification {
   return { from: sid, vote: theirs, electionEpoch: 1, state: "LOOKING", round: 1, ...more };
 }
 
-/** How the last notification was handled: the outcome and the rule or reason. */
+/** Describes how the server handled its last notification: the outcome, followed by the rule or reason. */
 export function handled({ effects }: Subject): string {
   const effect = effects.find(({ kind }) => kind === "handled");
   return effect?.kind === "handled" ? [effect.outcome, effect.by, effect.rule].filter(Boolean).join(" ") : "nothing";

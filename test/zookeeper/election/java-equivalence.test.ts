@@ -1,4 +1,7 @@
-/** `step` does what FastLeaderElection.java does, whatever comes in, and never changes what it was given. */
+/**
+ * Tests that the election's `step` function behaves like FastLeaderElection.java for any inputs, and never modifies its
+ * arguments.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
@@ -13,7 +16,7 @@ import { doneBy, snapshot, text } from "./step-results.ts";
 
 type Event =
   | { kind: "receive"; notification: Notification }
-  /** Somebody sends what this server proposes. */
+  /** Another server sends the same vote that the server under test currently proposes. */
   | { kind: "echo"; from: number; state: PeerState }
   | { kind: "timeout"; delivered: boolean }
   | { kind: "look"; zxid: bigint; currentEpoch: number }
@@ -56,7 +59,10 @@ const life: fc.Arbitrary<Life> = votersOf(5).chain((voters) => {
   });
 });
 
-/** The inputs of a life that fit the state the server is in. */
+/**
+ * Converts a random event to an input for the server, or returns undefined if the event does not fit the server's
+ * current state.
+ */
 function inputOf(event: Event, server: ServerState): ElectionInput | undefined {
   const looking = server.peerState === "LOOKING";
   switch (event.kind) {

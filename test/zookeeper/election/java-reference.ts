@@ -1,12 +1,12 @@
 /**
- * FastLeaderElection.java read line by line into a plain, mutable class: maps that are walked over, one method a
- * method. Slow and simple on purpose; what `step` does is held against it.
+ * A line-by-line translation of FastLeaderElection.java into a plain, mutable class, with one method per Java method.
+ * It is slow and simple on purpose, and serves as the reference for the election's `step` function.
  */
 import type { Notification, PeerState } from "../../../src/zookeeper/election/notification.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 
 export interface JavaVote {
-  /** Of the message format; 0 where a constructor of Vote is used that does not take it. */
+  /** The version of the notification format. It is 0 where Java uses a Vote constructor that takes no version. */
   version: number;
   leader: number | null;
   zxid: bigint;
@@ -15,20 +15,22 @@ export interface JavaVote {
   state: PeerState;
 }
 
-/** What one input made the server do. */
+/** The effects of one input on a server, such as the notifications that it sent. */
 export interface Done {
   sent: Notification[];
   answers: { to: number; notification: Notification }[];
-  /** The wait that begins; undefined when none does. */
+  /** The length in ms of the wait for notifications that this input started, or undefined if it started none. */
   poll: number | undefined;
   outcome: string | undefined;
   decided: { via: "quorum" | "joined"; supporters: number[] } | undefined;
 }
 
-/** What servers of today send (FastLeaderElection.Notification.CURRENTVERSION). */
+/**
+ * The version of the notification format that current servers send (FastLeaderElection.Notification.CURRENTVERSION).
+ */
 const currentVersion = 2;
 
-/** Vote.equals. */
+/** Compares two votes as Java's Vote.equals does. */
 export function javaEquals(a: JavaVote, b: JavaVote): boolean {
   if (a.state === "LOOKING" || b.state === "LOOKING") {
     return (
@@ -39,7 +41,10 @@ export function javaEquals(a: JavaVote, b: JavaVote): boolean {
   return a.leader === b.leader && a.peerEpoch === b.peerEpoch;
 }
 
-/** QuorumHierarchical.containsQuorum; QuorumMaj.containsQuorum when nobody has a group of its own and all weigh 1. */
+/**
+ * Whether a set of sids is a quorum, as in QuorumHierarchical.containsQuorum. With a single group and all weights 1,
+ * this equals QuorumMaj.containsQuorum.
+ */
 export function javaContainsQuorum(voters: readonly Voter[], set: ReadonlySet<number>): boolean {
   const sum = (list: readonly Voter[]) => list.reduce((total, { weight }) => total + weight, 0);
   const groups = [...new Set(voters.map(({ group }) => group))].map((group) =>
@@ -86,18 +91,18 @@ export class JavaServer {
     this.current = { leader: null, zxid: 0n, peerEpoch: 0, electionEpoch: clock, round: 0 };
   }
 
-  /** How long it waits for a notification before it sends again. */
+  /** How many ms the server waits for a notification before it sends its vote again. */
   get notTimeout(): number {
     return this.#notTimeout;
   }
 
-  /** Those whose votes in recvset are for its proposal, in order. */
+  /** The sids, in ascending order, of the servers whose votes in recvset match this server's proposal. */
   get supporters(): number[] {
     const vote: JavaVote = { ...this.proposal, electionEpoch: this.clock, state: "LOOKING", version: 0 };
     return this.#supporters(this.recvset, vote).sort((a, b) => a - b);
   }
 
-  /** Puts it under a leader elected earlier. */
+  /** Sets the server up as if it had decided on a leader in an earlier election. */
   install(current: JavaServer["current"]): void {
     this.#ever = true;
     this.#decide("quorum", current, []);
@@ -132,12 +137,15 @@ export class JavaServer {
     return this.#finish(this.#notTimeout);
   }
 
-  /** updateElectionVote */
+  /** Records the newly established epoch in the server's vote (QuorumPeer.updateElectionVote). */
   established(epoch: number): void {
     this.current = { ...this.current, peerEpoch: epoch };
   }
 
-  /** WorkerReceiver.run, but that an observer answers no voter: in Java the voter answers back, without end. */
+  /**
+   * Handles a notification as WorkerReceiver.run does, except that an observer never answers a voter. In Java, the
+   * voter would answer back, endlessly.
+   */
   receive(n: Notification): Done {
     const { leader, zxid, peerEpoch, electionEpoch, round } = this.current;
     const current = { from: this.sid, vote: { leader, zxid, peerEpoch }, state: this.peerState, round };
@@ -196,7 +204,7 @@ export class JavaServer {
     return outcome;
   }
 
-  /** receivedFollowingNotification */
+  /** Handles a notification from a server that is FOLLOWING or LEADING (receivedFollowingNotification). */
   #followingOrLeading(n: Notification): string {
     const vote: JavaVote = { ...n.vote, electionEpoch: n.electionEpoch, state: n.state, version: currentVersion };
     if (n.electionEpoch === this.clock) {

@@ -1,4 +1,4 @@
-/** A LOOKING server that hears servers which have decided. */
+/** Tests how a LOOKING server handles notifications from servers that have already decided on a leader. */
 import { describe, expect, test } from "vitest";
 import type { Notification } from "../../../src/zookeeper/election/notification.ts";
 import { type ReportRelease, reportRules } from "../../../src/zookeeper/election/release-rules.ts";
@@ -95,7 +95,10 @@ describe("waiting before joining", () => {
 });
 
 describe("older releases count reports differently", () => {
-  /** What S1 makes of a follower's and the leader's own report, in that order, as that release. */
+  /**
+   * Returns how S1, running the given release, handles the leader's own notification after it has received a
+   * follower's.
+   */
   const hearsAs = (release: ReportRelease, clock: number, follower: Notification): string => {
     const { state } = looking({ sid: 1, clock });
     const old = { ...state, self: { ...state.self, reports: reportRules[release] } };

@@ -1,4 +1,4 @@
-/** A LOOKING server that hears LOOKING servers (lookForLeader). */
+/** Tests how a LOOKING server handles notifications from other LOOKING servers (lookForLeader). */
 import { describe, expect, test } from "vitest";
 import { unknownZxid } from "../../../src/zookeeper/election/vote.ts";
 import { from, handled, hears, looking, take, timesOut, vote } from "./harness.ts";

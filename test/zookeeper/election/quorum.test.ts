@@ -1,4 +1,4 @@
-/** Which sets of voters are a quorum, against brute force over all of them. */
+/** Tests which sets of voters form a quorum, including a brute-force comparison over all subsets. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { QuorumVerifier, sumSupport, type Voter } from "../../../src/zookeeper/election/quorum.ts";

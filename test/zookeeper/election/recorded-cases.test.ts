@@ -1,6 +1,7 @@
 /**
- * One server that hears notifications does what ZooKeeper 3.8.0's own FastLeaderElection did with them, as recorded:
- * what it sends, and what it comes to. So does the twin that `step` is held against with random lives.
+ * Replays notifications that were recorded with ZooKeeper 3.8.0's own FastLeaderElection class, and checks that a
+ * server sends the same notifications and reaches the same state. Both the election's `step` function and its reference
+ * implementation are checked.
  */
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
@@ -25,7 +26,7 @@ interface RecordedVote {
 interface Case {
   readonly name: string;
   readonly servers: readonly { sid: number; role?: "observer"; weight?: number; group?: number }[];
-  /** The one that hears; its logical clock is that of before the election. */
+  /** The server that receives the notifications. Its `electionEpoch` is its logical clock before the election. */
   readonly server: { sid: number; zxid: string; epoch: number; electionEpoch: number };
   readonly hears: readonly (RecordedVote & { from: number })[];
   readonly outcome: RecordedVote;
@@ -38,7 +39,7 @@ const cases: Case[] = (await readFile(file, "utf8"))
   .split("\n")
   .map((line) => JSON.parse(line));
 
-/** A server that can be given inputs, whoever wrote it. */
+/** A server that accepts election inputs, implemented either by `step` or by the reference implementation. */
 interface Server {
   readonly finalizing: boolean;
   readonly outcome: RecordedVote;
@@ -96,7 +97,10 @@ class Twin implements Server {
   }
 }
 
-/** What the server sends, and what it comes to; what it sends to itself comes back before anything else. */
+/**
+ * Replays a recorded case and returns the notifications that the server sends and its final state. Notifications to
+ * itself are delivered before any others.
+ */
 function replayed(server: Server, { servers, server: self, hears }: Case): Pick<Case, "outcome" | "sent"> {
   const voters = servers.filter(({ role }) => role === undefined).map(({ sid }) => sid);
   const sent: Case["sent"][number][] = [];
@@ -116,7 +120,7 @@ function replayed(server: Server, { servers, server: self, hears }: Case): Pick<
   return { outcome: server.outcome, sent };
 }
 
-/** An outcome, and then a line for each notification to each server. */
+/** Formats a server's final state as one line, followed by one line for each notification to each receiver. */
 function text({ outcome, sent }: Pick<Case, "outcome" | "sent">): string[] {
   const line = ({ state, leader, zxid, peerEpoch, electionEpoch }: RecordedVote): string =>
     `${state} ${leader} ${zxid} e${peerEpoch} in ${electionEpoch}`;
@@ -133,7 +137,8 @@ test.each([
     const weighted = voters.map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group }));
     const found = text(replayed(new Subject(server.sid, weighted, server.electionEpoch), each));
     const expected = text(each);
-    // A real observer also answers voters, which `receive` in step.ts leaves out: its outcome is compared.
+    // For an observer, compare only the final state. A real observer also answers voters, which the simulation leaves
+    // out.
     if (!voters.some(({ sid }) => sid === server.sid)) found.length = expected.length = 1;
     return found.join() === expected.join() ? [] : [{ name: each.name, found, expected }];
   });

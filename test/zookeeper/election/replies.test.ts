@@ -1,4 +1,4 @@
-/** What the receiving thread answers (WorkerReceiver), in every state of the receiver. */
+/** Tests the replies that a server's receiving thread (WorkerReceiver) sends, in every state of the server. */
 import { describe, expect, test } from "vitest";
 import type { PeerState } from "../../../src/zookeeper/election/notification.ts";
 import { from, handled, hears, looking, type Subject, take, timesOut, vote } from "./harness.ts";

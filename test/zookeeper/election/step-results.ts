@@ -1,9 +1,12 @@
-/** What a step did, in values that can be compared. */
+/** Converts the results of the election's `step` function to values that tests can compare. */
 import type { ElectionEffect } from "../../../src/zookeeper/election/inputs-and-effects.ts";
 import { pollMs, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import type { Done } from "./java-reference.ts";
 
-/** The effects of the step that made `state`. */
+/**
+ * Converts the effects of one election input to the reference implementation's format. `state` is the server's state
+ * after that input.
+ */
 export function doneBy(effects: readonly ElectionEffect[], state: ServerState): Done {
   const done: Done = { sent: [], answers: [], poll: undefined, outcome: undefined, decided: undefined };
   for (const effect of effects) {
@@ -20,13 +23,15 @@ export function doneBy(effects: readonly ElectionEffect[], state: ServerState): 
   return done;
 }
 
-/** Everything of a state as a text, with the last notification of every voter in both sets. */
+/**
+ * Serializes a server's whole election state, including every voter's last notification in recvset and outofelection.
+ */
 export function snapshot(state: ServerState): string {
   const votes = (set: ServerState["recvset"]) => state.self.verifier.voters.map((_, index) => set.get(index));
   return text({ ...state, self: 0, recvset: votes(state.recvset), outofelection: votes(state.outofelection) });
 }
 
-/** Equal values, whatever the order of their fields, have the same text. */
+/** Serializes a value so that equal values give the same text, whatever the order of their fields. */
 export function text(value: object): string {
   return JSON.stringify(value, (_, part) => (typeof part === "bigint" ? `${part}n` : inOrder(part)));
 }

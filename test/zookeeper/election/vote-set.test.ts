@@ -1,4 +1,4 @@
-/** Sets of votes: kept counts against a walk over a plain map with Vote.equals. */
+/** Tests the cached counts of `VoteSet` against a plain map that is searched with Java's Vote.equals. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Notification } from "../../../src/zookeeper/election/notification.ts";
@@ -22,7 +22,10 @@ const javaVote = ({ vote, electionEpoch, state }: Notification, version: number)
   version,
 });
 
-/** Sids of those whose last vote equals this one, in order, when votes are kept with that version. */
+/**
+ * Returns, in ascending order, the sids of the servers whose last vote equals `vote`, if votes are stored with the
+ * given format version.
+ */
 function walk(naive: Naive, vote: JavaVote, version = vote.version): number[] {
   const equal = [...naive].filter(([, notification]) => javaEquals(vote, javaVote(notification, version)));
   return equal.map(([sid]) => sid).sort((a, b) => a - b);
@@ -32,7 +35,7 @@ function supportOf(verifier: QuorumVerifier, sids: readonly number[]): Support {
   return sids.reduce((support, sid) => verifier.add(support, verifier.indexOf(sid) ?? -1), verifier.none);
 }
 
-/** All that can be asked of a set, about every vote in `asked`. */
+/** Checks every query of a `VoteSet` against the plain map, for each vote in `asked`. */
 function compare(verifier: QuorumVerifier, { set, naive }: Version, asked: readonly Notification[]): void {
   for (const { sid } of verifier.voters) expect(set.get(verifier.indexOf(sid) ?? -1)).toEqual(naive.get(sid));
   for (const { vote, electionEpoch } of asked) {
@@ -65,7 +68,7 @@ const history = votersOf(6).chain((voters) => {
 function put(verifier: QuorumVerifier, { set, naive }: Version, notification: Notification): Version {
   const next = new Map(naive);
   const last = naive.get(notification.from);
-  // What says nothing new does not replace what was said.
+  // A notification with the same content as the sender's previous one does not replace it.
   if (!last || JSON.stringify(said(last)) !== JSON.stringify(said(notification)))
     next.set(notification.from, notification);
   const voter = verifier.indexOf(notification.from) ?? -1;
@@ -86,7 +89,7 @@ test(
         const verifier = new QuorumVerifier(voters);
         const versions: Version[] = [{ set: VoteSet.empty(verifier), naive: new Map() }];
         for (const { notification, of } of puts) {
-          // Usually of the newest, sometimes of an older one.
+          // Usually add the notification to the newest version of the set, but sometimes to an older one.
           const base = versions[of > 10 ? versions.length - 1 : of % versions.length];
           if (base) versions.push(put(verifier, base, notification));
         }

@@ -1,4 +1,4 @@
-/** The order of votes (totalOrderPredicate). */
+/** Tests the order in which votes beat each other (totalOrderPredicate). */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compareVotes, noVote, sameVote, type Vote } from "../../../src/zookeeper/election/vote.ts";
@@ -46,7 +46,7 @@ test("the vote of a non-voting server loses to every other vote", () => {
 test("exactly one of two different votes wins, and the order is transitive", property, () => {
   const any = voteFor([0, 1, 2, null]);
   const beats = (a: Vote, b: Vote) => compareVotes(a, b, 1).wins;
-  // A vote for nobody has no numbers of its own.
+  // Replace every vote without a candidate by `noVote`, because such a vote has no zxid or epoch of its own.
   const proper = any.map((one) => (one.leader === null ? noVote : one));
   fc.assert(
     fc.property(proper, proper, proper, (a, b, c) => {

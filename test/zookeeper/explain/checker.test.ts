@@ -1,4 +1,4 @@
-/** The checks of an explanation notice what is not so: every field of every claim, when it is changed, is found wrong. */
+/** Tests that the checker of explanations detects false claims: changing any field of any claim must make it fail. */
 
 import { describe, expect, test } from "vitest";
 import { builtin, readScenario } from "../../../src/app/protocols/scenarios.ts";
@@ -10,7 +10,7 @@ import { explain, wrongIn } from "./checker/check-explanation.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The same claims with one thing changed, and what that was. */
+/** Yields copies of a claim in which one field is changed, each with the name of that field. */
 function* changed(claims: Fields): Generator<[string, Fields]> {
   for (const [key, value] of Object.entries(claims)) {
     if (key === "kind" || key === "criterion") continue;
@@ -28,7 +28,7 @@ function* others(value: unknown): Generator<unknown> {
   else if (typeof value === "object" && value !== null) for (const [, other] of changed(value as Fields)) yield other;
 }
 
-/** Every way to change one thing in an explanation. */
+/** Yields copies of an explanation with one thing changed, each with a label for the change. */
 function* mutated(explanation: Explanation): Generator<[string, Explanation]> {
   const { answer, others, parts } = explanation;
   for (const [key, other] of changed(answer as unknown as Fields)) {
@@ -52,7 +52,10 @@ function* mutated(explanation: Explanation): Generator<[string, Explanation]> {
   }
 }
 
-/** What was changed without being found wrong; of what is said many times, three are tried. */
+/**
+ * Returns the changes to an explanation that the checker failed to detect. Each kind of change is tried at most three
+ * times.
+ */
 function missed(explanation: Explanation, lines: Parameters<typeof wrongIn>[1]): string[] {
   const tried = new Map<string, number>();
   const unnoticed = new Set<string>();
@@ -64,7 +67,10 @@ function missed(explanation: Explanation, lines: Parameters<typeof wrongIn>[1]):
   return [...unnoticed];
 }
 
-/** What can be left out, as what follows from the rest and what repeats itself, without anything said being wrong. */
+/**
+ * Matches the changes that leave an explanation true: removing entries that are implied or repeated, and changing the
+ * cited trace lines.
+ */
 const free = /^without (quorum-reached|established|acknowledged|lost|too-few|not-counted)$|\.events$/;
 
 describe("the checker rejects an explanation with an altered claim", () => {

@@ -1,4 +1,4 @@
-/** Every claim of an explanation is true of its trace, and nothing that happened is left out. */
+/** Tests that every claim of an explanation is true of its trace, and that nothing that happened is left out. */
 
 import { readFile } from "node:fs/promises";
 import fc from "fast-check";
@@ -16,7 +16,7 @@ import { explain, wrongIn } from "./checker/check-explanation.ts";
 
 const builtins = zookeeperScenarios.map(({ name }) => ({ name, lines: linesOf(builtin(name) as Cluster) }));
 
-/** The lines as a reader of the NDJSON has them. */
+/** Writes trace lines as NDJSON and reads them back. */
 async function readBack(lines: readonly TraceLine[]): Promise<TraceLine[]> {
   const read: TraceLine[] = [];
   for await (const line of readTrace(lines.map(encodeLine))) read.push(line);

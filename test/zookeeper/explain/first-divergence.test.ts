@@ -1,4 +1,4 @@
-/** Where two explanations part. */
+/** Tests finding the first point at which two runs differ. */
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -15,7 +15,10 @@ import { read } from "../../scenario/helpers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { run, scenario } from "../what-if/run.ts";
 
-/** What a server did; where both sides have it vote for the same, also by which rule. */
+/**
+ * Describes what a server did in one of two runs. If it voted for the same candidate in both, the text includes the
+ * deciding rule.
+ */
 function deed(done: ServerAction, _: number, both: readonly ServerAction[]): string {
   if (done.kind === "voted") {
     const leaders = both.map((one) => (one.kind === "voted" ? one.fact.vote?.leader : undefined));
@@ -26,7 +29,7 @@ function deed(done: ServerAction, _: number, both: readonly ServerAction[]): str
   return done.down ? "down" : `nothing after ${done.vote}`;
 }
 
-/** `parts 1/1, round 2, server 1: votes 2 / votes 4` */
+/** Formats the first difference between two runs, for example `parts 1/1, round 2, server 1: votes 2 / votes 4`. */
 function told(parting: FirstDivergence | null): string {
   if (!parting) return "same";
   if (parting.kind === "leader") return `leader ${parting.leaders.join(" / ")}`;
@@ -40,24 +43,24 @@ function part(cluster: Cluster, changes: string): string {
 }
 
 test.each([
-  // In round 2 everybody hears everybody. 1 goes for (2, 8) by the sid; with (4, 9) in the field, for that.
+  // In round 2, every server receives every vote. S1 normally adopts (2, 8) by sid, but adopts (4, 9) if S4 has zxid 9.
   ["five-server-restart", "4.zxid=9", "parts 1/1, round 2, server 1: votes 2 / votes 4"],
-  // The same leaders, by other rules.
+  // Both runs have the same candidates, but different rules decide.
   ["five-server-restart", "1.zxid=3", "parts 1/1, round 2, server 1: votes 2 by sid / votes 2 by zxid"],
   ["five-server-restart", "2.epoch=5", "parts 1/1, round 2, server 1: votes 2 by sid / votes 2 by peerEpoch"],
-  // The same leaders by the same rules, with other numbers.
+  // Both runs have the same candidates and rules, but different zxids.
   ["five-server-restart", "4.zxid=6", "parts 1/1, round 1, server 4: votes 4 / votes 4"],
   ["five-server-restart", "5.zxid=6", "same"],
   ["five-server-restart", "5.up", "parts 1/1, round 1, server 5: down / votes 5"],
   ["five-server-restart", "3.up", "parts 1/1, round 1, server 1: votes 1 / nothing after null"],
-  // That 4 fails is a step of its own, before the other.
+  // The failure of S4 becomes a separate scenario step before the original one.
   ["five-server-restart", "4.down", "parts 1/2, round 1, server 4: votes 4 / down"],
   ["five-server-zxid-wins", "4.epoch=2", "parts 1/1, round 2, server 3: nothing after 3 / votes 4"],
   ["observer", "4.role=participant", "parts 1/1, round 1, server 4: nothing after null / votes 4"],
   ["late-joiner", "start=1+2+3+4+5", "parts 1/1, round 1, server 5: down / votes 5"],
-  // 1 came to vote for 2 in the step before; only in the third does 3 come, and no longer wins.
+  // S1 adopted the vote for S2 in the previous step. S3 starts only in the third step, and now no longer wins.
   ["five-server-cold-start", "2.zxid=1", "parts 3/3, round 2, server 1: votes 3 / nothing after 2"],
-  // Then no step starts 2.
+  // With S2 down, the changed scenario has no step that starts S2.
   ["five-server-cold-start", "2.down", "parts 2/null, round 1, server 2: votes 2 / down"],
 ])("%s with the change %s first differs at: %s", (name, changes, where) => {
   expect(part(scenario(name), changes)).toBe(where);
@@ -66,7 +69,7 @@ test.each([
 test("two runs can have the same votes but different decisions", async () => {
   const servers = [1, 2, 3].map((sid) => ({ sid, group: 1 }));
   const cluster = await read(JSON.stringify({ servers, steps: [{ start: [1, 2] }] }), "cluster.json");
-  // 2 of the weight of 3 is a quorum; 2 of 7 is none.
+  // A weight of 2 out of 3 is a quorum, but 2 out of 7 is not.
   expect(part(cluster, "3.weight=5")).toBe("parts 1/1, round null, server 1: settles on 2 / nothing after 2");
 });
 

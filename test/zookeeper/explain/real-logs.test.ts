@@ -1,4 +1,4 @@
-/** What is said of traces from logs: fixtures whose course `observed.txt` tells. */
+/** Tests the explanations of traces made from real logs. Each fixture's `observed.txt` records what really happened. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { cfg, heard, logOf, type Said } from "../../diagnose/support/log-builder
 
 const logs = join(import.meta.dirname, "../../../fixtures/logs");
 
-/** The trace of some of a folder's logs; those of all its servers where none is named. */
+/** Returns the trace made from a recording's logs for the servers in `sids`, or for all servers if `sids` is empty. */
 async function traceOf(folder: string, sids: readonly number[], ...options: string[]): Promise<string> {
   const names = readdirSync(join(logs, folder)).filter((name) => name.endsWith(".log"));
   const wanted = names.filter((name) => sids.length === 0 || sids.some((sid) => name === `zookeeper-${sid}.log`));
@@ -105,7 +105,7 @@ describe("a server that starts when there is already a leader", () => {
   test("is compared with the vote that the other servers report", async () => {
     const log = begins("0x100000005", "0x1") + joins;
     expect(await explained(log, "--why-not", "3")).toContain("its vote beats the winning vote (zxid 1:5 > 1:3)");
-    // What it had is not known.
+    // The initial vote of S1 is unknown, so the explanation must not state it.
     expect(await explained(log, "--why-not", "1")).not.toContain("S1 began with");
   });
 

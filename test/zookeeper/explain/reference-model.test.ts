@@ -1,4 +1,6 @@
-/** The naive reading of a trace comes to what the trace says, or it could not judge an explanation. */
+/**
+ * Tests that the checker's reference model agrees with the trace. Otherwise it could not be used to check explanations.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { property, runs } from "../../property-runs.ts";
@@ -15,7 +17,7 @@ test("the reference model's states, votes, tallies and decisions match the trace
         if (!("sid" in event)) continue;
         const before = reading.server(event.sid, line - 1);
         if (event.type === "state") expect({ line, from: event.from }).toEqual({ line, from: before.state });
-        // The notification that made it vote is the line before: the reading has the vote from that.
+        // The reference model already has the new vote, from the notification on the previous line that caused it.
         if (event.type === "vote" && event.by !== "initial")
           expect({ line, vote: event.vote }).toEqual({ line, vote: before.vote });
         if (event.type === "tally") {

@@ -1,4 +1,4 @@
-/** Traces that stop in the middle, or have not all that happened: what is told is true of what is there. */
+/** Tests that the explanation of a truncated or incomplete trace is true of the events that the trace does have. */
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -14,7 +14,7 @@ import { explain, wrongIn } from "./checker/check-explanation.ts";
 
 const builtins = zookeeperScenarios.map(({ name }) => ({ name, lines: linesOf(builtin(name) as Cluster) }));
 
-/** The lines that some claim of the explanation leans on. */
+/** Returns all trace lines that the claims of an explanation cite. */
 function leansOn({ answer, parts, others }: Explanation): number[] {
   const claims = [answer, ...others, ...parts.flatMap(({ facts, step }) => [...facts, ...(step ? [step] : [])])];
   return claims.flatMap(({ events }) => events);
@@ -27,16 +27,19 @@ function checkCut(lines: readonly TraceLine[]): void {
   expect({ cut: lines.length, wrong: wrongIn(explanation, lines) }).toEqual({ cut: lines.length, wrong: [] });
 }
 
-/** Where one kind of event follows another, the first or the last time that it does. */
+/**
+ * Returns positions at which to truncate a trace: for each pair of consecutive event types, its first or last
+ * occurrence.
+ */
 function seams(lines: readonly TraceLine[], time: "first" | "last"): number[] {
   const between = (end: number) => `${lines[end - 1]?.type} ${lines[end]?.type}`;
   const ends = Array.from({ length: lines.length - 1 }, (_, at) => at + 1);
-  // Of several with the same name, a map keeps the last.
+  // A Map keeps the last value for a repeated key, so reverse the list to get the first occurrences.
   return [...new Map((time === "last" ? ends : ends.toReversed()).map((end) => [between(end), end])).values()];
 }
 
 describe("the explanation of a truncated trace is true", () => {
-  // The scenarios take turns at the first and the last time.
+  // Alternate between truncating at the first and at the last occurrence, from one scenario to the next.
   test.each(builtins)("if $name is cut between any two kinds of event", ({ name, lines }) => {
     const time = builtins.findIndex((one) => one.name === name) % 2 === 0 ? "first" : "last";
     for (const end of seams(lines, time)) checkCut(lines.slice(0, end));
@@ -53,7 +56,9 @@ describe("the explanation of a truncated trace is true", () => {
   });
 });
 
-/** What a log may not have: each way takes the events that it keeps. */
+/**
+ * Ways in which a trace made from logs may be incomplete. Each is a filter that returns true for the events to keep.
+ */
 const ways: Record<string, (event: TraceEvent, sid: number) => boolean> = {
   "no sends": ({ type }) => type !== "send",
   "no tallies": ({ type }) => type !== "tally",
@@ -78,14 +83,14 @@ function without(
     .map((line) => (line.type === "trace" ? { ...line, source } : line));
 }
 
-/** The server whose event it is; followers tell of their leader, too. */
+/** Returns the sids that an event is about: its own server and, for a follower's Zab event, also the leader. */
 function namesOf(event: TraceEvent): number[] {
   if (event.type === "phase") return [event.sid, event.detail.leader];
   if (event.type === "epoch" || event.type === "logged") return [event.sid, event.leader];
   return "sid" in event ? [event.sid] : [];
 }
 
-/** What is there is said as it is: no fact leans on an event that says something else. */
+/** Checks the explanation of an incomplete trace: no entry may cite an event that contradicts it. */
 function checkThere(lines: readonly TraceLine[]): void {
   const explanation = explain(lines);
   const { servers, answer, others } = explanation;
@@ -96,7 +101,7 @@ function checkThere(lines: readonly TraceLine[]): void {
     facts.flatMap((fact) => {
       const events = fact.events.map((line) => lines[line - 1] as TraceEvent);
       const sid = "sid" in fact ? fact.sid : undefined;
-      // Whoever a fact is about, one of its events is that server's.
+      // An entry about a server must cite at least one event of that server.
       const own = sid === undefined || events.some((event) => namesOf(event).includes(sid));
       const from = "from" in fact && typeof fact.from === "number" ? fact.from : undefined;
       const isFrom = (event: TraceEvent) => "from" in event && event.from === from;
@@ -115,7 +120,7 @@ function checkThere(lines: readonly TraceLine[]): void {
   }
 }
 
-/** Votes that were heard or cast are those of the events: nothing is put together that does not belong together. */
+/** Checks that the votes in an explanation entry are those that its cited events received or cast. */
 function checkVotes(fact: Fact, lines: readonly TraceLine[]): void {
   const events = fact.events.map((line) => lines[line - 1]);
   const heard = events.flatMap((event) => (event?.type === "receive" ? [event.vote] : []));
@@ -142,7 +147,7 @@ function checkVotes(fact: Fact, lines: readonly TraceLine[]): void {
   }
 }
 
-/** Votes of the trace that no fact tells. */
+/** Returns the line numbers of the trace's votes that no entry of the explanation cites. */
 function untoldVotes(lines: readonly TraceLine[]): number[] {
   const told = new Set(explain(lines).parts.flatMap(({ facts }) => facts.flatMap(({ events }) => events)));
   return lines.flatMap((line, at) => (line.type === "vote" && !told.has(at + 1) ? [at + 1] : []));

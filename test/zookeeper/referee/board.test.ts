@@ -1,4 +1,4 @@
-/** Runs the referee on the boards of random simulations and of real logs. */
+/** Checks the election tables of random simulations and of real logs against their raw trace events. */
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -23,7 +23,10 @@ import { runOf } from "../simulation/arbitrary.ts";
 import { type BoardClaims, findFalseBoardClaims, type RawTrace } from "./check-board.ts";
 import { cutsOf, randomScenario, seeds, simulateScenario } from "./runs.ts";
 
-/** Leaves out the notifications, which the board does not read, so that the referee's replays stay quick. */
+/**
+ * Converts trace lines to the checker's input. It omits notifications, which the election table does not use, so that
+ * the checks stay fast.
+ */
 function toTrace(lines: readonly TraceLine[]): RawTrace {
   const events = (lines.slice(1, -1) as TraceEvent[]).filter(({ type }) => type !== "send" && type !== "receive");
   return { header: lines[0] as Header, events, result: lines.at(-1) as ResultEvent };

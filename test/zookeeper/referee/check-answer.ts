@@ -1,4 +1,7 @@
-/** Checks the answer, "Why not the others" and the finished text against the raw events. */
+/**
+ * Checks the short explanation's main answer, its section "Why not the others" and its final text against the raw trace
+ * events.
+ */
 import type { AnswerStatement } from "../../../src/zookeeper/statements/answer-statements.ts";
 import type { LossStatement } from "../../../src/zookeeper/statements/loss-statements.ts";
 import {
@@ -17,7 +20,10 @@ export function checkAnswer(statements: readonly AnswerStatement[], raw: RawTrac
   return isOmitted ? [...each, "omitted from the answer: two servers were LEADING together"] : each;
 }
 
-/** The answer gives the total of all periods in which the same servers were LEADING together. */
+/**
+ * Checks that the explanation's answer gives the total length of all periods in which the same servers were LEADING
+ * together.
+ */
 function checkOverlapTotal(
   { sids, ms, isTotal = false }: Extract<AnswerStatement, { kind: "two-leaders" }>,
   raw: RawTrace,
@@ -89,12 +95,16 @@ function checkClaim(statement: AnswerStatement, raw: RawTrace): Conditions {
   }
 }
 
-/** @param line the line on which the final leader was elected, or the last line */
+/**
+ * Checks the explanation's reasons why the other servers lost.
+ *
+ * @param line the trace line on which the final leader was elected, or the last line
+ */
 export function checkLosses(statements: readonly LossStatement[], line: number, raw: RawTrace): string[] {
   return statements.flatMap((statement) => {
     const { sids, criterion, own, winner, better } = statement;
     const all = (holds: (sid: number) => boolean) => sids.every(holds);
-    // A log shows a crash only later.
+    // In logs, a crash shows only later, so a server also counts as down if a crash is reported afterwards.
     const wasDown = (sid: number) =>
       raw.stateAt(sid, line) === "DOWN" ||
       (raw.isLog && raw.all("state", sid).find((one) => one.line > line)?.reason === "crash");
@@ -126,7 +136,10 @@ export function checkLosses(statements: readonly LossStatement[], line: number, 
   });
 }
 
-/** Checks what the English sentences add to their statements. */
+/**
+ * Checks the details that appear only in the explanation's English text, such as the length of the wait for a better
+ * vote.
+ */
 export function checkText(text: string, raw: RawTrace): string[] {
   const line = text.replace(/\s+/g, " ");
   const waits = [...line.matchAll(/waits? ([\d.]+) (m?s) for a better vote/g)].map(

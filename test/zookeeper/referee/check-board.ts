@@ -1,6 +1,6 @@
 /**
- * Checks a board against the raw events of its trace. It reads the cells, counts and labels as English text, and shares no
- * code with the views or the timeline: it imports only types.
+ * Checks an election table against the raw events of its trace. It reads the cells, counts and labels as English text.
+ * It shares no code with the views or the timeline, and imports only types.
  */
 import type { BoardRow } from "../../../src/render/board/board.ts";
 import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
@@ -9,12 +9,12 @@ import type { VoteChangeReason } from "../../../src/zookeeper/views/board/vote-c
 
 export interface RawTrace {
   readonly header: Header;
-  /** Event n is on line n + 2. */
+  /** The trace's events. The event at index n is on line n + 2. */
   readonly events: readonly TraceEvent[];
   readonly result: ResultEvent;
 }
 
-/** Everything that an unfolded board claims. */
+/** Everything that an unshortened election table claims: its rows, its outcome, and the sentences below it. */
 export interface BoardClaims {
   readonly rows: readonly BoardRow[];
   readonly outcome: OutcomeStatement;
@@ -31,7 +31,7 @@ interface Server {
   vote: Vote | undefined;
 }
 
-/** Returns one line for each false claim. */
+/** Returns one line for each claim of the election table that the trace contradicts. */
 export function findFalseBoardClaims(trace: RawTrace, claims: BoardClaims): string[] {
   // Rows with only zxids or only a label make no claim about states.
   const rows = claims.rows.filter(({ cells }) => cells[0]?.line !== undefined);
@@ -48,7 +48,10 @@ export function findFalseBoardClaims(trace: RawTrace, claims: BoardClaims): stri
   ];
 }
 
-/** Replays the events up to and including a line. The servers are in the order of the columns. */
+/**
+ * Returns the servers' states after replaying the events up to and including a trace line. The servers are in the order
+ * of the table's columns.
+ */
 function serversAfter({ header, events }: RawTrace, line: number): Map<number, Server> {
   const { leader = null } = header.cluster;
   const servers = new Map<number, Server>();
@@ -98,14 +101,16 @@ function isTrueCell(trace: RawTrace, sid: number, server: Server, text: string, 
   const nextState = next?.type === "state" ? next : undefined;
   const startsNext = nextState?.reason === "start" || nextState?.reason === "restart";
   const isUnseen = trace.header.cluster.servers.some((one) => one.sid === sid && one.inferred?.includes("state"));
-  // Logs do not show a state before a running server's first line, or if its next change begins in another state.
+  // In logs, a server's state is unknown before its first line if it was already running, and also if its next state
+  // change starts from a different state.
   const isUnknown = isLog(trace) && !server.hasRun && (nextState ? nextState.from === "DOWN" && !startsNext : isUnseen);
   if (text === "unknown") return isUnknown || (isLog(trace) && nextState !== undefined && nextState.from !== state);
   if (isUnknown) return false;
   if (server.paused) return text === "paused";
   if (text === "off") return !server.hasRun;
   if (text === "silent") return isLog(trace) && state !== "DOWN";
-  // A crash leaves no line in a log, so there it is enough that the server shows no state until it starts again.
+  // A crash leaves no line in a log. So for logs, a "down" cell is accepted if the server shows no state until it
+  // starts again.
   if (text === "down" || text === "stopped")
     return state === "DOWN" ? server.hasRun : isLog(trace) && (!nextState || nextState.to === "DOWN" || startsNext);
   if (state === "LEADING") return text === (server.serves ? "LEADING" : "(LEADING)");
@@ -144,7 +149,10 @@ function checkRow(trace: RawTrace, row: BoardRow, above: BoardRow | undefined): 
   return [...faults, ...checkCount(trace, row)];
 }
 
-/** Counts the row's own cells, as a reader would. Quorums by weight or after a reconfiguration are not checked. */
+/**
+ * Checks a table row's vote count by counting the votes in its cells, as a reader would. Quorums by weight or after a
+ * reconfiguration are not checked.
+ */
 function checkCount({ header, events }: RawTrace, { count, cells }: BoardRow): string[] {
   const voters = header.cluster.servers.filter(({ role }) => role === "participant");
   const isPlain = voters.every(({ group, weight = 1 }) => group === undefined && weight === 1);
@@ -168,7 +176,7 @@ function checkCount({ header, events }: RawTrace, { count, cells }: BoardRow): s
 
 /** Checks that every leadership has a row, and that the last row shows the end. */
 function checkCompleteness(trace: RawTrace, rows: readonly BoardRow[]): string[] {
-  // The board leaves out the repetitions of a step that never settles.
+  // Skip this check if a scenario step repeats forever, because the election table leaves out the repetitions.
   if (trace.events.some((event) => event.type === "settled" && event.repeats !== undefined)) return [];
   const lines = rows.map(({ cells }) => cells[0]?.line ?? 0);
   const faults = trace.events.flatMap((event, index) => {
@@ -219,7 +227,10 @@ function hasUnknownMajority({ header }: RawTrace, end: ReadonlyMap<number, Serve
   return unseen.length * 2 > voters.length;
 }
 
-/** Checks that the board reports exactly the sets of servers that were LEADING together, with the right duration. */
+/**
+ * Checks that the election table reports exactly the sets of servers that were LEADING together, with the right
+ * duration.
+ */
 function checkOverlaps(trace: RawTrace, statements: readonly FooterStatement[]): string[] {
   const actual = new Map<string, { ms: number; isCertain: boolean }>();
   const lines = trace.events.flatMap(({ type }, index) => (type === "state" || type === "step" ? [index + 2] : []));
@@ -322,14 +333,17 @@ function checkStatement(trace: RawTrace, statement: FooterStatement): string[] {
     : [`false statement: ${JSON.stringify(statement, (_, v) => (typeof v === "bigint" ? `${v}` : v))}`];
 }
 
-/** Checks that each reason cites changes to the vote that it names, and that no server's changes are out of order. */
+/**
+ * Checks the table's reasons for vote changes: each must cite changes to the vote that it names, and each server's
+ * changes must be in order.
+ */
 function checkReasons(trace: RawTrace, reasons: readonly VoteChangeReason[]): string[] {
   const lastLine = new Map<number, number>();
   return reasons.flatMap(({ sids, to, events, always, rule, votes }) => {
     const faults = events.flatMap((line) => {
       const event = eventOn(trace, line);
       if (event?.type !== "vote" || !sids.includes(event.sid)) return [`line ${line} is not a vote of ${sids}`];
-      // A summary names no candidate, so it claims no order.
+      // A reason that summarizes several vote changes names no candidate, so their order is not checked.
       if (to === undefined || always) return [];
       const isInOrder = line > (lastLine.get(event.sid) ?? 0);
       lastLine.set(event.sid, line);

@@ -1,4 +1,4 @@
-/** Checks the statements behind the page's captions against the raw events. */
+/** Checks the data behind the captions of the web page's animation against the raw trace events. */
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import type { CaptionStatement } from "../../../src/zookeeper/statements/caption-statement.ts";
 import { type Conditions, checkWait, haveSameServers, isCountTrue, listFaults } from "./check-steps.ts";

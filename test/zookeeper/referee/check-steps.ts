@@ -1,4 +1,4 @@
-/** Checks the statements of "What happened" against the raw events. */
+/** Checks the items in the explanation's list "What happened" against the raw trace events. */
 import type { Support } from "../../../src/trace/cluster/quorum.ts";
 import type { StepStatement } from "../../../src/zookeeper/statements/step-statement.ts";
 import { isSameVote, type RawTrace, winningField } from "./raw-trace.ts";
@@ -176,7 +176,8 @@ function checkClaim(statement: StepStatement, before: readonly StepStatement[], 
         "the leader serves at its end":
           raw.hasServed(leader, last) || raw.hasServed(leader, raw.events.findLast(({ t }) => t <= ended)?.line ?? 0),
         "its length fits": ms <= ended - began,
-        // Acknowledgements that were sent before a failure may still arrive.
+        // During an outage, only writes proposed before it may be committed, because their acknowledgements may still
+        // be in transit.
         "no new write was committed": commits.every(({ zxid }) =>
           raw.all("propose").some((one) => one.t <= began && one.zxid >= zxid),
         ),
@@ -225,7 +226,7 @@ function checkClaim(statement: StepStatement, before: readonly StepStatement[], 
   }
 }
 
-/** Returns whether any server became LOOKING in the step of this statement, before it. */
+/** Returns whether any server became LOOKING earlier in the same scenario step as this item of the explanation. */
 function hasLookedIn({ step, events }: StepStatement, raw: RawTrace): boolean {
   const from = raw.all("step")[step - 1]?.line ?? 0;
   return raw.all("state").some(({ to, line }) => to === "LOOKING" && line > from && line < (events.at(-1) ?? 0));
@@ -273,7 +274,10 @@ export function checkTwoLeaders(
   return { "they were LEADING together for this long": found.some(({ to }) => to < raw.lastLine === isOver) };
 }
 
-/** Returns the overlaps that must be reported. In logs, a leader that has no later event may have crashed unnoticed. */
+/**
+ * Returns the periods with several leaders that the explanation must report. In logs, a leader that has no later event
+ * may have crashed unnoticed, so it is not counted.
+ */
 export function findCertainOverlaps(raw: RawTrace) {
   return raw.overlaps().filter(({ sids, from }) => {
     const isAlive = (sid: number) => {
@@ -286,7 +290,10 @@ export function findCertainOverlaps(raw: RawTrace) {
   });
 }
 
-/** Every overlap and every new leader must be reported. A step that repeats for ever may leave out its repetitions. */
+/**
+ * Returns the new leaders and the periods with several leaders that the explanation fails to report. Repetitions in a
+ * scenario step that repeats forever may be omitted.
+ */
 function findOmissions(statements: readonly StepStatement[], raw: RawTrace): string[] {
   const overlaps = findCertainOverlaps(raw).filter(
     ({ ms }) => !statements.some((one) => one.kind === "two-leaders" && one.ms === ms),

@@ -1,4 +1,7 @@
-/** Every statement of the short explanation, and every caption of the page, is true of the raw events. */
+/**
+ * Tests that every sentence of the short explanation, and every caption of the web page, is true of the raw trace
+ * events.
+ */
 import { expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/scenarios.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";

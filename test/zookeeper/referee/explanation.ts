@@ -1,4 +1,6 @@
-/** Runs the short explanation and the page on a trace, and hands their statements to the referee. */
+/**
+ * Builds the short explanation and the web page's captions for a trace, and passes them to the checks in this folder.
+ */
 import { boardMessagesOf } from "../../../src/locales/index.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";

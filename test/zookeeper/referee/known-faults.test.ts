@@ -1,4 +1,7 @@
-/** The referee must notice each fault that the explanation and the captions once had. Each test puts one back. */
+/**
+ * Tests that the checks in this folder detect each bug that the explanation and the captions once had. Each test
+ * reintroduces one bug.
+ */
 import { expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/scenarios.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
@@ -15,7 +18,10 @@ async function simulate(flags: string): Promise<TraceLine[]> {
   return read((await run(argumentsOf(`zk-elect simulate ${flags} --json`))).out);
 }
 
-/** Checks that the explanation is true as it is, and returns the referee's complaints after `change`. */
+/**
+ * Checks that the explanation is true as it is, then alters it with `change` and returns the false claims that the
+ * checks find.
+ */
 function judge(lines: readonly TraceLine[], change: (explained: Explained) => Partial<Explained>): string {
   const explained = explainLines(lines);
   expect(findExplanationFaults(explained)).toEqual([]);

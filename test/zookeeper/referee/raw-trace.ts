@@ -1,8 +1,8 @@
 /**
- * The referee's own reading of a trace. It searches the raw events for every question, and imports only types from src/,
- * so a mistake in the timeline or in a view cannot repeat itself here.
+ * An independent reader of a trace, for checking the program's output. It searches the raw events for every question
+ * and imports only types from src/, so a mistake in the timeline or in a view cannot repeat itself here.
  *
- * Places are line numbers: the header is line 1. "At" a line means just after the event on that line.
+ * Positions are line numbers, and the header is line 1. "At" a line means just after the event on that line.
  */
 import type {
   Header,
@@ -23,7 +23,7 @@ export class RawTrace {
   readonly result: ResultEvent;
   /** All events except notifications and timeouts. */
   readonly events: readonly Numbered[];
-  /** The line of the result. */
+  /** The line number of the trace's result line. */
   readonly lastLine: number;
   readonly sids: readonly number[];
   readonly #byLine: ReadonlyMap<number, Numbered>;

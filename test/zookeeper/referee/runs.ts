@@ -1,4 +1,7 @@
-/** The traces that the referee judges: seeded random simulations, and recordings of real servers, whole and cut. */
+/**
+ * The traces on which the output is checked: seeded random simulations, and logs of real servers, both complete and
+ * shortened.
+ */
 import { readScenario } from "../../../src/app/protocols/scenarios.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/view/trace-view.ts";
@@ -96,7 +99,10 @@ export function cutsOf(name: string): LogSet[] {
   ];
 }
 
-/** Returns a view as the program builds it, with the original line numbers. Only the page keeps `receive` events. */
+/**
+ * Returns a trace view as the program builds it, with the original line numbers. `keepsReceived` keeps `receive`
+ * events, as only the web page does.
+ */
 export function viewOfLines(lines: readonly TraceLine[], keepsReceived = false): ZooKeeperView {
   const [header, result] = [lines[0], lines.at(-1)];
   if (header?.type !== "trace" || result?.type !== "result") throw new Error("the trace is incomplete");

@@ -1,4 +1,7 @@
-/** The table, both explanations, the list of elections and diagnose never disagree about the leader. */
+/**
+ * Tests that the election table, both explanations, the list of elections and `diagnose` never disagree about the
+ * leader.
+ */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { recorded } from "../replay/support/trace-logs.ts";
@@ -7,7 +10,7 @@ import { cutsOf, type LogSet } from "./runs.ts";
 /** A leader's sid, or what a command says if it names no leader with a quorum. */
 type Verdict = number | "none" | "unknown";
 
-/** Reads the verdict from the first paragraph of English output. */
+/** Reads which server is the leader from the first paragraph of a command's English output. */
 function readVerdict(text: string): Verdict {
   const [first = ""] = text.split(/\n\n|\n\d+ servers?\b|\nWhat happened/);
   const line = first.replace(/\s+/g, " ");
@@ -24,7 +27,7 @@ async function collectVerdicts({ logs, config }: LogSet): Promise<Record<string,
   const files = { ...logs, ...(config && { "zoo.cfg": config }) };
   const names = [...Object.keys(logs), ...(config ? ["--config", "zoo.cfg"] : [])];
   const trace = await run(["trace", ...names, "--json"], { files });
-  // Some cuts leave nothing that a server logged about an election.
+  // Some shortened logs contain nothing about an election, so there is nothing to compare.
   if (trace.code === 2) return {};
   const show = async (...argv: string[]) => (await run([...argv, "-", "--lang", "en"], { stdin: trace.out })).out;
   const { answer } = JSON.parse(await show("explain", "--brief", "--json"));
@@ -36,7 +39,8 @@ async function collectVerdicts({ logs, config }: LogSet): Promise<Record<string,
     table: readVerdict(await show("table")),
     explain,
     diagnose: leadership?.leader ?? "unknown",
-    // These two name a server that was elected, also if it has no quorum or has gone down since.
+    // The JSON answer and the list of elections name an elected server even if it has no quorum or has gone down since,
+    // so skip them if nobody leads.
     ...(explain !== "none" && { json: answer.leader ?? "unknown", list: listed ?? "unknown" }),
   };
 }

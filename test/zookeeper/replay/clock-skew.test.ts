@@ -1,4 +1,4 @@
-/** Clocks that are wrong: found, told, and no matter for what happened. */
+/** Tests that wrong server clocks are detected and reported, and do not change the elections that are found. */
 import { describe, expect, test } from "vitest";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
 import { configOf, type Logs, logsOf, recorded, type Traced, traced } from "./support/trace-logs.ts";
@@ -7,7 +7,7 @@ const second = 1000;
 const hour = 3600 * second;
 const stamp = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}/;
 
-/** A log whose clock is ahead by so many ms from a line on. */
+/** Returns a log whose timestamps are `ms` later, from line `from` onwards. */
 function ahead(text: string, ms: number, from = 1): string {
   const lines = text.split("\n");
   return lines.map((line, index) => (index + 1 < from ? line : line.replace(stamp, (at) => later(at, ms)))).join("\n");
@@ -22,14 +22,17 @@ function shifted(logs: Logs, file: string, ms: number): Logs {
   return { ...logs, [file]: ahead(logs[file] ?? "", ms) };
 }
 
-/** What happened in the elections, whenever that was. */
+/** Returns the participants and the outcome of each election, without times. */
 function outcomes({ elections }: Traced) {
   return elections.map(({ looking, outcome, electionEpoch }) => {
     return { looking: looking.map(({ sid }) => sid).sort(), outcome, electionEpoch };
   });
 }
 
-/** Every notification whose vote its sender's own log shows: in the trace that has to be above. */
+/**
+ * Returns the notifications that the trace shows as received before their sender cast the vote, although the sender's
+ * log has that vote.
+ */
 function uncaused({ events }: Traced): TraceEvent[] {
   const cast = new Map<string, number>();
   const key = (sid: number, { electionEpoch, vote }: Extract<TraceEvent, { type: "vote" | "receive" }>) =>
@@ -59,7 +62,8 @@ describe.each(["rejoin-established", "article-8-8-8-7-7", "leader-crash"])("%s",
       );
       const skew = Object.entries(trace.header.logs?.skew ?? {}).map(([sid, found]) => [Number(sid), found] as const);
       const sids = files.map((each) => Number(/\d+/.exec(each)?.[0]));
-      // Clocks are compared with that of the first server: when that is off, all others are, the other way.
+      // Clock offsets are relative to the first server. If its clock is the wrong one, all others appear shifted in the
+      // opposite direction.
       const wrong = index === 0 ? sids.slice(1) : [sids[index]];
       if (Math.abs(ms) <= 300) continue;
       expect(skew.map(([sid]) => sid)).toEqual(wrong);
@@ -67,7 +71,8 @@ describe.each(["rejoin-established", "article-8-8-8-7-7", "leader-crash"])("%s",
     }
   });
 
-  // Of the article's log nothing but its start is before the line where the clock is put back.
+  // Skip the "article" recording, in which only the server's start comes before the line at which the clock is set
+  // back.
   test.skipIf(name.startsWith("article"))(
     "a clock that is set back by an hour in the middle of a log is handled",
     async () => {
@@ -97,7 +102,7 @@ test("the skew is measured in a recording with deliberately wrong clocks", async
   expect(Math.abs(before - 60 * second)).toBeLessThan(150);
   expect(elections.map(({ outcome }) => outcome)).toMatchObject([
     { kind: "elected", leader: 3, supporters: [2, 3] },
-    // Server 1 is started when these two have elected 3.
+    // Server 1 starts after servers 2 and 3 have elected server 3.
     { kind: "joined", leader: 3, sids: [1] },
     { kind: "elected", leader: 1, supporters: [1, 2] },
     { kind: "joined", leader: 1, sids: [3] },
@@ -108,7 +113,8 @@ test("daily restarts with identical votes are not mistaken for a skew of one day
   const logs = logsOf("ensemble-restarts");
   const days = Object.entries(logs).map(([file, text]) => {
     const starts = text.split(/^(?=.*Reading configuration from)/m).filter(Boolean);
-    // Every day begins as the first one did: nothing was written in between.
+    // Repeat the log of the first start on three days. Each day begins with the same data, as if nothing had been
+    // written in between.
     return [file, [0, 1, 2].map((day) => ahead(starts[0] ?? "", day * 24 * hour)).join("")];
   });
   const { header, elections, divergences } = await traced(Object.fromEntries(days));

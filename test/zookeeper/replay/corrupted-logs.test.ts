@@ -1,11 +1,11 @@
-/** Whatever is done to logs, what comes of them is a trace. */
+/** Tests that logs give a valid trace however they are damaged. */
 import { describe, expect, test } from "vitest";
 import { ndjson, read } from "../../trace/helpers.ts";
 import { configOf, type Logs, logsOf, traced } from "./support/trace-logs.ts";
 
 const names = ["leader-crash", "article-8-8-8-7-7", "hierarchical", "duplicate-myid", "follower-restarts"];
 
-/** Numbers that look like chance and are always the same. */
+/** Yields pseudo-random numbers between 0 and 1 that depend only on the seed. */
 function* numbers(seed: number): Generator<number> {
   for (let state = seed; ; state = (state * 1_103_515_245 + 12_345) % 2_147_483_648) yield state / 2_147_483_648;
 }
@@ -14,13 +14,16 @@ function each(logs: Logs, change: (text: string, file: string) => string): Logs 
   return Object.fromEntries(Object.entries(logs).map(([file, text]) => [file, change(text, file)]));
 }
 
-/** What the lines have in them that an election is read from. */
+/** Patterns for the kinds of log lines from which an election is reconstructed. */
 const kinds = [
   ...[/New election\. My id/g, /Notification: my state:LOOKING/g, /Notification time out/g, / - LOOKING$/gm],
   ...[/ - (?:LEADING|FOLLOWING)$/gm, /LEADER ELECTION TOOK/g, /Peer state changed/g, /Cannot open channel/g],
 ];
 
-/** A place within the line in the middle of those of a kind; of a log that has none, the middle. */
+/**
+ * Returns an offset inside the middle one of the log lines that match `kind`, or the middle of the text if none
+ * matches.
+ */
 function within(text: string, kind: RegExp): number {
   const places = [...text.matchAll(kind)].map(({ index }) => index + 8);
   return places[places.length >> 1] ?? text.length >> 1;
@@ -28,7 +31,8 @@ function within(text: string, kind: RegExp): number {
 
 async function valid(logs: Logs, config?: string) {
   const trace = await traced(logs, config === undefined ? {} : { config });
-  // Logs without a record are refused before there is a trace; every other has the server that wrote it.
+  // If the logs have no readable record, there are no servers and no events. The command line rejects such logs before
+  // it writes a trace.
   if (trace.header.cluster.servers.length === 0) expect(trace.events).toEqual([]);
   else expect(await read(ndjson(trace.lines))).toEqual(trace.lines);
   return trace;

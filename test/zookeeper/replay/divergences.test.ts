@@ -1,4 +1,6 @@
-/** A line that is not as the protocol has it is named, with what was found and what was expected. */
+/**
+ * Tests that a log line that contradicts the election protocol is reported, with what was found and what was expected.
+ */
 import { describe, expect, test } from "vitest";
 import { configOf, type Logs, logsOf, traced } from "./support/trace-logs.ts";
 
@@ -6,7 +8,7 @@ const name = "article-8-8-8-7-7";
 const config = configOf(name);
 const untouched = logsOf(name);
 
-/** The logs with some lines of one of them changed, or, by null, taken out. */
+/** Returns the logs with the given lines of one file changed. A line is removed if `change` returns null. */
 function changed(file: string, lines: readonly number[], change: (line: string) => string | null): Logs {
   const all = (untouched[file] ?? "")
     .split("\n")
@@ -65,12 +67,13 @@ describe("a single change is reported at its line", () => {
   });
 
   test("a missing notification is reported", async () => {
-    // Server 1 hears of 2 only in line 172; without it, nothing makes it vote for 2 in what is then line 172.
+    // Server 1 learns of the vote for server 2 only in line 172. With that line removed, its vote for server 2 (now on
+    // line 172) has no cause.
     const found = await places(changed("zookeeper-1.log", [172], () => null));
     const place = "zookeeper-1.log:172";
     expect(found[0]).toEqual({ sid: 1, place, expected: { kind: "none" }, found: vote(2, 8) });
     expect(found.filter((one) => one.place === place).length).toBe(1);
-    // And 2 of 5 votes are no quorum then.
+    // Its later decision is reported too, because the remaining 2 of 5 votes are not a quorum.
     expect(found.slice(1)).toMatchObject([{ sid: 1, place: "zookeeper-1.log:202", expected: { kind: "none" } }]);
   });
 
@@ -82,7 +85,7 @@ describe("a single change is reported at its line", () => {
   });
 
   test("a decision before a quorum is reported", async () => {
-    // Server 4's three votes, of which one makes the quorum, are not received.
+    // Remove the three votes received from server 4, one of which completes the quorum.
     const found = await places(changed("zookeeper-2.log", [120, 121, 122], () => null));
     expect(found).toEqual([
       {

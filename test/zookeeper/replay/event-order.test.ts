@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
 import { logsOf, traced } from "./support/recordings.ts";
 
-/** The events that these lines of a log show, without what they come from. */
+/** Returns the trace events that were made from the given log lines, each written as `file:line`. */
 async function shownBy(name: string, ...places: string[]): Promise<TraceEvent[]> {
   const lines = await traced(logsOf(name));
   return lines.flatMap((line) => ("log" in line && places.includes(line.log ?? "") ? [line as TraceEvent] : []));
 }
 
 test("a report does not wait for a decision if its sender is already LOOKING again", async () => {
-  // 3 answered when it still followed 5, and looked for a leader itself when 2 read that.
+  // Server 3 replied while it still followed server 5, but was LOOKING itself by the time that server 2 read the reply.
   const [late, decision] = [
     await shownBy("partition", "zookeeper-2.log:136"),
     await shownBy("partition", "zookeeper-2.log:138"),
@@ -20,7 +20,7 @@ test("a report does not wait for a decision if its sender is already LOOKING aga
 });
 
 test("an observer receives the old votes in its replies without delay", async () => {
-  // 1 and 2 look again, and tell the observer 4 the leader that they decided on before.
+  // Servers 1 and 2 are LOOKING again, and reply to observer 4 with the leader that they had decided on before.
   const heard = await shownBy("observer-leader-crash", "zookeeper-4.log:178", "zookeeper-4.log:207");
   const receives = heard.filter(({ type }) => type === "receive");
   expect(receives).toMatchObject([
@@ -31,7 +31,8 @@ test("an observer receives the old votes in its replies without delay", async ()
 });
 
 test("a follower is never shown as having decided on itself", async () => {
-  // By its own configuration 1, 2 and 4 are the members, so what 1 and 2 report is a quorum to it.
+  // Server 4's own configuration lists servers 1, 2 and 4, so it takes the notifications of servers 1 and 2 as a
+  // quorum.
   const [decision, state] = await shownBy("unlisted-follower", "zookeeper-4.log:172");
   expect(decision).toMatchObject({ type: "decide", sid: 4, leader: 2, via: "joined", electionEpoch: 1 });
   expect(state).toMatchObject({ type: "state", to: "FOLLOWING", reason: "joined" });

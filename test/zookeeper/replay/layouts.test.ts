@@ -1,4 +1,7 @@
-/** The same logs give the same trace, in whatever layout and by whatever version they were written. */
+/**
+ * Tests that the same log records give the same trace, whatever log layout and ZooKeeper version they were written
+ * with.
+ */
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -26,7 +29,9 @@ type Prefix = (line: Logged, sid: string) => string;
 const layoutOf = (name: string) => layouts[name] as Layout;
 const sidOf = (file: string) => /\d+/.exec(file)?.[0] as string;
 
-/** All that must not depend on where a line stands and how its time is written. */
+/**
+ * Returns a trace's lines without the fields that depend on the log layout, such as line numbers and timestamp texts.
+ */
 function told({ lines }: Traced) {
   return lines.map((line) => (line.type === "trace" ? { ...line, logs: line.logs?.skew } : withoutPlace(line)));
 }
@@ -36,7 +41,10 @@ function withoutPlace(line: TraceLine): object {
   return rest;
 }
 
-/** What each server did, in its own order: of two servers at the same ms either may come first. */
+/**
+ * Returns each server's events as a separate list, because events of different servers in the same ms may come in
+ * either order.
+ */
 function byServer(trace: Traced) {
   return trace.header.cluster.servers.map(({ sid }) =>
     trace.events.filter((event) => "sid" in event && event.sid === sid).map(withoutPlace),
@@ -47,12 +55,12 @@ function rewritten(logs: Logs, rewrite: (text: string, sid: string) => string): 
   return Object.fromEntries(Object.entries(logs).map(([file, text]) => [file, rewrite(text, sidOf(file))]));
 }
 
-/** What each prefix is tried with. */
+/** The log layouts with which each line prefix is tested. */
 const prefixed = ["Apache's", "Debian's", "Confluent's", "Strimzi's"];
 const inOrder = (names: readonly string[]) => names.map((name, at) => [name, at] as const);
 
-// The records are the same in every combination of layout, version and prefix, as test/logs/layout/layouts.test.ts shows; here
-// each recording meets every layout and every prefix, with another version or layout each time.
+// test/logs/layout/layouts.test.ts shows that every combination of layout, version and prefix gives the same records.
+// So here each recording is tested once per layout and once per prefix, with a different version or layout each time.
 describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$name", async ({ name, turn }) => {
   const logs = logsOf(name);
   const original = await traced(logs);
@@ -65,7 +73,7 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     );
     expect(told(trace)).toEqual(expected);
     const times = trace.events.map(({ at = "" }) => at.replace("T", " ").replace(".", ",").slice(0, 23));
-    // As much of it as the layout shows.
+    // Compare only the part of each timestamp that this log layout shows.
     const shown = layout === "without the year" ? 5 : 0;
     expect(times).toEqual(original.events.map(({ at = "" }) => at.slice(shown)));
   });
@@ -78,7 +86,8 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     expect(told(trace)).toEqual(expected);
   });
 
-  // Two servers with one id can only be told apart by names.
+  // Select the line prefixes that include a host or container name, which is the only way to tell apart two servers
+  // with the same id.
   const named = Object.keys(prefixes).filter((prefix) => /compose|prefix|syslog|journald/.test(prefix));
   test.each(
     inOrder(name === "duplicate-myid" ? named : Object.keys(prefixes)),
@@ -91,7 +100,8 @@ describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$n
     expect(trace.result).toEqual(original.result);
   });
 
-  // Of two servers with one id, nothing tells which went on in which file.
+  // Skip the recording with a duplicate id, because nothing shows which of the two servers continued in which rolled
+  // file.
   test.skipIf(name === "duplicate-myid")("rolled logs give the same result in any file order", async () => {
     for (const part of [0.2, 0.7]) {
       const parts = Object.entries(logs).map(([file, text]) => {

@@ -6,7 +6,10 @@ const line = (sid: number, at: string, message: string) =>
 const heard = (from: number, leader: number) =>
   `Notification: my state:LOOKING; n.sid:${from}, n.state:LOOKING, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, message format version:0x2, n.config version:0x0`;
 
-/** S3 is elected; a reconfiguration removes it, and names S2 (QuorumPeer.updateServerState: none of them looks for a leader). */
+/**
+ * Builds a server's log in which S3 is elected, and a reconfiguration then removes S3 and makes S2 the leader. No
+ * server becomes LOOKING for that (QuorumPeer.updateServerState).
+ */
 function logOf(sid: 1 | 2 | 3): string {
   const other = sid === 1 ? 2 : 1;
   return [

@@ -1,4 +1,7 @@
-/** A log is read in pieces. Where these end changes nothing: the same day again and again is told alike each time. */
+/**
+ * Tests that reading a long log in batches does not change the trace: a day that is repeated many times gives the same
+ * events each time.
+ */
 import { expect, test } from "vitest";
 import { openLogs } from "../../../src/app/logs/open-logs.ts";
 import { tallyElections } from "../../../src/app/logs/read-elections.ts";

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { heard, logOf, refused, type Said } from "../../diagnose/support/log-builder.ts";
 import { logsOf, traced } from "./support/trace-logs.ts";
 
-/** Who ends up with which leader in each election. */
+/** Returns the kind of outcome and the leader of each election in the logs. */
 async function outcomes(logs: Readonly<Record<string, string>>) {
   const { elections } = await traced(logs);
   return elections.map(({ outcome }) => [outcome.kind, "leader" in outcome && outcome.leader]);

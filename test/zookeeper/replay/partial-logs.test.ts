@@ -1,4 +1,4 @@
-/** Some of the logs only: what they show is told, and what nobody says is marked as inferred. */
+/** Tests traces made from only some servers' logs. Events of servers without a log must be marked as inferred. */
 import { describe, expect, test } from "vitest";
 import { ndjson, read } from "../../trace/helpers.ts";
 import { configOf, type Logs, logsOf, recorded, type Traced, traced } from "./support/trace-logs.ts";
@@ -12,11 +12,14 @@ function subsets(logs: Logs): [string, Logs][] {
   return [...alone, ...others];
 }
 
-/** Events of servers whose logs are missing that are not marked, and marked ones of servers that have logs. */
+/**
+ * Returns the wrongly marked events: those of servers without a log that are not marked as inferred, and those of
+ * servers with a log that are.
+ */
 function mismarked({ events }: Traced, logged: ReadonlySet<number>) {
   return events.filter((event) => {
     if (!("sid" in event)) return false;
-    // Who is found gone is so by what others say, log or none.
+    // Ignore crashes, which are always deduced from other servers' logs, whether or not the crashed server has a log.
     if (event.type === "state" && event.to === "DOWN") return false;
     return (event.inferred === true) === logged.has(event.sid);
   });
@@ -33,7 +36,7 @@ describe.each(recorded)("%s", async (name) => {
     const sids = Object.values(some).flatMap((text) =>
       [...text.matchAll(/My id = +(\d+)/g)].map(([, sid]) => Number(sid)),
     );
-    // Files that were rolled may have no such line.
+    // Rolled log files may lack the "My id" line, so take the sids from the file names.
     const named = name === "apache-conf" ? Object.keys(some).map((file) => Number(/\d+/.exec(file)?.[0])) : [];
     expect(mismarked(trace, new Set([...sids, ...named]))).toEqual([]);
   });

@@ -1,4 +1,7 @@
-/** Logs of ensembles whose members changed while they ran: each election has its own, and the end those of the end. */
+/**
+ * Tests logs of ensembles that were reconfigured while running. Each election must use the members of its own time, and
+ * the result must use the final members.
+ */
 import { describe, expect, test } from "vitest";
 import type { MembersEvent, TraceServer } from "../../../src/trace/format/events.ts";
 import { run, runIn } from "../../cli/fake-io.ts";
@@ -25,7 +28,7 @@ describe("a removed server", () => {
     expect(result.servers.map(({ state }) => state)).toEqual(["LOOKING", "DOWN", "DOWN"]);
     const end = events.find((event) => event.type === "state" && event.sid === 3 && event.to === "DOWN");
     expect(end).toMatchObject({ reason: "crash", log: "zookeeper-2.log:201" });
-    // As long as its own log goes on, it is only elsewhere.
+    // If server 3's own log continues, it has not crashed but is only unreachable.
     const later = "2026-12-24 04:31:00,000 [myid:3] - INFO  [QuorumPeer[myid=3]:QuorumPeer@1537] - FOLLOWING\n";
     const going = await traced({ ...logs, "zookeeper-3.log": logs["zookeeper-3.log"] + later });
     expect(going.result.servers.at(-1)).toMatchObject({ sid: 3, state: "FOLLOWING", member: false });
@@ -72,7 +75,7 @@ describe("servers that join and take over", () => {
       [1, 2, 3, 4, 5],
       [3, 4, 5],
     ]);
-    // S2 was elected by two of three, which would not do among five.
+    // S2 was elected by two of three voters. Counted among five voters, that would be reported as a divergence.
     expect(divergences).toEqual([]);
   });
 
@@ -90,7 +93,7 @@ describe("servers that join and take over", () => {
     ],
     ["zh-CN", "S4 是 Leader：成员变更时由它接任，没有经过选举。", "成员变为 S3、S4、S5。S4 接任 Leader"],
   ])("the new servers are explained in %s", async (language, answer, story) => {
-    // Lines are broken at any word.
+    // Ignore whitespace, because the output may be wrapped at any word.
     const words = (text: string) => text.replace(/\s+/g, "");
     const { out } = await run(["explain", ...Object.keys(logs), "--lang", language], { files: logs });
     expect(words(out)).toContain(words(answer));

@@ -1,15 +1,22 @@
-/** What is made of logs of real servers is held against the logs themselves, and against what was seen from outside. */
+/**
+ * Checks the traces made from real servers' logs against the logs themselves, and against the states that were observed
+ * from outside.
+ */
 import { describe, expect, test } from "vitest";
 import type { ReceiveEvent, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { ndjson, read } from "../../trace/helpers.ts";
 import { configOf, isObserved, lineAt, logsOf, recorded, textOf, traced } from "./support/trace-logs.ts";
 
-/** Where the configuration that is read is not that of all servers, and what its others do is not what it asks for. */
+/**
+ * The log lines that are expected to contradict the protocol, in recordings whose servers have different
+ * configurations.
+ */
 const disagreeing: Record<string, string[]> = {
-  // Server 4 is no member by the configuration of server 1, and yet 2 and 4 elect it.
+  // Server 4 is not a member according to server 1's configuration, and yet servers 2 and 4 elect it.
   "members-disagree": ["zookeeper-4.log:90", "zookeeper-2.log:118", "zookeeper-2.log:119", "zookeeper-4.log:105"],
-  // Server 4 lists itself in place of 3; by the configuration of the others it may not vote.
+  // Server 4's configuration lists itself in place of server 3. According to the other servers' configuration, it may
+  // not vote.
   "unlisted-follower": ["zookeeper-4.log:88", "zookeeper-4.log:172"],
 };
 
@@ -35,7 +42,7 @@ describe.each(recorded)("%s", async (name) => {
 
   test.skipIf(!isObserved(name))("the trace ends in the recorded state", () => {
     const seen = new Map<number, string | undefined>();
-    // Whoever is not in the last round of looks is gone.
+    // Use only the last round of observations in observed.txt. A server that is missing from it is down.
     const observed = textOf(name, "observed.txt").replace(/^[\d:]{8} /gm, "");
     const rounds = observed.split(/^(?!server \d).*\n/m);
     for (const [, sid, mode] of (rounds.at(-1) ?? "").matchAll(/^server (\d+):(?:.*Mode: (\w+))?/gm)) {
@@ -47,7 +54,8 @@ describe.each(recorded)("%s", async (name) => {
       if (mode !== undefined) expect({ sid, state }).toEqual({ sid, state: modes[mode] });
       else expect({ sid, serves: /LOOKING|DOWN/.test(state) ? undefined : state }).toEqual({ sid, serves: undefined });
     }
-    // The leader's last zxid is one of the epoch that it has established, and that all who follow it have.
+    // The epoch of the leader's last zxid is the one that it established, and all its followers must have it as their
+    // currentEpoch.
     const [, epoch] = /Zxid: 0x([0-9a-f]+)[0-9a-f]{8} Mode: leader/.exec(rounds.at(-1) ?? "") ?? [];
     for (const { state, currentEpoch } of result.servers) {
       if (epoch && /FOLLOWING|LEADING/.test(state)) expect(currentEpoch).toBe(Number.parseInt(epoch, 16));
@@ -70,7 +78,7 @@ describe.each(recorded)("%s", async (name) => {
   });
 });
 
-/** Whether a line is one that shows such an event; what was inferred stands on somebody else's line. */
+/** Whether a log line matches the trace event that cites it. An inferred event cites a line of another server's log. */
 function says(line: string, event: TraceEvent): boolean {
   switch (event.type) {
     case "receive":
@@ -79,7 +87,7 @@ function says(line: string, event: TraceEvent): boolean {
     case "send":
       return line.includes(`Sending Notification: ${event.vote.leader} `) && line.includes(`${event.to} (recipient)`);
     case "timeout":
-      // The line has the wait that comes next.
+      // The log line shows the length of the next wait, which is twice the one that has just timed out.
       return /Notification time out: (\d+)/.exec(line)?.[1] === String(Math.min(event.wait * 2, 60_000));
     case "vote":
       return event.by === "initial"
@@ -92,7 +100,10 @@ function says(line: string, event: TraceEvent): boolean {
   }
 }
 
-/** The same in the words of 3.4 and 3.5, with decimal numbers in 3.4.0. */
+/**
+ * Whether a notification line in the format of ZooKeeper 3.4 and 3.5 matches a `receive` event. Version 3.4.0 logs
+ * decimal numbers.
+ */
 function saysAsBefore(line: string, { from, state, electionEpoch, vote }: ReceiveEvent): boolean {
   const numbers = [...line.matchAll(/(-?\w+) \(n\.(\w+)\)/g)].map(([, value = "", name = ""]) => [name, value]);
   const { leader, zxid, round, state: theirs, sid } = Object.fromEntries(numbers) as Record<string, string>;
@@ -117,7 +128,7 @@ function parts({ leader, zxid, peerEpoch }: Vote, electionEpoch: number): string
 function stateLine(to: string): RegExp {
   if (to === "LOOKING") return /New election. My id/;
   if (to === "DOWN") return /./;
-  // What it already was when others heard of it.
+  // Also accept a notification line, which shows the state that a server already had when others heard from it.
   return new RegExp(
     `\\b${to}|Peer state changed: ${to.toLowerCase()}|Notification: my state:${to}|${to} \\(my state\\)`,
   );

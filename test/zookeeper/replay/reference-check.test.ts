@@ -1,4 +1,4 @@
-/** What is told of logs is what is in them, by a second reading that shares nothing with the first. */
+/** Checks traces made from logs against a second, independent log parser. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { property, runs } from "../../property-runs.ts";
@@ -11,7 +11,8 @@ test.each(sane)("the trace of recording %s passes the reference check", async (n
   expect(wrongIn({ files, lines: await traced(files) }, true)).toEqual([]);
 });
 
-// Their servers disagree on who the members are, or on who is who: no one reading of an election fits all of them.
+// In these recordings, the servers disagree about the members or their ids, so no single reading of an election fits
+// all logs.
 test.each([
   "members-disagree",
   "unlisted-follower",
@@ -20,11 +21,11 @@ test.each([
   expect(wrongIn({ files, lines: await traced(files) }, false)).toEqual([]);
 });
 
-/** What holds even where lines are missing, which no log shows, or clocks are far apart. */
+/** Matches the discrepancies that count as errors even if log lines are missing or clocks are far apart. */
 const always =
   /^(no such line|a line of another|received twice|received otherwise|never received|time runs|notifications|ends in)/;
 
-/** Logs that are cut to a few lines may have none of them. */
+/** Matches log lines about an election. Logs that are shortened to a few lines may have none. */
 const ofElections = /otification|LOOKING|LEADING|FOLLOWING|OBSERVING/;
 
 test("the basic checks hold for damaged and combined recordings, and for wrong clocks", property, async () => {

@@ -1,4 +1,7 @@
-/** Five real servers, with the zxids of the familiar walk-through, elect as the built-in scenario does. */
+/**
+ * Tests that five real servers, with the zxids of the well-known worked example, elect the same way as the built-in
+ * scenario.
+ */
 
 import { describe, expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/scenarios.ts";
@@ -12,7 +15,7 @@ const name = "article-8-8-8-7-7";
 const real = (await traced(logsOf(name), { config: configOf(name) })).lines;
 const simulated = linesOf(builtin("five-server-restart") as Cluster);
 
-/** The votes that a server cast, as (sid, counter of the zxid) and what decided. */
+/** Returns the votes that a server cast, each as (sid, zxid counter) with the rule that caused it. */
 function votes(lines: readonly TraceLine[], sid: number) {
   const cast = lines.filter((line) => line.type === "vote" && line.sid === sid) as Extract<
     TraceEvent,
@@ -59,7 +62,8 @@ describe("the explanation of the recording", () => {
   });
 
   test("the explanation has no false statement", () => {
-    // Phases before broadcast are in a trace from logs only, and no part of the explanation.
+    // Ignore complaints about unmentioned Zab phases. Those before broadcast appear only in the trace from logs, and
+    // are not part of the explanation.
     expect(wrongIn(log, real).filter((wrong) => !/^complete: phase/.test(wrong))).toEqual([]);
   });
 });

@@ -1,8 +1,10 @@
-/** A log that is cut off, and a snapshot that is read again with what it had (ZOOKEEPER-1549). */
+/**
+ * Tests a transaction log that is truncated while a snapshot still contains the removed transactions (ZOOKEEPER-1549).
+ */
 import { expect, test } from "vitest";
 import { traced } from "./support/trace-logs.ts";
 
-/** Of a follower whose leader has all up to 1:5. */
+/** Builds the log of a follower whose leader has all transactions up to 1:5. */
 function logWith(loaded: string): string {
   const notification = (from: number, state: string) =>
     `Notification: my state:LOOKING; n.sid:${from}, n.state:${state}, n.leader:2, n.round:0x2, n.peerEpoch:0x2, n.zxid:0x100000005, message format version:0x2, n.config version:0x0`;

@@ -1,4 +1,7 @@
-/** Logs whose times show whole seconds have the same elections as with ms: what causes what tells the order within one. */
+/**
+ * Tests that logs with timestamps in whole seconds give the same elections as with milliseconds. Within a second,
+ * events are ordered by cause and effect.
+ */
 import { describe, expect, test } from "vitest";
 import type { ElectionSummary } from "../../../src/logs/model/election-summary.ts";
 import { configOf, type Logs, logsOf, recorded, traced } from "./support/trace-logs.ts";
@@ -8,7 +11,10 @@ const inSeconds = (logs: Logs): Logs =>
     Object.entries(logs).map(([file, text]) => [file, text.replace(/(\d\d:\d\d:\d\d)[.,]\d{3}/g, "$1")]),
   );
 
-/** Here servers join or leave within the second in which others elect, and only ms would tell who came first. */
+/**
+ * Recordings in which servers join or leave within the same second as an election, so that only milliseconds could show
+ * the order.
+ */
 const close: ReadonlySet<string> = new Set(["five-strimzi", "hierarchical", "restored-copy"]);
 
 function told({ outcome, looking }: ElectionSummary): string {

@@ -1,4 +1,4 @@
-/** Clusters whose simulation is short, with networks and steps of every kind. */
+/** Generates random clusters that are quick to simulate, with networks and scenario steps of every kind. */
 import fc from "fast-check";
 import type { Cluster, Server, Step, Timing } from "../../../src/scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultTiming } from "../../../src/scenario/model/defaults.ts";
@@ -19,7 +19,10 @@ const server = fc.record({
   group: fc.nat(2),
 });
 
-/** In sid order, the first a participant; weights and groups for all participants or for none. */
+/**
+ * Generates servers in sid order, of which the first is a participant. Either all participants have weights and groups,
+ * or none has.
+ */
 export const servers: fc.Arbitrary<Server[]> = fc
   .tuple(
     fc.uniqueArray(server, { minLength: 1, maxLength: maxServers, selector: ({ sid }) => sid }),
@@ -47,7 +50,10 @@ const latency = fc.oneof(
   fc.constant({ min: 1, max: 600 }),
 );
 
-/** With waits shorter than the latency, elections may go round and round for ever, as those of real servers would. */
+/**
+ * Generates network settings. If the waits are shorter than the latency, elections may repeat forever, as they would
+ * with real servers.
+ */
 const network = fc.record({ latency, loss: fc.constantFrom(0, 0, 0, 0.1, 0.3), seed: fc.nat(1000) });
 
 const timing: fc.Arbitrary<Timing> = fc.record({
@@ -67,14 +73,16 @@ const wish = fc.record({
   limit: fc.option(ms),
 });
 
-/** A cluster, with what its steps leave each server in. */
+/**
+ * A generated cluster, with the condition (such as up, down or paused) in which its scenario steps leave each server.
+ */
 export interface Run {
   readonly cluster: Cluster;
   readonly conditions: ReadonlyMap<number, Condition>;
 }
 
 export interface Kind {
-  /** Which steps may happen; all may without it. */
+  /** A filter for the scenario steps that may be generated. By default, all are allowed. */
   readonly allows?: (step: Step) => boolean;
   readonly maxSteps?: number;
   readonly loss?: false;
@@ -122,27 +130,35 @@ export function runOf({ allows = () => true, maxSteps = 10, loss }: Kind = {}): 
   });
 }
 
-/** Who follows a leader in office has written its epoch (Learner.syncWithLeader, NEWLEADER). */
+/**
+ * Raises all servers' epochs to at least the initial leader's, because its followers have written that epoch
+ * (Learner.syncWithLeader, NEWLEADER).
+ */
 export function followersOf(leader: number | null, servers: readonly Server[]): Server[] {
   const least = servers.find(({ sid }) => sid === leader)?.epoch ?? 0;
   const atLeast = (epoch: number) => Math.max(epoch, least);
   return servers.map((one) => ({ ...one, epoch: atLeast(one.epoch), acceptedEpoch: atLeast(one.acceptedEpoch) }));
 }
 
-/** ZooKeeper does not start where a zxid is of a later epoch than currentEpoch (QuorumPeer.loadDataBase). */
+/**
+ * Raises a server's epochs to at least the epoch of its zxid, because ZooKeeper refuses to start otherwise
+ * (QuorumPeer.loadDataBase).
+ */
 export function startable(server: Server): Server {
   const epoch = Math.max(server.epoch, Number(server.zxid >> 32n));
   return { ...server, epoch, acceptedEpoch: Math.max(server.acceptedEpoch, epoch) };
 }
 
-/** Somebody who can lead, if all together are a quorum. */
+/**
+ * Returns the sid of a server that can be the initial leader, or null if even all servers together are not a quorum.
+ */
 function officer(list: readonly Server[]): number | null {
   const verifier = verifierOf(list);
   if (!verifier.containsQuorum(list.map(({ sid }) => sid))) return null;
   return list.find(({ role, weight }) => role === "participant" && weight !== 0)?.sid ?? null;
 }
 
-/** A partition puts everybody on one side or the other. */
+/** Completes a `partition` step so that every server is on one of its two sides. */
 function split(step: Step, list: readonly Server[]): Step {
   if (step.action.kind !== "partition") return step;
   const [side = []] = step.action.groups;

@@ -1,13 +1,16 @@
-/** A server that crashes on its way to serve: what it has then, by release, against Learner.syncWithLeader of each. */
+/**
+ * Tests what a server has on disk after it crashes during synchronization, against Learner.syncWithLeader of each
+ * release.
+ */
 import { describe, expect, test } from "vitest";
 import { zxidText } from "../../trace/zab-events.ts";
 import { simulated } from "./run-scenario.ts";
 
 const servers = [1, 2, 3].map((sid) => ({ sid, zxid: "1:8" }));
-/** 1:9 is committed on 2 and 3; then 1 comes back to 3, which begins epoch 2. */
+/** Scenario steps that commit 1:9 on servers 2 and 3. Server 1 then rejoins server 3, which starts epoch 2. */
 const begin = [{ fail: [1] }, { write: 1 }, { fail: [2] }, { restart: [1] }];
 
-/** acceptedEpoch, currentEpoch and last zxid of 1 after a crash at that moment. */
+/** Returns the acceptedEpoch, currentEpoch and last zxid of server 1 after it crashes at the point `at`. */
 async function left(release: string, at: string) {
   const told = await simulated({ servers, leader: 3, release, steps: [...begin, { fail: [1], at, for: 1 }] });
   expect(told.of("step").at(-1)?.action).toEqual({ fail: [1], at, for: 1 });

@@ -1,4 +1,4 @@
-/** Crashes, pauses and partitions, and when they are noticed. */
+/** Tests crashes, pauses and partitions, and when the other servers notice them. */
 import { describe, expect, test } from "vitest";
 import { simulated } from "./run-scenario.ts";
 

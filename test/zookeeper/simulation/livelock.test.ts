@@ -1,4 +1,4 @@
-/** Steps that come to no end: who reaches only some of the others. */
+/** Tests scenario steps in which elections repeat forever, because a server can reach only some of the others. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster, LinkEnds } from "../../../src/scenario/model/cluster.ts";
@@ -14,7 +14,7 @@ function eventsOf(cluster: Cluster): TraceEvent[] {
   return events;
 }
 
-/** Who chose whom and who gave up, from that moment on: when, counted from there. */
+/** Lists the decisions and the returns to LOOKING within `ms` after the time `from`, with times relative to `from`. */
 function choices(events: readonly TraceEvent[], from: number, ms: number): string[] {
   return events.flatMap((event) => {
     if (event.t <= from || event.t > from + ms) return [];

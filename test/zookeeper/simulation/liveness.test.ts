@@ -1,4 +1,4 @@
-/** Who is elected in the end: nobody without a quorum, and one leader for all once nothing fails any more. */
+/** Tests that no leader is elected without a quorum, and that all servers follow one leader once the failures end. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
@@ -8,12 +8,12 @@ import { property, runs } from "../../property-runs.ts";
 import type { Condition } from "../../scenario/arbitrary.ts";
 import { followersOf, type Run, runOf, startable, verifierOf } from "./arbitrary.ts";
 
-/** A run, and an order of its servers. */
+/** Generates a random run together with a random order of its servers. */
 const shuffled = runOf().chain((run) =>
   fc.shuffledSubarray(run.cluster.servers, { minLength: run.cluster.servers.length }).map((order) => ({ run, order })),
 );
 
-/** The servers of a list, from its beginning, for as long as they are no quorum. */
+/** Picks servers from `list` in order, skipping each one that would complete a quorum. */
 function tooFew(list: readonly Server[], all: readonly Server[]): Server[] {
   const verifier = verifierOf(all);
   const few: Server[] = [];
@@ -23,7 +23,7 @@ function tooFew(list: readonly Server[], all: readonly Server[]): Server[] {
   return few;
 }
 
-/** The same steps, for some of the servers only. */
+/** Restricts scenario steps to the servers in `allowed`. */
 function only(steps: readonly Step[], allowed: ReadonlySet<number>): Step[] {
   return steps.flatMap((step): Step[] => {
     const { action } = step;
@@ -33,7 +33,10 @@ function only(steps: readonly Step[], allowed: ReadonlySet<number>): Step[] {
   });
 }
 
-/** Steps after which nothing fails any more: the network is whole, those of `sids` are up, and others are not. */
+/**
+ * Returns scenario steps that end all failures. Afterwards the network is healed, and exactly the servers in `sids` are
+ * up.
+ */
 function recovery(conditions: ReadonlyMap<number, Condition>, sids: ReadonlySet<number>): Step[] {
   const such = (...wanted: Condition[]) => [...conditions].filter(([, it]) => wanted.includes(it)).map(([sid]) => sid);
   const up = (...wanted: Condition[]) => such(...wanted).filter((sid) => sids.has(sid));
@@ -47,7 +50,10 @@ function recovery(conditions: ReadonlyMap<number, Condition>, sids: ReadonlySet<
   return steps.filter((action) => !("sids" in action) || action.sids.length > 0).map((action) => ({ action }));
 }
 
-/** A run that recovers so far that exactly the given servers are up, with elections that go on to the end. */
+/**
+ * Extends a run with scenario steps after which exactly the given servers are up, and lets its elections run to their
+ * end.
+ */
 function recovered({ cluster, conditions }: Run, up: readonly Server[]): Cluster {
   const steps = recovery(conditions, new Set(up.map(({ sid }) => sid)));
   const started = [...cluster.steps, ...steps].flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
@@ -120,7 +126,8 @@ test("after the last fault, the running servers agree on one leader if they form
       expect(result.leader).not.toBeNull();
       const epoch = result.servers.find(({ sid }) => sid === result.leader)?.currentEpoch ?? -1;
       for (const { sid, state, leader, acceptedEpoch = 0 } of states) {
-        // A quorum that did not hear of an epoch goes on below it, and whoever has accepted that can never follow.
+        // Skip a server that has accepted a higher epoch than the leader's. The quorum never heard of that epoch, so
+        // the server can never follow.
         if (acceptedEpoch > epoch && state === "LOOKING") continue;
         const role = run.cluster.servers.find((server) => server.sid === sid)?.role;
         const expected = sid === result.leader ? "LEADING" : role === "observer" ? "OBSERVING" : "FOLLOWING";

@@ -1,4 +1,7 @@
-/** Connections: one unsent notification per destination, the last one again when a connection is made, no reordering. */
+/**
+ * Tests election connections: each keeps one unsent notification per destination, repeats the last one when it is
+ * re-established, and never reorders.
+ */
 import { describe, expect, test } from "vitest";
 import type { Notification } from "../../../src/zookeeper/election/notification.ts";
 import { Network } from "../../../src/zookeeper/simulation/network.ts";
@@ -10,14 +13,17 @@ function notification(from: number, leader: number): Notification {
   return { from, vote: { leader, zxid: 0n, peerEpoch: 0 }, electionEpoch: 1, state: "LOOKING", round: 1 };
 }
 
-/** A network of three voters and an observer, the first `up` of them up. */
+/** Returns a network of three voters and an observer, of which the first `up` servers are running. */
 function networkOf(up: number, conditions = steady): Network {
   const network = new Network([1, 2, 3, 4], [0, 1, 2], conditions, null);
   for (let server = 0; server < up; server++) network.open(server);
   return network;
 }
 
-/** Sends what waits, and reads what arrives until nothing is on its way: `0>1:9` is a vote of server 0 for 9 at 1. */
+/**
+ * Sends all waiting notifications and returns everything that arrives. `0>1:9` means that server 1 received server 0's
+ * vote for 9.
+ */
 function exchange(network: Network, now = 0): string[] {
   network.flush(now, undefined);
   const heard: string[] = [];

@@ -1,4 +1,6 @@
-/** What ZooKeeper 3.8.0's own FastLeaderElection class decided, in recorded cases, is what the simulation decides. */
+/**
+ * Tests that the simulation decides the same as ZooKeeper 3.8.0's own FastLeaderElection class did in recorded cases.
+ */
 
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
@@ -6,7 +8,7 @@ import { readScenario } from "../../../src/app/protocols/scenarios.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 
-/** A server's outcome; of one that never decided only some fields were recorded. */
+/** A server's recorded final state. For a server that never decided, only some fields were recorded. */
 interface Outcome {
   readonly sid: number;
   readonly state: string;
@@ -26,7 +28,7 @@ const fields = ["state", "leader", "zxid", "peerEpoch", "electionEpoch"] as cons
 const file = new URL("../../../fixtures/oracle/cases.ndjson", import.meta.url);
 const lines = (await readFile(file, "utf8")).split("\n").filter((line) => line !== "");
 
-/** Every recorded field that came out differently, as `case: server 2: leader is 3, recorded 2`. */
+/** Simulates a recorded case and returns each field that differs, as `case: server 2: leader is 3, recorded 2`. */
 async function differences(line: string): Promise<string[]> {
   const { name, scenario, outcome }: Case = JSON.parse(line);
   const { servers } = simulate(await readScenario(JSON.stringify(scenario), `${name}.json`));

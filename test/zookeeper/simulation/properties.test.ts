@@ -1,4 +1,4 @@
-/** What holds of every simulation: of its trace, of its elections, and of its end. */
+/** Tests properties that hold for every simulation: of its trace, its elections and its result. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";

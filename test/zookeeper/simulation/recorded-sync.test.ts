@@ -1,4 +1,7 @@
-/** How real leaders brought their followers up to date, and how simulated ones do it after the same. */
+/**
+ * Tests that simulated leaders synchronize their followers in the same way as real leaders did in recordings of the
+ * same events.
+ */
 import { describe, expect, test } from "vitest";
 import type { ResultEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../src/zxid.ts";
@@ -6,12 +9,12 @@ import { linesOf } from "../../trace/helpers.ts";
 import { configOf, logsOf, textOf, traced } from "../replay/support/trace-logs.ts";
 
 const start = { start: [1, 2, 3] };
-/** 3 leads, and is cut off; what it proposes then reaches nobody. */
+/** Scenario steps in which server 3 leads, proposes writes that reach no other server, and is then cut off. */
 const deposed = [start, { write: 4 }, { write: { n: 2, reach: [3] } }, { partition: [[3], [1, 2]] }];
-/** 1 is away for so many transactions. */
+/** Returns scenario steps in which server 1 is down while the given number of transactions are written. */
 const away = (zxids: number) => [{ fail: [1] }, { write: zxids }, { restart: [1] }];
 
-/** What was done to the recorded servers, as steps of a scenario. */
+/** For each recording, the scenario steps that reproduce what was done to the real servers. */
 const stories: Readonly<Record<string, readonly object[]>> = {
   "deposed-leader": [...deposed, { heal: true }],
   "deposed-leader-late": [...deposed, { write: 3 }, { heal: true }],
@@ -23,7 +26,7 @@ const stories: Readonly<Record<string, readonly object[]>> = {
   "restarted-ensemble": [
     ...[start, { write: 4 }, { fail: [1] }, { write: 3 }, { fail: [2, 3] }, { restart: [1, 2, 3] }],
     ...[{ fail: [1] }, { write: 3 }, { fail: [2, 3] }, { restart: [2, 3] }],
-    // 2 was slower than the others: it came when 3 served.
+    // In the recording, server 2 started more slowly than the others and joined when server 3 was already serving.
     ...[{ fail: [2, 3] }, { restart: [1, 3] }, { restart: [2] }],
   ],
 };
@@ -52,7 +55,7 @@ describe.each(Object.entries(stories))("%s", async (name, steps) => {
 
 type Entry = Readonly<Record<string, string | number>>;
 
-/** What a server proposed whenever it began to look, and the phases that it entered, without times. */
+/** Returns a server's initial vote in each election and the Zab phases that it entered, without times. */
 function historyOf(sid: number, lines: readonly TraceLine[]): Entry[] {
   return lines.flatMap((line): Entry[] => {
     if (!("sid" in line) || line.sid !== sid) return [];
@@ -73,7 +76,7 @@ function historyOf(sid: number, lines: readonly TraceLine[]): Entry[] {
   });
 }
 
-/** Only those fields that the log tells of too. */
+/** Reduces each simulated entry to the fields that the corresponding entry from the real log has. */
 function asFarAs(real: readonly Entry[], told: readonly Entry[]): Entry[] {
   return told.map((entry, at) =>
     Object.fromEntries(Object.entries(entry).filter(([key]) => key in (real[at] ?? entry))),

@@ -1,4 +1,7 @@
-/** Recorded ensembles, and simulations of what was done to them: their servers go through the same, in the same order. */
+/**
+ * Tests that the servers in a simulation go through the same elections and phases, in the same order, as the real
+ * servers in the recording that it reproduces.
+ */
 import { describe, expect, test } from "vitest";
 import { builtinDescription } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import type { ResultEvent, TraceLine } from "../../../src/trace/format/events.ts";
@@ -44,7 +47,7 @@ function terms(lines: readonly TraceLine[]): string[] {
   });
 }
 
-/** What the servers said of themselves at the last look. */
+/** Returns the zxid that each server reported in the last round of observations in observed.txt. */
 function observedZxids(name: string): Map<number, string> {
   const last = textOf(name, "observed.txt")
     .split(/^(?!server \d).*\n/m)

@@ -1,11 +1,11 @@
-/** Simulations of descriptions as a user writes them. */
+/** Helpers that simulate scenarios in the form in which a user writes them. */
 import { readScenario } from "../../../src/app/protocols/scenarios.ts";
 import type { ResultEvent, TraceEvent } from "../../../src/trace/format/events.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 
 type Of<T extends TraceEvent["type"]> = Extract<TraceEvent, { type: T }>;
 
-/** What a simulation told and what it came to. */
+/** The events and the result of a simulation, with helpers for querying them. */
 export class Told {
   readonly events: readonly TraceEvent[];
   readonly result: ResultEvent;
@@ -19,14 +19,14 @@ export class Told {
     return this.events.filter((event): event is Of<T> => event.type === type && holds(event as Of<T>));
   }
 
-  /** `1 FOLLOWING 3` for each server. */
+  /** Each server's final state and leader as text, for example `1 FOLLOWING 3`. */
   get servers(): string[] {
     return this.result.servers.map(
       ({ sid, state, leader }) => `${sid} ${state}${state === "DOWN" ? "" : ` ${leader}`}`,
     );
   }
 
-  /** `202 2 LEADING elected` for each change of state since the step of that index began. */
+  /** Formats each state change from the scenario step with this index onwards, for example `202 2 LEADING elected`. */
   changes(step = 0): string[] {
     const begin = this.events.findIndex((event) => event.type === "step" && event.index === step);
     return this.events.slice(begin).flatMap((event) => {
@@ -34,13 +34,17 @@ export class Told {
     });
   }
 
-  /** When a step began, in virtual ms. */
+  /** Returns the simulated time in ms at which the scenario step with this index began. */
   began(step: number): number {
     return this.of("step", ({ index }) => index === step)[0]?.t ?? -1;
   }
 }
 
-/** @param description as in a file; `servers` may be a number */
+/**
+ * Simulates a scenario.
+ *
+ * @param description the contents of a scenario file; `servers` may be a number
+ */
 export async function simulated(description: object): Promise<Told> {
   const cluster = await readScenario(JSON.stringify(description), "cluster.json");
   const events: TraceEvent[] = [];

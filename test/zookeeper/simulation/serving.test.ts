@@ -1,4 +1,4 @@
-/** Zab on the network, the clock and the faults of a simulation: what takes how long, and who gives up when. */
+/** Tests Zab's timing in the simulation: how long each phase takes, and when servers give up after a fault. */
 import { describe, expect, test } from "vitest";
 import { zxidText } from "../../trace/zab-events.ts";
 import { simulated, type Told } from "./run-scenario.ts";
@@ -6,7 +6,10 @@ import { simulated, type Told } from "./run-scenario.ts";
 const timing = { tickTime: 300, initLimit: 5, syncLimit: 2 };
 const apart = { partition: [[3], [1, 2]] };
 
-/** `205 3 synchronization` for each phase, from the step of that index on. */
+/**
+ * Formats each Zab phase that a server enters from the scenario step with this index onwards, for example `205 3
+ * synchronization`.
+ */
 function phases(told: Told, step = 0): string[] {
   const begin = told.events.findIndex((event) => event.type === "step" && event.index === step);
   return told.events.slice(begin).flatMap((event) => {
@@ -106,7 +109,7 @@ describe("a leader steps down initLimit ticks after its last progress", () => {
         { sid: 2, epoch: 1 },
       ],
     });
-    // The server that led in epoch 1 has that currentEpoch, and still follows.
+    // The server that led in epoch 1 has that currentEpoch, but becomes a follower nevertheless.
     expect(told.servers).toEqual(["1 FOLLOWING 2", "2 LEADING 2", "3 FOLLOWING 2"]);
     expect(told.result.servers.map(({ currentEpoch }) => currentEpoch)).toEqual([2, 2, 2]);
   });
@@ -203,7 +206,7 @@ describe("a follower that does not acknowledge a proposal", () => {
     const told = await simulated({ servers: 2, leader: 2, steps });
     const [lost, gaveUp] = told.of("state");
     expect(lost).toMatchObject({ t: 11_000, sid: 1, reason: "leader-lost" });
-    // Its leader has no quorum any more when it next looks.
+    // The leader finds at its next check that it no longer has a quorum.
     expect(gaveUp).toMatchObject({ t: 12_000, sid: 2, reason: "quorum-lost" });
     expect(told.of("commit")).toEqual([]);
   });

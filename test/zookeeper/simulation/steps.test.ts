@@ -1,4 +1,4 @@
-/** How far steps run, and what they leave behind. */
+/** Tests when a scenario step ends, and in which state it leaves the cluster. */
 import { describe, expect, test } from "vitest";
 import { simulated } from "./run-scenario.ts";
 
@@ -41,7 +41,8 @@ describe("a step runs until the cluster settles", () => {
   });
 
   test("a step settles even if two servers with equal timeouts would keep postponing each other", async () => {
-    // Server 3 is not heard by 2 before that looks anew; it has then long come to wait for the maximum.
+    // Server 2 does not hear from server 3 before it starts a new election. By then, server 3's timeout has long
+    // reached its maximum.
     const timing = { maxNotificationInterval: 400, finalizeWait: 1, tickTime: 100, syncLimit: 1 };
     const told = await simulated({
       servers: 3,

@@ -1,9 +1,12 @@
-/** The worked examples of the articles about ZooKeeper's election: votes, counts and states, round by round. */
+/**
+ * Tests the election table on the worked examples from articles about ZooKeeper's election: votes, counts and states,
+ * round by round.
+ */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 
 interface Example {
-  /** The built-in scenario, which is a file. */
+  /** The name of the built-in scenario that reproduces the example. */
   readonly name: string;
   readonly flags: string;
   /** The rows as `label | cell | … | count`. F, L, ? and O stand for FOLLOWING, LEADING, LOOKING and OBSERVING. */

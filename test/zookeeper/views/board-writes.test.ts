@@ -1,4 +1,7 @@
-/** What the board says of lost writes: who had them, and whether a client may have been told that they succeeded. */
+/**
+ * Tests what the election table says about lost writes: which servers had them, and whether a client may have been told
+ * that they succeeded.
+ */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 

@@ -1,4 +1,7 @@
-/** The layout and the sentences of the board. `referee/board.test.ts` checks its cells and counts against the trace. */
+/**
+ * Tests the layout and the sentences of the election table. `referee/board.test.ts` checks its cells and counts against
+ * the trace.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { en } from "../../../src/locales/en/board.ts";
@@ -35,7 +38,7 @@ test("a single step is described as if the scenario ended with it", property, ()
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const { expect: _, ...others } = cluster;
-      // A step that is cut short after a while may leave open who leads.
+      // Remove the steps' time limits, because a step that is cut short may leave open who leads.
       const steps = cluster.steps.map(({ action }) => ({ action }));
       for (let step = 2; step < steps.length; step++) {
         expect(toldOf({ ...others, steps }, step)).toEqual(toldOf({ ...others, steps: steps.slice(0, step) }, step));
@@ -70,7 +73,7 @@ describe("a built-in scenario fits the screen", () => {
   });
 });
 
-/** Chinese characters and their marks take two columns. */
+/** Returns a line's width in terminal columns. Chinese characters and punctuation take two. */
 function columnsOf(line: string): number {
   return [...line].reduce((sum, character) => sum + (/[\u2e80-\uffef]/.test(character) ? 2 : 1), 0);
 }
@@ -144,7 +147,7 @@ test("no leader is said to have served in epoch 0", async () => {
   expect(text).not.toContain("epoch 0");
   expect(await shown(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
   expect(await shown(`${led} --phases`)).toContain("epoch 1: the first, as no epoch is given");
-  // Servers that have never had a leader have accepted none.
+  // Servers that have never had a leader have acceptedEpoch 0, so here the 0 is shown.
   expect(await shown("simulate --servers 3 --phases")).toContain("highest acceptedEpoch of a quorum (S1,S3) is 0");
 });
 
@@ -170,7 +173,7 @@ test("the step in which a server returns explains why it does not lead", async (
   const whyNot = await text("explain --servers 3 --leader 3 --fail 3 --restart 3 --why-not 3");
   expect(whyNot).toContain("When it came back, S2 was already the leader");
   expect(whyNot).toContain("It wins if it stays up.");
-  // Who never came back was down, and no more.
+  // For a server that never restarted, the only reason given is that it was down.
   expect(await text("explain --servers 3 --leader 3 --fail 3 --why-not 3")).toContain(
     "It was down. Smallest change It wins if it is up",
   );

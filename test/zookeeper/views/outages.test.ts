@@ -10,7 +10,7 @@ const simulated = async (steps: string, ...more: string[]) => {
   return out;
 };
 
-/** The end of the board, and what the explanation says of service. */
+/** Tests what the end of the election table and the explanation say about the time in which clients could not write. */
 async function told(trace: string, ...more: string[]): Promise<[string | undefined, string[]]> {
   const { out: board } = await run(["table", ...more], { stdin: trace });
   const { out: story } = await run(["explain", ...more], { stdin: trace });
@@ -59,9 +59,9 @@ test("no duration is given for an outage whose end is not in the trace", async (
 
 test.each([
   ["leader-crash", "for 546 ms: 10 until noticed, 113 for the votes, 204 wait, 219 until S5 serves."],
-  // Its followers had heard nothing from the leader for a while: since when, no log shows.
+  // The outage is "at least" this long, because no log shows since when the followers had not heard from the leader.
   ["partition", "for at least 364 ms: 18 for the votes, 202 wait, 144 until S4 serves."],
-  // Whoever led before had never come to serve.
+  // No outage is reported, because the previous leader never began to serve.
   ["slow-snapshot", undefined],
 ])("the outage in the real logs %s is reported as far as they show it", async (name, text) => {
   const { out } = await runIn(root, ["trace", `fixtures/logs/${name}`, "--json"]);

@@ -1,4 +1,4 @@
-/** What boards and explanations say of one run, held against what its trace shows. */
+/** Checks the sentences of election tables and explanations against the trace of the same run. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 
@@ -45,7 +45,7 @@ test("a follower of a server that died before leading becomes LOOKING again only
 test.each([
   ["--servers 5 --leader 1 --partition 1,2/3,4,5", "S1, S2 cut off: the others could not hear them"],
   ["--servers 5 --leader 5 --pause 1 --fail 5 --resume 1", "S1 paused: the others could not hear it"],
-  // S2 hears both sides.
+  // S2 is on both sides of the partition, so it receives the votes of both.
   ["--servers 5 --leader 1 --partition 1,2/2,3,4,5", "S1-S4 same zxid, lower sid"],
 ])("a server loses by its vote only if the others could receive that vote: %s", async (flags, words) => {
   expect(await said("explain", flags)).toContain(words);

@@ -1,4 +1,4 @@
-/** The short explanation: true of its trace, and short. */
+/** Tests that the short explanation is short and true of its trace. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readScenario } from "../../../src/app/protocols/scenarios.ts";
@@ -10,7 +10,7 @@ import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 
-/** What `explain` prints of a trace, on one line. */
+/** Runs `explain` on a trace and returns its output as one line. */
 async function explained(lines: readonly TraceLine[], ...options: string[]): Promise<string> {
   const { out, err } = await run(["explain", "-", ...options], { stdin: lines.map(encodeLine).join("") });
   return `${err}${out}`.replace(/\s+/g, " ");

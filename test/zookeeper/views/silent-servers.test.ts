@@ -1,4 +1,7 @@
-/** Servers of real logs that nobody hears: what the board and the explanation say of them, and of why there is an election. */
+/**
+ * Tests what the election table and the explanation say about servers in real logs that have gone silent, and about why
+ * an election began.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -34,7 +37,7 @@ test.each([
 
 const vote = { leader: 3, zxid: "0x100000002", peerEpoch: 1 };
 
-/** Three servers with S3 as the leader, which loses S1 and S2 at 0 ms. */
+/** Builds a trace of three servers in which the leader S3 loses its followers S1 and S2 at 0 ms. */
 function frozenMajority(...later: readonly object[]): string {
   const servers = [1, 2, 3].map((sid) => {
     const state = sid === 3 ? "LEADING" : "FOLLOWING";

@@ -111,7 +111,7 @@ test("the winner's epoch is enough for a server whose zxid is then the better on
 test("at the highest counter the epoch is raised, and at both limits no change is found", async () => {
   const all = (zxid: string) => [1, 2, 3].map((sid) => ({ sid, zxid }));
   expect(await smallestFor({ servers: all("0x7ffffffff"), epoch: 7 }, 1)).toBe("1.epoch=8: not [] 3");
-  // A zxid of all ones would mean "unknown".
+  // The zxid cannot be raised any further, because a zxid of all ones means "unknown".
   expect(await smallestFor({ servers: all("0xfffffffffffffffe"), epoch: 2 ** 32 - 1 }, 1)).toBe("limit");
 });
 

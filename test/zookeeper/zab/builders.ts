@@ -1,4 +1,4 @@
-/** Logs, histories and what leaders and learners do, in few words. */
+/** Short helpers for building transaction logs and histories, and for describing what Zab leaders and learners do. */
 import { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";
 import { type History, loadDatabase } from "../../../src/zookeeper/zab/history.ts";
 import { stepLeader } from "../../../src/zookeeper/zab/leader.ts";
@@ -8,7 +8,7 @@ import { appendToLog, emptyLog, type TransactionLog } from "../../../src/zookeep
 import type { Packet, ZabEffect } from "../../../src/zookeeper/zab/packets.ts";
 import { range, z, zxidText } from "../../trace/zab-events.ts";
 
-/** `"1:1-1:8 2:1"` as a log. */
+/** Parses a transaction log written as zxid ranges, such as `"1:1-1:8 2:1"`. */
 export function logOf(text: string): TransactionLog {
   let log = emptyLog;
   for (const part of text.split(" ").filter((word) => word !== "")) {
@@ -25,14 +25,14 @@ export function logText(log: TransactionLog): string {
 interface Given {
   readonly epoch?: number;
   readonly accepted?: number;
-  /** commitLogCount */
+  /** ZooKeeper's commitLogCount setting: how many committed transactions stay in memory. Defaults to 500. */
   readonly count?: number;
   readonly snapshot?: string;
-  /** With what the files of its log begin; none are left, if it does not say. */
+  /** The first zxid of each of the server's log files. By default, it has no log files. */
   readonly files?: readonly string[];
 }
 
-/** What a server has that has just started. */
+/** Returns the data of a server that has just started with the given transaction log on its disk. */
 export function disk(text: string, given: Given = {}): History {
   const { snapshot = "0:0", epoch = 1, accepted = epoch, count = 500, files = [] } = given;
   const onDisk = {
@@ -46,17 +46,20 @@ export function disk(text: string, given: Given = {}): History {
   return loadDatabase({ ...onDisk, ...memory, files: files.map(z) }, count);
 }
 
-/** Servers 1, 2, … that may vote. */
+/** Returns a majority quorum of the voters 1 to `size`. */
 export function majority(size: number): QuorumVerifier {
   return new QuorumVerifier(Array.from({ length: size }, (_, at) => ({ sid: at + 1, weight: 1, group: 0 })));
 }
 
-/** Effects in words, but for how far a server has come: where it may crash is tried with whole ensembles. */
+/**
+ * Formats Zab effects as text. It omits the `reached` effects, which mark possible crash points and are tested with
+ * whole ensembles.
+ */
 export function toldOf(effects: readonly ZabEffect[]): string[] {
   return effects.filter(({ kind }) => kind !== "reached").map(told);
 }
 
-/** An effect as `2: LEADERINFO 2` or `serves 2`. */
+/** Formats a Zab effect as text, for example `2: LEADERINFO 2` or `serves 2`. */
 function told(effect: ZabEffect): string {
   switch (effect.kind) {
     case "send":
@@ -107,7 +110,7 @@ function packetText(packet: Packet): string {
   }
 }
 
-/** Lives on as a leader: what each input made it want is told, one list an input. */
+/** A test harness for a Zab leader. It keeps the leader's state and returns the effects of each input as text. */
 export class Leading {
   state: LeaderState;
   readonly begun: string[];
@@ -140,7 +143,7 @@ export class Leading {
   }
 }
 
-/** Lives on as a learner. */
+/** A test harness for a Zab learner. It keeps the learner's state and returns the effects of each input as text. */
 export class Learning {
   state: LearnerState;
 

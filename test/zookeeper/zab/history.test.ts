@@ -1,4 +1,4 @@
-/** What a server has on disk and in memory, against ZKDatabase and FileTxnSnapLog. */
+/** Tests a server's data on disk and in memory against ZooKeeper's ZKDatabase and FileTxnSnapLog. */
 import { describe, expect, test } from "vitest";
 import {
   commit,
@@ -24,7 +24,10 @@ describe("starting a process (loadDataBase)", () => {
   });
 });
 
-/** addCommittedProposal of 3.8: `if (committedLog.size() > commitLogCount) remove the first`, before the new one is added. */
+/**
+ * In 3.8, addCommittedProposal removes the oldest proposal if `committedLog.size() > commitLogCount`, before it adds
+ * the new one.
+ */
 describe("committed proposals in memory", () => {
   test("memory holds one more proposal than commitLogCount", () => {
     expect(logText(disk("1:1-1:8", { count: 3 }).committedLog)).toBe("1:5-1:8");
@@ -60,7 +63,7 @@ describe("truncating a log (truncateLog)", () => {
   test("a snapshot beyond the truncation point keeps its transactions (ZOOKEEPER-1549)", () => {
     const left = truncateHistory(disk("1:1-1:8", { snapshot: "1:7" }), z("1:5"), 500);
     expect([logText(left.log), logText(left.treeOnly), zxidText(left.zxid)]).toEqual(["1:1-1:5", "1:6-1:7", "1:5"]);
-    // A new process counts as far as the snapshot's name says.
+    // After a restart, the server's zxid is the one in the snapshot's file name.
     expect(zxidText(loadDatabase(left, 500).zxid)).toBe("1:7");
     expect(logText(truncateHistory(left, z("1:5"), 500).treeOnly)).toBe("1:6-1:7");
   });

@@ -1,16 +1,19 @@
-/** Leader.java and LearnerHandler.java, method by method. */
+/** Tests the Zab leader against Leader.java and LearnerHandler.java, method by method. */
 import { describe, expect, test } from "vitest";
 import { initialLeader, startLeading } from "../../../src/zookeeper/zab/leader.ts";
 import { makeZxid } from "../../../src/zxid.ts";
 import { z, zxidText } from "../../trace/zab-events.ts";
 import { disk, Leading, logText, majority } from "./builders.ts";
 
-/** Leader 1 of so many, which has 1:1-1:8 and has served in epoch 1. */
+/**
+ * Returns server 1 as the new leader of `size` servers. By default, it has the transactions 1:1-1:8 and has served in
+ * epoch 1.
+ */
 function leading(size: number, log = "1:1-1:8", more: Parameters<typeof disk>[1] = {}): Leading {
   return new Leading(startLeading(1, majority(size), disk(log, more), more?.count ?? 500));
 }
 
-/** Leader 1 of three; 2 is with it in epoch 2. */
+/** Returns server 1 as the leader of three servers, serving in epoch 2 with server 2 as its follower. */
 function inOffice(): Leading {
   const leader = leading(3);
   leader.comes(2, 1);
@@ -241,7 +244,7 @@ test("by default, an initial leader has committed the transactions that a quorum
   const state = initialLeader(1, majority(3), history, 500, followers, undefined);
   expect(zxidText(state.committed)).toBe("1:6");
   expect(zxidText(initialLeader(1, majority(3), history, 500, followers, z("1:8")).committed)).toBe("1:8");
-  // What they lack goes with the next proposal.
+  // The transactions that the followers lack are sent with the next proposal.
   const leader = new Leading({ state, effects: [] });
   expect(leader.write(1)).toEqual(["proposed 1 1:9", "2: PROPOSAL 1:7-1:9", "3: PROPOSAL 1:5-1:9"]);
 });

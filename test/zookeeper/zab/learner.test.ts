@@ -1,4 +1,4 @@
-/** Learner.java: registerWithLeader and syncWithLeader. */
+/** Tests the Zab learner against registerWithLeader and syncWithLeader in Learner.java. */
 import { describe, expect, test } from "vitest";
 import {
   historyAfterShutdown,
@@ -9,12 +9,12 @@ import {
 import { z, zxidText } from "../../trace/zab-events.ts";
 import { disk, Learning, logOf, logText } from "./builders.ts";
 
-/** As the releases write at NEWLEADER. */
+/** The order in which a learner writes its epoch and its transactions at NEWLEADER, which differs between releases. */
 const first: SyncOrder = { epochFirst: true, logsOpen: true };
 const second: SyncOrder = { epochFirst: false, logsOpen: true };
 const latest: SyncOrder = { epochFirst: false, logsOpen: false };
 
-/** A learner of leader 9 that has 1:1-1:8. */
+/** Returns a learner that has the transactions 1:1-1:8 and follows leader 9. */
 function learner({
   votes = true,
   order = latest,

@@ -1,4 +1,4 @@
-/** Logs as runs of consecutive zxids, against the same as plain sets. */
+/** Tests transaction logs, which are stored as ranges of consecutive zxids, against plain sets of the same zxids. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
@@ -28,7 +28,7 @@ describe("append", () => {
   });
 });
 
-/** Some zxids of three epochs, as a log and one by one. */
+/** Generates random zxids from three epochs, both as a transaction log and as a plain list. */
 const some = fc.uniqueArray(fc.tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 6 }))).map((pairs) => {
   const zxids = [...new Set(pairs.map(([epoch, counter]) => z(`${epoch}:${counter}`)))].sort((a, b) =>
     a < b ? -1 : 1,

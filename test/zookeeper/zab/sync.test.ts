@@ -1,4 +1,7 @@
-/** LearnerHandler.syncFollower and queueCommittedProposals, case by case. */
+/**
+ * Tests how a leader synchronizes a follower, case by case, against LearnerHandler.syncFollower and
+ * queueCommittedProposals.
+ */
 import { describe, expect, test } from "vitest";
 import type { History } from "../../../src/zookeeper/zab/history.ts";
 import { planSync } from "../../../src/zookeeper/zab/sync.ts";
@@ -10,7 +13,10 @@ function plan(follower: string, leader: History): string {
   return `${mode} ${zxidText(zxid)} ${why} [${logText(proposals)}] ${zxidText(last)}`;
 }
 
-/** Serving in epoch 2, with nothing written in it yet: lastProcessedZxid 2:0, which is no proposal. */
+/**
+ * Returns the data of a leader that serves in epoch 2 but has written nothing in it. Its lastProcessedZxid is 2:0,
+ * which is not a proposal.
+ */
 function serving(log: string, snapshot = "0:0"): History {
   return { ...disk(log, { snapshot }), zxid: z("2:0"), processed: z("2:0") };
 }
@@ -22,13 +28,15 @@ describe("a leader that has proposals from 1:3 to 1:8 in memory", () => {
     ["1:8", "DIFF 1:8 same [] 1:8"],
     ["1:7", "DIFF 1:8 behind [1:8] 1:8"],
     ["1:3", "DIFF 1:8 behind [1:4-1:8] 1:8"],
-    // minCommittedLog > peerLastZxid, though nothing would be missing: the first proposal in memory must be its own.
+    // The leader sends a snapshot because minCommittedLog > peerLastZxid, although a DIFF would miss nothing. The
+    // follower's last zxid must itself be in the leader's memory.
     ["1:2", "SNAP 1:8 too-far [] 1:8"],
     ["0:0", "SNAP 1:8 too-far [] 1:8"],
     ["1:0", "SNAP 1:8 too-far [] 1:8"],
     ["1:9", "TRUNC 1:8 ahead [] 1:8"],
     ["2:1", "TRUNC 1:8 ahead [] 1:8"],
-    // peerLastZxid > maxCommittedLog, but the beginning of an epoch can't be truncated: "Unhandled scenario".
+    // Here peerLastZxid > maxCommittedLog, but the first zxid of an epoch cannot be truncated, so ZooKeeper logs
+    // "Unhandled scenario" and sends a snapshot.
     ["2:0", "SNAP 1:8 unknown [] 1:8"],
   ])("%s: %s", (follower, expected) => expect(plan(follower, leader)).toBe(expected));
 });
@@ -40,15 +48,16 @@ describe("a leader with proposals from two epochs, 1:3 to 1:5 and 2:1 to 2:2", (
     ["2:1", "DIFF 2:2 behind [2:2] 2:2"],
     ["1:5", "DIFF 2:2 behind [2:1-2:2] 2:2"],
     ["1:4", "DIFF 2:2 behind [1:5 2:1-2:2] 2:2"],
-    // The first packet above 1:7 is 2:1: "Cannot send TRUNC to peer … peer zxid is from different epoch".
+    // The leader's first proposal after 1:7 is 2:1, so ZooKeeper logs "Cannot send TRUNC to peer … peer zxid is from
+    // different epoch".
     ["1:7", "SNAP 2:2 other-epoch [] 2:2"],
     ["2:3", "TRUNC 2:2 ahead [] 2:2"],
-    // It has taken a snapshot as epoch 2 began.
+    // The follower's zxid is 2:0 because it took a snapshot at the start of epoch 2.
     ["2:0", "DIFF 2:2 new-epoch [2:1-2:2] 2:2"],
   ])("%s: %s", (follower, expected) => expect(plan(follower, leader)).toBe(expected));
 
   test("a follower that diverged within an epoch gets a TRUNC and then the leader's proposals", () => {
-    // The first in memory above 2:4 is 2:6, before it stands 2:2.
+    // The leader's first proposal after the follower's 2:4 is 2:6, and the one before that is 2:2.
     const gap = disk("1:1-1:5 2:1-2:2 2:6-2:7", { snapshot: "1:2" });
     expect(plan("2:4", gap)).toBe("TRUNC 2:2 diverged [2:6-2:7] 2:7");
   });
@@ -56,9 +65,10 @@ describe("a leader with proposals from two epochs, 1:3 to 1:5 and 2:1 to 2:2", (
 
 describe("a serving leader that has proposed nothing in its epoch 2", () => {
   test.each([
-    // peerLastZxid == lastProcessedZxid
+    // The follower's last zxid equals the leader's lastProcessedZxid.
     ["2:0", "DIFF 2:0 same [] 2:0"],
-    // In memory ends 1:8 (maxCommittedLog), which is its last: an empty DIFF.
+    // The follower's last zxid is 1:8, which is the leader's last proposal in memory (maxCommittedLog), so it gets an
+    // empty DIFF.
     ["1:8", "DIFF 1:8 same [] 1:8"],
     ["1:6", "DIFF 1:8 behind [1:7-1:8] 1:8"],
     ["1:9", "TRUNC 1:8 ahead [] 1:8"],
@@ -90,9 +100,9 @@ describe("transactions that are no longer in memory are read from the newest log
   const log = { snapshot: "1:5", files: ["1:1", "1:4"] };
 
   test.each([
-    // In memory are 1:6 to 1:8; the newest file begins with 1:4.
+    // The leader has 1:6 to 1:8 in memory, and its newest log file begins with 1:4.
     ["1:5", "DIFF 1:8 behind [1:6-1:8] 1:8"],
-    // Only a file that begins below its zxid is surely read.
+    // The leader sends a snapshot, because it can rely on a log file only if the file begins below the follower's zxid.
     ["1:4", "SNAP 1:8 too-far [] 1:8"],
     ["1:3", "SNAP 1:8 too-far [] 1:8"],
   ])("%s: %s", (follower, expected) => expect(plan(follower, disk("1:1-1:8", log))).toBe(expected));

@@ -1,31 +1,42 @@
-/** How claims are held against a trace. Not `expect`: there are thousands of them in one run. */
+/**
+ * Assertions for checking an explanation's claims against its trace. They avoid `expect`, because one run makes
+ * thousands of them.
+ */
 import type { TraceEvent } from "../../../../src/trace/format/events.ts";
 import { text } from "../../election/step-results.ts";
 import type { Reading } from "./reference-model.ts";
 
 export type EventOf<T extends TraceEvent["type"]> = Extract<TraceEvent, { type: T }>;
 
-/** An event and its line. */
+/** A trace event with its line number. */
 export interface Placed<T extends TraceEvent["type"]> {
   readonly line: number;
   readonly event: EventOf<T>;
 }
 
-/** @throws Error naming the claim when it does not hold */
+/**
+ * Asserts that a claim is true.
+ *
+ * @throws Error with the text `what` if it is false
+ */
 export function holds(claim: boolean, what: string): asserts claim {
   if (!claim) throw new Error(what);
 }
 
-/** @throws Error with both when they are not the same */
+/**
+ * Asserts that the explanation's value equals the expected one.
+ *
+ * @throws Error showing both values if they differ
+ */
 export function same(found: unknown, expected: unknown, what: string): void {
   const [a, b] = [text({ found }), text({ found: expected })];
   if (a !== b) throw new Error(`${what}: said ${a.slice(9, -1)}, is ${b.slice(9, -1)}`);
 }
 
 /**
- * Lines that prove something are lines of events, ascending.
+ * Checks that the trace lines that a claim cites are lines of events, in ascending order.
  *
- * @param orResult whether the result may be the proof
+ * @param orResult whether the claim may also cite the trace's result line
  */
 export function checkLines(lines: readonly number[], reading: Reading, orResult = false): void {
   for (const [at, line] of lines.entries()) {
@@ -35,7 +46,7 @@ export function checkLines(lines: readonly number[], reading: Reading, orResult 
   }
 }
 
-/** The events of that type among the lines of a proof. */
+/** Returns the events of the given type among the trace lines that a claim cites. */
 export function among<T extends TraceEvent["type"]>(
   lines: readonly number[],
   reading: Reading,
@@ -48,7 +59,10 @@ export function among<T extends TraceEvent["type"]>(
   });
 }
 
-/** The last event of that type among the lines of a proof: the one that the proof is about. */
+/**
+ * Returns the last event of the given type among the trace lines that a claim cites. This is the event that the claim
+ * is about.
+ */
 export function anchor<T extends TraceEvent["type"]>(
   lines: readonly number[],
   reading: Reading,

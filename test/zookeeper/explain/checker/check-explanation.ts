@@ -1,4 +1,4 @@
-/** An explanation, held against its trace claim by claim. */
+/** Checks an explanation against its trace, claim by claim. */
 
 import type { TraceLine } from "../../../../src/trace/format/events.ts";
 import { Explainer } from "../../../../src/zookeeper/explain/explainer.ts";
@@ -10,7 +10,11 @@ import { checkPart, checkPartFact, leftOut, placesOf } from "./parts.ts";
 import { supportOf } from "./quorums.ts";
 import { Reading } from "./reference-model.ts";
 
-/** @param lines a whole trace, or the beginning of one, which is then explained as cut */
+/**
+ * Builds the explanation of a trace.
+ *
+ * @param lines a whole trace, or the beginning of one, which is then explained as truncated
+ */
 export function explain(lines: readonly TraceLine[]): Explanation {
   const [header, ...rest] = lines;
   if (header?.type !== "trace") throw new Error("no header");
@@ -22,7 +26,7 @@ export function explain(lines: readonly TraceLine[]): Explanation {
   return explainer.finish(undefined, lines.length);
 }
 
-/** All that is wrong with an explanation, a line each; empty when every claim holds. */
+/** Returns one line for each false claim in an explanation. The list is empty if every claim is true. */
 export function wrongIn(explanation: Explanation, lines: readonly TraceLine[]): string[] {
   const reading = new Reading(lines);
   const wrong: string[] = [];

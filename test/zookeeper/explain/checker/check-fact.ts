@@ -1,4 +1,4 @@
-/** What each kind of fact claims, held against the trace and against a naive reading of it. */
+/** Checks each kind of explanation entry against the trace and against a simple reference model of it. */
 import type { Fact } from "../../../../src/zookeeper/facts/explanation.ts";
 import { checkLines } from "./assertions.ts";
 import type { Place } from "./common-checks.ts";
@@ -30,7 +30,7 @@ import {
 
 type Check<F extends Fact> = (fact: F, place: Place) => void;
 
-/** One for every kind: a new one does not compile without. */
+/** The check for each kind of explanation entry. A new kind does not compile until it has one. */
 const checks: { readonly [K in Fact["kind"]]: Check<Extract<Fact, { kind: K }>> } = {
   looking: checkLooking,
   "still-looking": checkStillLooking,
@@ -65,7 +65,11 @@ const checks: { readonly [K in Fact["kind"]]: Check<Extract<Fact, { kind: K }>> 
   "snapshot-vote": checkSnapshotVote,
 };
 
-/** @throws Error naming the claim that does not hold */
+/**
+ * Checks one entry of an explanation against the trace.
+ *
+ * @throws Error naming the claim that is false
+ */
 export function checkFact(fact: Fact, place: Place): void {
   checkLines(fact.events, place.reading);
   (checks[fact.kind] as Check<Fact>)(fact, place);

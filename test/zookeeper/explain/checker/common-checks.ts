@@ -1,4 +1,4 @@
-/** Where a fact stands, and what several kinds of facts claim alike. */
+/** Checks that several kinds of explanation entries share. */
 
 import type { ReceiveEvent, TraceEvent, Vote } from "../../../../src/trace/format/events.ts";
 import type { Comparison } from "../../../../src/zookeeper/facts/explanation.ts";
@@ -6,30 +6,44 @@ import { type Placed, same } from "./assertions.ts";
 import { held, sameVote, supportOf } from "./quorums.ts";
 import type { Known, Reading } from "./reference-model.ts";
 
-/** The part that a fact stands in, by its first and last line, and the rounds in which tables have what happens. */
+/**
+ * The section of the explanation that an entry belongs to, given by its first and last trace line, and the round in
+ * which the tables show each event.
+ */
 export interface Place {
   readonly reading: Reading;
   readonly begin: number;
   readonly end: number;
-  /** When the part ends, in ms. */
+  /** The time in ms at which this section of the explanation ends. */
   readonly endsAt: number;
   readonly roundOf: ReadonlyMap<TraceEvent, number>;
 }
 
-/** @throws Error when the numbers are not those of the votes */
+/**
+ * Checks that a vote comparison in the explanation quotes the peerEpoch, zxid and sid of both votes.
+ *
+ * @throws Error if a number differs
+ */
 export function checkNumbers(said: Comparison, heard: Vote, against: Vote): void {
   same(said.peerEpoch, [heard.peerEpoch, against.peerEpoch], "peerEpochs compared");
   same(said.zxid, [heard.zxid, against.zxid], "zxids compared");
   same(said.sid, [heard.leader, against.leader], "sids compared");
 }
 
-/** @throws Error when the numbers are not those of the votes, or something else decided between them */
+/**
+ * Checks a vote comparison in the explanation: its numbers, and the rule that decided it.
+ *
+ * @throws Error if a number or the rule differs
+ */
 export function checkComparison(said: Comparison, heard: Vote, against: Vote, { cluster }: Reading): void {
   checkNumbers(said, heard, against);
   same(said.rule, held(cluster, heard, against).by, "rule");
 }
 
-/** The round of the tables. A server's rows follow each other in time: one may be later than the vote's own depth. */
+/**
+ * Checks that an explanation entry names the round in which the tables show its event. This can be later than the
+ * event's own round, because a server's rows are in time order.
+ */
 export function checkRound(round: number, event: TraceEvent & { readonly round: number }, { roundOf }: Place): void {
   same(round, roundOf.get(event) ?? event.round, "round");
 }
@@ -39,8 +53,9 @@ export function checkSupport(fact: { supporters: readonly number[]; support: obj
 }
 
 /**
- * Who supports what a server that has decided reports, as lookForLeader counts it twice: among all reports (outofelection)
- * the leader and the peerEpoch must be equal; among those of the election under way (recvset) the leader is enough.
+ * Returns the servers that support the leader named in a notification from a decided server. lookForLeader counts them
+ * twice: in outofelection, the leader and the peerEpoch must be equal; in recvset (the current election), the leader is
+ * enough.
  */
 export function reporters(
   { reports, counted, clock }: Known,
@@ -55,7 +70,7 @@ export function reporters(
   return [senders(ofEpoch), electionEpoch === clock ? senders(inRecvset) : []];
 }
 
-/** The decisions by quorum on that leader before that line, whoever made them. */
+/** Returns all decisions for `leader` that any server reached by a quorum of votes before the given trace line. */
 export function electionsOf(reading: Reading, leader: number, line: number): Placed<"decide">[] {
   const decisions = reading.events.flatMap(({ line, event }) => (event.type === "decide" ? [{ line, event }] : []));
   return decisions.filter(

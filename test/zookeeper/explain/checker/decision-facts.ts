@@ -1,4 +1,4 @@
-/** Facts of quorums and decisions, held against the trace. */
+/** Checks the explanation's entries about quorums and decisions against the trace. */
 
 import type { ReceiveEvent } from "../../../../src/trace/format/events.ts";
 import type {
@@ -29,7 +29,8 @@ export function checkWaitBroken(fact: WaitBrokenFact, { reading, roundOf }: Plac
   const fits = ({ sid, from }: ReceiveEvent) => sid === fact.sid && from === fact.from;
   const { line, event } = anchor(fact.events, reading, "receive", fits);
   const before = reading.server(fact.sid, line - 1);
-  // A better vote of an older election ends the wait too, and is not counted: the quorum stands until one is adopted.
+  // A better vote from an older election also ends finalizeWait, but is not counted. The server then keeps its quorum
+  // until it adopts a vote.
   holds(before.finalizing || before.tally?.quorum === true, "it had a quorum");
   same(
     { t: fact.t, vote: fact.vote, better: fact.better },
@@ -66,7 +67,10 @@ export function checkDecided(fact: DecidedFact, place: Place): void {
   checkLeaderState(fact, line, place);
 }
 
-/** It leads, or comes to lead in the same part; else it is what it is then, or in the end. */
+/**
+ * Checks the state that the explanation gives for the chosen leader. It must be LEADING if the leader leads or starts
+ * to lead in the same section; otherwise it is the leader's state at the decision or at the end.
+ */
 function checkLeaderState({ leader, electionEpoch, leaderState }: DecidedFact, line: number, place: Place): void {
   const { reading, begin, end } = place;
   const then = reading.server(leader, line).state;

@@ -1,4 +1,4 @@
-/** Facts of what came of a part, held against the trace. */
+/** Checks the explanation's entries about the outcome of an election or scenario step against the trace. */
 import type {
   CommittedFact,
   EstablishedFact,
@@ -32,7 +32,8 @@ export function checkEstablished(fact: EstablishedFact, { reading, begin, end }:
       event.detail.leader === fact.sid &&
       event.detail.epoch === fact.epoch,
   );
-  // It may begin to serve while others look again already; who serves later than those who are named has joined it.
+  // Find the servers that begin to serve in this section. The leader may begin after the section's end, while others
+  // are LOOKING again. Servers that begin later than the named ones have joined it.
   const here = serving.filter(({ line }) => line >= begin && (line <= end || fact.events.includes(line)));
   holds(here.length > 0, "somebody begins to serve");
   holds(here[0]?.event.t === fact.t, "time");

@@ -1,4 +1,7 @@
-/** Who leads in the end and why nobody else does: recomputed from the trace, and held against the explanation. */
+/**
+ * Recomputes from the trace who leads at the end and why the other servers do not, and checks the explanation against
+ * that.
+ */
 
 import type { TraceServer, Vote } from "../../../../src/trace/format/events.ts";
 import type { Answer, Criterion, Explanation, Field, Loss } from "../../../../src/zookeeper/facts/explanation.ts";
@@ -7,7 +10,7 @@ import { checkNumbers, electionsOf } from "./common-checks.ts";
 import { canWin, compare, groupsOf, participants, sameVote, serverOf, supportOf } from "./quorums.ts";
 import { type Reading, reachable } from "./reference-model.ts";
 
-/** A vote that a server cast for itself, and when it had begun to look. */
+/** A vote that a server cast for itself, with the time at which the server had become LOOKING. */
 interface Own {
   readonly line: number;
   readonly vote: Vote;
@@ -15,9 +18,9 @@ interface Own {
 }
 
 /**
- * The election that the leader won last: its own decision in it, or the first of a follower that was quicker than the
- * leader's own finalizeWait, and from which that learned of it. A leader that came back is told that it leads like that,
- * too, but then nobody has elected it since.
+ * Returns the decision by which the leader last won an election. This is its own decision, or that of the first
+ * follower that decided before the leader's finalizeWait ended and so told it. A returning leader also learns from its
+ * followers that it leads, but that is not a new election.
  */
 function electionWon(reading: Reading, leader: number): Placed<"decide"> | undefined {
   const elections = electionsOf(reading, leader, reading.lastLine + 1);
@@ -29,7 +32,7 @@ function electionWon(reading: Reading, leader: number): Placed<"decide"> | undef
   return decision?.via === "joined" && anew ? anew : own;
 }
 
-/** The votes that a server cast for itself. */
+/** Returns the votes that a server cast for itself. */
 function ownVotes(reading: Reading, sid: number): Own[] {
   return reading.events.flatMap(({ line, event }): Own[] =>
     event.type === "vote" && event.by === "initial" && event.sid === sid && event.vote.leader !== null
@@ -39,9 +42,10 @@ function ownVotes(reading: Reading, sid: number): Own[] {
 }
 
 /**
- * The vote for itself that counts when a leader decides: of the run that the server is in, or, without one, the first
- * that it casts later. Who follows that leader already has decided before it, perhaps before it joined a newer election.
- * Where the server decided on somebody else in the same election, both may be told.
+ * Returns a server's vote for itself that the explanation may compare with the winner's, for a given decision. It is
+ * the vote from the server's current election or, if it is in none, the first that it casts later. A server that
+ * already follows that leader decided earlier, so its previous vote counts. If it decided on another leader in the same
+ * election, either vote is accepted.
  */
 function standsFor(reading: Reading, sid: number, { line, event }: Placed<"decide">): (Own | undefined)[] {
   const { state, decision } = reading.server(sid, line);
@@ -52,7 +56,7 @@ function standsFor(reading: Reading, sid: number, { line, event }: Placed<"decid
   return decision?.electionEpoch === event.electionEpoch ? [before, later] : [later];
 }
 
-/** The vote for itself with which a server began the run in which it came to the winner's vote. */
+/** Returns the vote for itself with which a server began the election in which it adopted the winner's vote. */
 function ownInField(reading: Reading, sid: number, { line, event }: Placed<"decide">): Vote | undefined {
   const came = reading.events.filter(
     (other) =>
@@ -67,12 +71,16 @@ function ownInField(reading: Reading, sid: number, { line, event }: Placed<"deci
     .at(-1)?.vote;
 }
 
-/** @throws Error when the answer is not what the trace came to */
+/**
+ * Checks the explanation's main answer (who leads at the end) against the trace.
+ *
+ * @throws Error if the answer is false
+ */
 export function checkAnswer(answer: Answer, reading: Reading): void {
   checkLines(answer.events, reading, true);
   const { leader } = reading;
   if (answer.kind === "none") {
-    // A server that leads with nobody behind it may be told of, or not.
+    // The answer may be "no leader" even if a server is LEADING, provided that no quorum follows that server.
     holds(leader === null || leader === undefined || reading.result?.leader === null, `${leader} leads`);
     checkNone(answer, reading);
     return;
@@ -101,7 +109,8 @@ function checkElected(answer: Extract<Answer, { kind: "elected" }>, reading: Rea
 function checkField(field: Field, by: string | null, decision: Placed<"decide">, reading: Reading): void {
   const { vote, supporters, leader } = decision.event;
   const own = (sid: number) => (sid === leader && forgot ? vote : ownInField(reading, sid, decision));
-  // Others may hold a vote for it from before it crashed, with a zxid that it had in memory only: that one wins.
+  // The leader may have won with a vote from before its crash, which other servers still held. That vote has a zxid
+  // that the leader had only in memory.
   const first = ownInField(reading, leader, decision);
   const crashed = reading.events.some(
     ({ event, line }) => event.type === "state" && event.sid === leader && event.to === "DOWN" && line < decision.line,
@@ -109,7 +118,7 @@ function checkField(field: Field, by: string | null, decision: Placed<"decide">,
   const forgot = first !== undefined && crashed && first.zxid < vote.zxid && (vote.zxid & 0xffff_ffffn) === 0n;
   holds(field.sids.includes(leader), "the winner is in the field");
   for (const sid of supporters) {
-    // Votes may have taken so long that who cast one looks for a leader anew.
+    // A supporter need not be listed as a candidate if votes were so slow that it has started a new election since.
     const still = canWin(serverOf(reading.cluster, sid)) && sameVote(reading.server(sid, decision.line).vote, vote);
     holds(field.sids.includes(sid) || !still, `supporter ${sid} is in the field`);
   }
@@ -174,14 +183,20 @@ function checkNone(answer: Extract<Answer, { kind: "none" }>, reading: Reading):
   holds(found, "somebody LOOKING counted them");
 }
 
-/** The votes of those LOOKING in the end, and whom each has counted for it. */
+/**
+ * Returns the vote of each server that is LOOKING at the end, with the supporters that it has counted for that vote.
+ */
 function looking(reading: Reading): { vote: Vote; supporters: readonly number[] }[] {
   return [...reading.after(reading.lastLine).values()].flatMap(({ state, vote, tally }) =>
     state === "LOOKING" && vote !== null && vote.leader !== null ? [{ vote, supporters: tally?.supporters ?? [] }] : [],
   );
 }
 
-/** @throws Error when there is not one loss for every server but the leader */
+/**
+ * Checks that the explanation says, for every server except the leader, why it lost.
+ *
+ * @throws Error if a server is missing or extra
+ */
 export function checkEverybody({ others, answer }: Explanation, { cluster }: Reading): void {
   const leader = answer.kind === "none" ? undefined : answer.leader;
   const expected = cluster.servers.map(({ sid }) => sid).filter((sid) => sid !== leader);
@@ -192,7 +207,11 @@ export function checkEverybody({ others, answer }: Explanation, { cluster }: Rea
   );
 }
 
-/** @throws Error when something else kept that server from winning first */
+/**
+ * Checks the explanation's reason why one server did not become leader.
+ *
+ * @throws Error if a different reason applies first
+ */
 export function checkLoss(loss: Loss, answer: Answer, reading: Reading): void {
   checkLines(loss.events, reading);
   const server = serverOf(reading.cluster, loss.sid);
@@ -210,7 +229,7 @@ export function checkLoss(loss: Loss, answer: Answer, reading: Reading): void {
   }
 }
 
-/** What cannot be told from votes. */
+/** Returns a reason for losing that does not depend on votes: the server is down, is an observer, or has weight 0. */
 function plain(server: TraceServer, down: boolean): Criterion | undefined {
   if (down) return "down";
   if (server.role === "observer") return "observer";
@@ -229,7 +248,7 @@ function checkLost(loss: Loss, server: TraceServer, decision: Placed<"decide">, 
   const casts = reading.events.some(
     ({ line, event }) => line > decision.line && event.type === "vote" && event.sid === sid,
   );
-  // Who had crashed by then has lost by that, whatever it voted before or votes later.
+  // A server that had crashed before the decision lost because of the crash, whatever it voted before or afterwards.
   const crashed = reading.events.some(
     ({ line, event }) => line <= decision.line && event.type === "state" && event.sid === sid && event.to === "DOWN",
   );
@@ -280,7 +299,10 @@ function checkLost(loss: Loss, server: TraceServer, decision: Placed<"decide">, 
     holds(loss.how !== undefined && hows.includes(loss.how), `how: ${hows}, not ${loss.how}`);
 }
 
-/** Whether a vote could be held against others when the leader decided: it had time to travel, or somebody reaches both. */
+/**
+ * Whether other servers could have received a server's vote before the leader's decision: the vote had time to arrive,
+ * or some server reaches both of them.
+ */
 function isHeard(reading: Reading, sid: number, cast: number, { line, event }: Placed<"decide">): boolean {
   const world = reading.world(line);
   const since = reading.events.findLast((step) => {
@@ -298,7 +320,10 @@ function isHeard(reading: Reading, sid: number, cast: number, { line, event }: P
   });
 }
 
-/** What kept that server's vote from being heard when the leader decided. */
+/**
+ * Returns the reasons, such as a network partition, why a server's vote could not be received before the leader's
+ * decision.
+ */
 function cutOff(reading: Reading, sid: number, { line, event }: Placed<"decide">): NonNullable<Loss["how"]>[] {
   const { state, began } = reading.server(sid, line);
   const hows: NonNullable<Loss["how"]>[] = [];
@@ -351,7 +376,7 @@ function checkNobodyWon(
   same(loss.own, own, "its own vote");
   const { order, by } = compare(own, best);
   const isApart = best.leader !== null && !reachable(reading.world(reading.lastLine), sid, best.leader);
-  // Across a split network nothing was compared.
+  // If a network partition separates the server from the best candidate, their votes were never compared.
   if (isApart) same([loss.criterion, loss.how], ["cut-off", "partition"], "criterion");
   else if (order < 0) same(loss.criterion, by, "criterion");
   else holds(["late", "cut-off", "short"].includes(loss.criterion), `its own vote is better, ${loss.criterion}`);

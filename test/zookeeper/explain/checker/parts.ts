@@ -1,4 +1,7 @@
-/** Parts of an explanation: where they begin and end, that all in them is true, and that nothing is left out. */
+/**
+ * Checks the sections of an explanation: where they begin and end, that all their entries are true, and that nothing is
+ * left out.
+ */
 
 import type { TraceEvent, TraceLine } from "../../../../src/trace/format/events.ts";
 import type { Explanation, Fact, Part } from "../../../../src/zookeeper/facts/explanation.ts";
@@ -20,7 +23,10 @@ const heardKinds: readonly Fact["kind"][] = [
   "reported",
 ];
 
-/** What these facts tell of stands among the events of their own part; the others look back, or at a part's end. */
+/**
+ * The kinds of explanation entries whose events must lie within their own section. Other kinds refer to earlier events
+ * or to the section's end.
+ */
 const now: readonly Fact["kind"][] = [
   ...heardKinds,
   "looking",
@@ -43,7 +49,7 @@ const now: readonly Fact["kind"][] = [
   "snapshot-vote",
 ];
 
-/** The parts with the lines that they tell of. */
+/** Returns the range of trace lines that each section of the explanation covers. */
 export function placesOf({ parts }: Explanation, reading: Reading): Place[] {
   const roundOf = tableRounds(reading.lines);
   const begins = parts.map((part, at) => {
@@ -57,7 +63,7 @@ export function placesOf({ parts }: Explanation, reading: Reading): Place[] {
   });
 }
 
-/** The round of the tables in which each notification, each vote and each quorum stands. */
+/** Maps each notification, vote and quorum in the trace to the round in which the tables show it. */
 function tableRounds(lines: readonly TraceLine[]): Map<TraceEvent, number> {
   const [header, ...rest] = lines;
   if (header?.type !== "trace") throw new Error("no header");
@@ -76,7 +82,11 @@ function tableRounds(lines: readonly TraceLine[]): Map<TraceEvent, number> {
   );
 }
 
-/** @throws Error when a part says something that is not so */
+/**
+ * Checks a section of the explanation: its scenario step, and its start and end times.
+ *
+ * @throws Error if one of them is wrong
+ */
 export function checkPart(part: Part, place: Place): void {
   const { reading, begin, end } = place;
   if (part.step) {
@@ -87,7 +97,7 @@ export function checkPart(part: Part, place: Place): void {
     holds(event?.type === "state" && event.to === "LOOKING", "a part without a step begins when somebody looks");
   }
   same(part.start, reading.eventAt(begin)?.t, "start of the part");
-  // Time passes until the next step, or the result; a part may end with its last event all the same.
+  // A section may end either at its last event, or at the next scenario step or the result.
   const ends = [reading.eventAt(end)?.t, (reading.eventAt(end + 1) ?? reading.result)?.t];
   holds(ends.includes(part.end), `the part ends at ${ends}, not ${part.end}`);
   const down = [...reading.after(end).values()].filter(({ state }) => state === "DOWN").map(({ sid }) => sid);
@@ -99,18 +109,22 @@ function pick(step: object | undefined): object {
   return { type, index, action };
 }
 
-/** What follows a decision. */
+/** The kinds of explanation entries that describe what happens after a decision. */
 const afterwards: readonly string[] = [
   ...["established", "discovered", "refused", "synchronized", "acknowledged"],
   ...["survived", "lost", "kept", "snapshot-vote"],
 ];
 
-/** @throws Error when the fact is wrong, or stands in the wrong part */
+/**
+ * Checks one entry of the explanation.
+ *
+ * @throws Error if the entry is false or is in the wrong section
+ */
 export function checkPartFact(fact: Fact, place: Place): void {
   checkFact(fact, place);
   if (!now.includes(fact.kind)) return;
   const last = fact.events.at(-1) ?? 0;
-  // What an election led to is told with it, though it may end while others look again already.
+  // The consequences of an election belong to its section, even if they end when other servers are LOOKING again.
   const goesOn = afterwards.includes(fact.kind);
   holds(
     last >= place.begin && (goesOn || last <= place.end),
@@ -118,7 +132,10 @@ export function checkPartFact(fact: Fact, place: Place): void {
   );
 }
 
-/** Everything that ought to be told and is not, or is told twice; empty when an explanation is complete. */
+/**
+ * Returns everything in the trace that the explanation should mention but omits, or mentions twice. The list is empty
+ * if the explanation is complete.
+ */
 export function leftOut({ parts }: Explanation, places: readonly Place[], reading: Reading): string[] {
   const told = new Map<string, number>();
   const tell = (what: string) => told.set(what, (told.get(what) ?? 0) + 1);
@@ -140,7 +157,8 @@ export function leftOut({ parts }: Explanation, places: readonly Place[], readin
     if (event.type === "vote" || event.type === "decide" || event.type === "commit")
       expectOnce(`${event.type} on line ${line}`);
     if (event.type === "timeout") expectOnce(`timeout on line ${line}`);
-    // Those that serve later in an epoch that is established have joined its leader.
+    // Only the leader's start of the broadcast phase must be mentioned. Servers that begin to serve later have just
+    // joined it.
     const isServing = event.type === "phase" && event.phase === "broadcast";
     if (isServing && event.sid === event.detail.leader) expectOnce(`phase on line ${line}`);
     const isBrought = event.type === "phase" && event.phase === "synchronization" && event.sid !== event.detail.leader;
@@ -157,7 +175,7 @@ export function leftOut({ parts }: Explanation, places: readonly Place[], readin
     else if ((told.get(what) ?? 0) > 1) complaints.push(`${what}: told more than once`);
     known.add(what);
     const better = before.vote && held(reading.cluster, event.vote, before.vote).wins;
-    // Where a trace is cut, the vote that broke it may not be cast yet.
+    // In a truncated trace, the vote change that ended the quorum may be missing after the last line.
     const casts = line < reading.lastLine;
     if (before.tally?.quorum && before.finalizing && better && event.outcome === "adopted" && casts) {
       expectOnce(`wait broken on line ${line}`);
@@ -165,7 +183,7 @@ export function leftOut({ parts }: Explanation, places: readonly Place[], readin
   }
   places.forEach(({ begin, end }, at) => {
     for (const { sid, state } of reading.after(begin - 1).values()) {
-      // One that crashes with the step looks no longer.
+      // A server that crashes at the start of the scenario step is no longer LOOKING.
       const crashes = reading.events.some(
         ({ line, event }) =>
           line >= begin && line <= end && event.type === "state" && event.sid === sid && event.to === "DOWN",
@@ -173,8 +191,9 @@ export function leftOut({ parts }: Explanation, places: readonly Place[], readin
       if (state === "LOOKING" && !crashes) expectOnce(`${sid} still looks in part ${at + 1}`);
     }
     for (const { sid, state, vote, tally } of reading.after(end).values()) {
-      // A vote that an observer has heard of is none of its own, and one cast where a trace is cut has no tally yet.
-      // Nor need there be one where a leader turns a server away for ever, and the simulation lets them rest.
+      // Some LOOKING servers need no entry about a missing quorum. An observer has no vote of its own, and a vote at
+      // the end of a truncated trace has not been counted yet. Neither is an entry needed if a leader refuses the
+      // server forever and the simulation stops retrying.
       const isRefused = reading.events.some(
         ({ event }) => event.type === "refuse" || (event.type === "state" && event.reason === "leader-behind"),
       );

@@ -1,4 +1,4 @@
-/** Vote order and quorums as one works them out on paper. */
+/** Simple reference implementations of vote order and quorums. */
 
 import type { GroupSupport, Support } from "../../../../src/trace/cluster/quorum.ts";
 import type { Rule, TraceCluster, TraceServer, Vote } from "../../../../src/trace/format/events.ts";
@@ -11,19 +11,21 @@ export function serverOf(cluster: TraceCluster, sid: number): TraceServer | unde
   return cluster.servers.find((server) => server.sid === sid);
 }
 
-/** Whether anybody may vote for it. */
+/** Whether a server can be elected: it is a participant whose weight is not 0. */
 export function canWin(server: TraceServer | undefined): boolean {
   return server?.role === "participant" && server.weight !== 0;
 }
 
-/** The smallest number that is more than half of all. */
+/** Returns the smallest number that is more than half of `all`. */
 function moreThanHalf(all: number): number {
   let need = 0;
   while (2 * need <= all) need++;
   return need;
 }
 
-/** What each group with any weight has of these supporters; undefined where every participant counts for one. */
+/**
+ * Returns the supporters' weight in each group that has any weight. Returns undefined if the ensemble has no groups.
+ */
 export function groupsOf(cluster: TraceCluster, supporters: readonly number[]): GroupSupport[] | undefined {
   const voters = participants(cluster);
   if (voters.every(({ group }) => group === undefined)) return undefined;
@@ -59,17 +61,22 @@ export function sameVote(a: Vote | null | undefined, b: Vote | null | undefined)
   return a.leader === b.leader && a.zxid === b.zxid && a.peerEpoch === b.peerEpoch;
 }
 
-/** Which number of two votes is the first to differ; 0, by none. */
+/**
+ * Compares two votes. Returns their order and the first field in which they differ; the order is 0 if they are equal.
+ */
 export function compare(a: Vote, b: Vote): { order: number; by: Rule } {
   if (sameVote(a, b)) return { order: 0, by: "equal" };
-  // A server that may not vote has nothing to hold against any vote.
+  // A vote without a candidate, as an observer sends it, loses to every other vote.
   if (a.leader === null || b.leader === null) return { order: a.leader === null ? -1 : 1, by: "peerEpoch" };
   if (a.peerEpoch !== b.peerEpoch) return { order: a.peerEpoch - b.peerEpoch, by: "peerEpoch" };
   if (a.zxid !== b.zxid) return { order: a.zxid > b.zxid ? 1 : -1, by: "zxid" };
   return { order: a.leader - b.leader, by: "sid" };
 }
 
-/** What decides when a server that holds one vote hears another: as `compare`, but a candidate of weight 0 never wins. */
+/**
+ * Returns whether a received vote beats the vote that a server holds, and by which rule. It works like `compare`,
+ * except that a candidate of weight 0 never wins.
+ */
 export function held(cluster: TraceCluster, heard: Vote, holds: Vote): { wins: boolean; by: Rule } {
   const { order, by } = compare(heard, holds);
   if (order !== 0 && !canWin(serverOf(cluster, heard.leader ?? -1))) return { wins: false, by: "weight" };

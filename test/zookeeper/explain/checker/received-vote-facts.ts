@@ -1,4 +1,4 @@
-/** Facts about notifications, held against the trace. */
+/** Checks the explanation's entries about received notifications against the trace. */
 import type {
   AgreedFact,
   ElectionJoinedFact,
@@ -13,7 +13,7 @@ import { checkComparison, checkRound, type Place, reporters } from "./common-che
 import { held, isQuorum } from "./quorums.ts";
 import type { Known } from "./reference-model.ts";
 
-/** A fact about one notification. */
+/** An entry of the explanation that is about one received notification. */
 export type HeardFact =
   | VoteChangedFact
   | ElectionJoinedFact
@@ -23,7 +23,7 @@ export type HeardFact =
   | NotCountedFact
   | ReportedFact;
 
-/** The notification that a fact is about. */
+/** Returns the `receive` event of the notification that an explanation entry is about. */
 export function heardBy(fact: HeardFact, { reading }: Place): Placed<"receive"> {
   const found = anchor(fact.events, reading, "receive", ({ sid, from }) => sid === fact.sid && from === fact.from);
   same(fact.t, found.event.t, "time");
@@ -115,7 +115,7 @@ export function checkOlderElection(fact: OlderElectionFact, place: Place): void 
   same(fact.electionEpoch, event.electionEpoch, "election");
   same(fact.answered, event.outcome === "replied", "answered");
   holds(event.electionEpoch < before.clock, "the election is older");
-  // Who may not vote answers nobody.
+  // An observer does not answer a notification from an older election, so the reason is then "observer".
   same(event.by, event.outcome === "replied" ? "electionEpoch" : "observer", "why it is not counted");
 }
 
@@ -139,10 +139,11 @@ export function checkReported(fact: ReportedFact, place: Place): void {
   };
   const { leader, peerEpoch } = vote;
   same(said, { state, leader, peerEpoch, joined: outcome === "joined", reason: by }, "report");
-  // Within finalizeWait a report is held against the vote, like any notification.
+  // During finalizeWait, a notification from a decided server is only compared with the current vote, like any other.
   if (before.finalizing && !held(place.reading.cluster, vote, before.vote ?? vote).wins) return;
   const after = place.reading.server(fact.sid, line);
-  // Votes that are still being cast may make a quorum with them; the reason speaks of reports alone.
+  // The stated reason counts only notifications from decided servers, although votes of LOOKING servers may form a
+  // quorum together with them.
   const [outofelection] = reporters(after, event);
   const enough = isQuorum(place.reading.cluster, outofelection);
   if (by === "quorum") holds(!enough, "no quorum reports that leader");

@@ -1,6 +1,6 @@
 /**
- * A trace as one reads it with a pencil: after every line, what each server has come to and what stands between them.
- * Nothing is clever here, and nothing is taken from the explanations of the program.
+ * A simple reference model that records, after every trace line, each server's state and the state of the network. It
+ * uses none of the program's explanation code.
  */
 import type {
   DecideEvent,
@@ -17,33 +17,36 @@ import type {
 } from "../../../../src/trace/format/events.ts";
 import { held, isQuorum, participants, sameVote } from "./quorums.ts";
 
-/** One server after some line. */
+/** The state of one server after a given trace line. */
 export interface Known {
   readonly sid: number;
   readonly state: ServerState;
   readonly clock: number;
-  /** The line on which it began to look for a leader, last time, and when. */
+  /** The trace line and the time at which the server last became LOOKING. */
   readonly began: { readonly line: number; readonly t: number } | undefined;
-  /** The vote for itself that it cast then, and the one it holds. */
+  /** The vote that the server cast for itself when it last became LOOKING. */
   readonly initial: Vote | null;
   readonly vote: Vote | null;
-  /** Votes of its election that it has counted (recvset), and reports of servers that had decided (outofelection). */
+  /**
+   * The votes of the current election that the server has counted (recvset), by sender. `reports` holds the
+   * notifications from decided servers (outofelection).
+   */
   readonly counted: ReadonlyMap<number, ReceiveEvent>;
   readonly reports: ReadonlyMap<number, ReceiveEvent>;
-  /** Everything it has heard from others since it began to look, as texts. */
+  /** All notifications that the server has received from others since it became LOOKING, as text. */
   readonly heard: ReadonlySet<string>;
-  /** It has a quorum and waits for finalizeWait. */
+  /** True if the server has a quorum and is waiting for finalizeWait to pass. */
   readonly finalizing: boolean;
-  /** When its wait for the next notification began. */
+  /** The time at which the server began to wait for its next notification. */
   readonly waitsSince: number | undefined;
   readonly tally: TallyEvent | undefined;
-  /** When the vote that it holds came to have a quorum. */
+  /** The time at which the server's current vote reached a quorum. */
   readonly reachedAt: number | undefined;
   readonly decision: DecideEvent | undefined;
   readonly leader: number | null;
 }
 
-/** What the steps have done to the network and the processes. */
+/** The network partition and the paused servers that result from the scenario steps so far. */
 export interface World {
   readonly groups: readonly (readonly number[])[] | null;
   readonly paused: ReadonlySet<number>;
@@ -59,7 +62,11 @@ export class Reading {
   readonly #after: ReadonlyMap<number, Known>[] = [];
   readonly #worlds: World[] = [];
 
-  /** @param lines a trace, or its beginning */
+  /**
+   * Replays a trace.
+   *
+   * @param lines a whole trace, or the beginning of one
+   */
   constructor(lines: readonly TraceLine[]) {
     const [header] = lines;
     if (header?.type !== "trace") throw new Error("no header");
@@ -82,14 +89,17 @@ export class Reading {
     }
   }
 
-  /** A last line that makes its receiver cast a vote, where the trace is cut before that vote. */
+  /**
+   * The last event of a truncated trace, if it is a notification that makes its receiver change its vote. The vote
+   * itself is then missing.
+   */
   get #uncast(): TraceEvent | undefined {
     const last = this.events.at(-1)?.event;
     if (this.result || last?.type !== "receive") return undefined;
     return last.outcome === "adopted" || last.rule ? last : undefined;
   }
 
-  /** All servers as they are when that line is over; 1 is the header. */
+  /** Returns the states of all servers after the given trace line. Line 1 is the header. */
   after(line: number): ReadonlyMap<number, Known> {
     return this.#after[Math.min(line, this.#after.length) - 1] ?? new Map();
   }
@@ -98,7 +108,7 @@ export class Reading {
     return this.#worlds[Math.min(line, this.#worlds.length) - 1] ?? { groups: null, paused: new Set() };
   }
 
-  /** One server when that line is over. */
+  /** Returns the state of one server after the given trace line. */
   server(sid: number, line: number): Known {
     return this.after(line).get(sid) ?? nobody(sid);
   }
@@ -107,7 +117,7 @@ export class Reading {
     return this.#after.length;
   }
 
-  /** Who follows, leads, looks or is down at the end. */
+  /** Returns the sids of the servers that are in one of the given states at the end of the trace. */
   inState(...states: ServerState[]): number[] {
     return [...this.after(this.lastLine).values()].filter(({ state }) => states.includes(state)).map(({ sid }) => sid);
   }
@@ -117,7 +127,10 @@ export class Reading {
     return event?.type === "trace" || event?.type === "result" ? undefined : event;
   }
 
-  /** The server that leads in the end: the result's, else the only one left that is LEADING, or undefined for several. */
+  /**
+   * The leader at the end of the trace: the one in the result line, or else the only LEADING server. It is null if
+   * there is none, and undefined if there are several.
+   */
   get leader(): number | null | undefined {
     if (this.result && this.result.leader !== null) return this.result.leader;
     const leading = this.inState("LEADING");
@@ -156,10 +169,10 @@ export class Reading {
     }
   }
 
-  /** What one turn of lookForLeader makes of a notification. */
+  /** Returns a server's state after one iteration of lookForLeader has handled a notification. */
   #hear(known: Known, event: ReceiveEvent): Known {
     const heard = event.from === known.sid ? known.heard : new Set(known.heard).add(saying(event));
-    // An observer is answered by the receiving thread; the loop that waits hears nothing of it.
+    // A notification from an observer is answered by the receiving thread and never reaches lookForLeader.
     if (!participants(this.cluster).some(({ sid }) => sid === event.from)) return { ...known, heard };
     const wins = known.vote === null || held(this.cluster, event.vote, known.vote).wins;
     if (known.finalizing && !wins) return { ...known, heard, waitsSince: event.t };
@@ -189,7 +202,7 @@ export class Reading {
   }
 }
 
-/** Whose last counted vote equals the one that the server holds, in sid order. */
+/** Returns, in ascending order, the sids of the servers whose last counted vote equals this server's vote. */
 export function supportersOf({ counted, vote, clock }: Known): number[] {
   return [...counted.values()]
     .filter((ballot) => ballot.electionEpoch === clock && sameVote(ballot.vote, vote))
@@ -197,7 +210,7 @@ export function supportersOf({ counted, vote, clock }: Known): number[] {
     .sort((a, b) => a - b);
 }
 
-/** What a notification says, whoever hears it. */
+/** Returns a notification's content as text, independent of its receiver. */
 export function saying({ from, state, electionEpoch, vote }: ReceiveEvent): string {
   return [from, state, electionEpoch, vote.leader, vote.zxid, vote.peerEpoch].join();
 }

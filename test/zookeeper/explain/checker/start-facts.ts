@@ -1,4 +1,4 @@
-/** Facts of how a part begins, held against the trace. */
+/** Checks the explanation's entries about how an election begins against the trace. */
 import type {
   CrashedFact,
   InitialVoteFact,

@@ -1,4 +1,4 @@
-/** Facts of discovery, synchronization and broadcast, held against the trace. */
+/** Checks the explanation's entries about Zab's discovery, synchronization and broadcast phases against the trace. */
 
 import type { ZxidRange } from "../../../../src/trace/format/events.ts";
 import type {
@@ -30,7 +30,7 @@ export function checkDiscovered(fact: DiscoveredFact, { reading }: Place): void 
     "discovery",
   );
   const most = heard.reduce((max, one) => (one.epoch > max ? one.epoch : max), -1);
-  // The last epoch of all has none after it.
+  // The new epoch is the highest accepted epoch plus one, unless that is already the largest possible epoch.
   holds(epoch === most + 1 || epoch === most, `${epoch} follows the highest, ${most}`);
   for (const one of heard) same(highest.includes(one.sid), one.epoch === most, `${one.sid} had accepted the highest`);
   const others = writes.filter(({ event }) => event.sid !== sid);
@@ -82,7 +82,8 @@ export function checkLogged(fact: LoggedFact, { reading, end }: Place): void {
   holds(within(range, [event.zxid - BigInt(event.count) + 1n, event.zxid]), "they are of what was proposed");
   holds(!committedBy(reading, range[1], end), "they are not committed");
   same(support, supportOf(reading.cluster, sids), "support");
-  // Where a server begins with a zxid beyond the epochs that come, it cannot be told apart what it has of them.
+  // Skip the remaining check if a server's initial zxid is at or beyond these transactions, because it is then unclear
+  // which of them it has.
   if (reading.cluster.servers.some(({ zxid }) => zxid >= range[0])) return;
   const loggers = among(events, reading, "logged").map((logged) => logged.event.sid);
   for (const one of sids) holds(one === sid || loggers.includes(one), `${one} has logged them`);
@@ -94,7 +95,6 @@ export function checkSurvived(fact: SurvivedFact, place: Place): void {
   const { event } = anchor(fact.events, place.reading, "phase", ({ sid }) => sid === fact.sid);
   holds((event.detail.zxid ?? 0n) >= fact.range[1], "the leader begins with it");
   holds(!committedBy(place.reading, fact.range[1], fact.events.at(-1) ?? 0), "nobody had committed it");
-  // It ends with what its history had, and then with the beginning of its epoch.
 }
 
 export function checkLost(fact: LostFact, { reading }: Place): void {
@@ -108,11 +108,14 @@ export function checkLost(fact: LostFact, { reading }: Place): void {
   );
   const { vote } = anchor(fact.events, reading, "decide", ({ sid }) => sid === fact.sid).event;
   holds(!fact.sids.includes(fact.sid), "the leader did not have it");
-  // A higher zxid among those who elected the leader loses only to a higher epoch.
+  // A server with a higher zxid can have voted for this leader only if the leader had a higher epoch.
   holds(fact.both.length === 0 || vote.peerEpoch > 0, "an epoch decided");
 }
 
-/** Where what was written, or what a server had at first, ends; and where what was written begins. */
+/**
+ * Returns the zxids at which a range of transactions may end: each server's initial zxid, and the zxids at the end of,
+ * and just before, each proposal.
+ */
 function endsOf({ cluster, events }: Reading): Set<bigint> {
   const ends = cluster.servers.map(({ zxid }) => zxid);
   for (const { event } of events) if (event.type === "propose") ends.push(event.zxid, event.zxid - BigInt(event.count));
@@ -182,7 +185,7 @@ export function checkSnapshotVote(fact: SnapshotVoteFact, { reading }: Place): v
   same([detail.mode, detail.leader, detail.zxid], ["SNAP", leader, zxid], "its snapshot");
 }
 
-/** Whether a leader has told, up to that line, that it commits that zxid. */
+/** Whether a leader has committed the given zxid by the given trace line. */
 function committedBy(reading: Reading, zxid: bigint, line: number): boolean {
   return reading.events.some(
     ({ line: at, event }) =>

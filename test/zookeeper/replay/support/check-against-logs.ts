@@ -59,7 +59,7 @@ function checkPlaces({ events, entries }: Naive, files: Told["files"], complain:
     const line = texts.get(file)?.[Number(number) - 1];
     if (line === undefined || event.at === undefined || !line.includes(event.at))
       complain("no such line", { line }, event);
-    // A crash is logged by the other servers.
+    // Skip crash events, which cite a line in another server's log.
     const seen = event.type === "state" && event.to === "DOWN" && event.reason === "crash";
     if (seen) continue;
     if (owners.get(file) !== event.sid) complain("a line of another server", { owner: owners.get(file) }, event);

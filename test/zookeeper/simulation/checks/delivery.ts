@@ -1,4 +1,4 @@
-/** What the network may do to notifications, held against the send and receive events of a trace. */
+/** Checks the `send` and `receive` events of a trace against what the simulated network may do to notifications. */
 import { expect } from "vitest";
 import type { Cluster } from "../../../../src/scenario/model/cluster.ts";
 import type { ReceiveEvent, SendEvent, StepEvent, TraceEvent } from "../../../../src/trace/format/events.ts";
@@ -10,16 +10,19 @@ interface Sent {
   readonly t: number;
 }
 
-/** What is on its way from one server to another. */
+/** The notifications in transit from one server to another. */
 interface Link {
   sent: Sent[];
-  /** A cut took what was on its way, but not what the paused receiver had got: which is which no event tells. */
+  /**
+   * True if the link was cut while its receiver was paused. No event then shows which notifications were lost and which
+   * had already arrived.
+   */
   unsure: boolean;
 }
 
 /**
- * Time never runs back; what is received was sent before, at least the latency ago, and on each connection in that
- * order; only a crash, a partition and what is marked as lost swallow notifications.
+ * Checks that time never goes back, and that each received notification was sent at least the latency earlier, in order
+ * on its connection. Notifications may disappear only in a crash or a partition, or if they are marked as lost.
  */
 export class DeliveryCheck {
   readonly #cluster: Cluster;
@@ -41,7 +44,9 @@ export class DeliveryCheck {
     if (event.type === "receive" && event.from !== event.sid) this.#receive(event);
   }
 
-  /** A settled cluster waits for nothing: all has arrived that no paused server holds. */
+  /**
+   * Checks at the end of the run that every notification has arrived, except for those sent to a paused or idle server.
+   */
   finish(): void {
     for (const [key, { sent, unsure }] of this.#links) {
       const [, to = -1] = key.split(">").map(Number);

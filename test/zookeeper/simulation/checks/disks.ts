@@ -1,24 +1,27 @@
-/** What every server has on disk and in memory, as the phases of a trace say. */
+/** Tracks what each server has on disk and in memory, according to the Zab events of a trace. */
 import type { Cluster } from "../../../../src/scenario/model/cluster.ts";
 import type { EpochEvent, PhaseEvent, StateEvent, TraceEvent } from "../../../../src/trace/format/events.ts";
 
-/** Of one server. */
+/** One server's epochs and zxids, on disk and in memory. */
 export interface Disk {
   currentEpoch: number;
   acceptedEpoch: number;
-  /** The last zxid that it knows, which it votes with, and the last that is still there after a crash. */
+  /** The server's last zxid in memory, with which it votes. `durable` is the last zxid that survives a crash. */
   zxid: bigint;
   durable: bigint;
-  /** A TRUNC was cut short, of which the trace does not say how far it came. */
+  /** True if a TRUNC was interrupted. The trace does not show how far it got. */
   unsure: boolean;
-  /** How it is being brought up to date, until it writes that: where it ends, and whether anything has to be written. */
+  /**
+   * The server's synchronization with its leader until it is written to disk: its mode, its last zxid, and whether
+   * anything must be written.
+   */
   sync: { readonly mode: PhaseEvent["detail"]["mode"]; readonly zxid: bigint; readonly writes: boolean } | undefined;
 }
 
 /**
- * A leader takes a snapshot when it begins (ZooKeeperServer.loadData), and serves with the beginning of its epoch, in
- * memory. A learner drops what a TRUNC says at once; all else it writes with NEWLEADER, when its currentEpoch is
- * written too. What is proposed or logged is on disk.
+ * Tracks each server's disk. A new leader takes a snapshot (ZooKeeperServer.loadData) and serves with the first zxid of
+ * its epoch, which is only in memory. A learner applies a TRUNC at once, and writes everything else, including its
+ * currentEpoch, at NEWLEADER. Proposed and logged transactions are on disk.
  */
 export class Disks {
   readonly #disks: Map<number, Disk>;
@@ -63,7 +66,10 @@ export class Disks {
     disk.sync = undefined;
   }
 
-  /** What comes while a learner is brought up to date it writes with that. */
+  /**
+   * Records a logged transaction. If the learner is still synchronizing, it is written together with the
+   * synchronization.
+   */
   #log({ sid, zxid }: { sid: number; zxid: bigint }): void {
     const disk = this.of(sid);
     if (disk.sync) {
@@ -74,7 +80,10 @@ export class Disks {
     }
   }
 
-  /** In a crash all is lost that is not on disk; else a snapshot that is not written, with all that was in memory. */
+  /**
+   * Handles a server that crashes or becomes LOOKING. After a crash, or a SNAP that was not written, it has only what
+   * is on its disk.
+   */
   #state({ sid, to }: StateEvent): void {
     if (to !== "DOWN" && to !== "LOOKING") return;
     const disk = this.of(sid);

@@ -1,4 +1,4 @@
-/** A trace's result, recomputed from its events. */
+/** Recomputes a trace's result from its events. */
 import { expect } from "vitest";
 import type { Cluster } from "../../../../src/scenario/model/cluster.ts";
 import type {
@@ -11,7 +11,7 @@ import type {
 import { Disks } from "./disks.ts";
 import { World } from "./reachability.ts";
 
-/** The states, votes, counts and the leader of the result are what the events came to. */
+/** Checks that the states, votes, counts and the leader in the trace's result line match its events. */
 export class OutcomeCheck {
   readonly #cluster: Cluster;
   readonly #states = new Map<number, ServerState>();
@@ -64,7 +64,8 @@ export class OutcomeCheck {
         currentEpoch: disk.currentEpoch,
         acceptedEpoch: disk.acceptedEpoch,
       });
-      // While it is brought up to date, nobody sees how far it has come.
+      // Check the last zxid only if the server is not in the middle of a synchronization, whose progress the trace does
+      // not show.
       if (!disk.sync && !disk.unsure) expect({ sid, lastZxid }).toEqual({ sid, lastZxid: disk.zxid });
       const last = state === "LOOKING" ? this.#votes.get(sid) : this.#decisions.get(sid);
       const told = { leader, zxid, peerEpoch };

@@ -1,11 +1,14 @@
-/** Who is up and who reaches whom, as a trace says. */
+/** Tracks which servers are up and which can reach each other, according to a trace. */
 import type { Cluster } from "../../../../src/scenario/model/cluster.ts";
 import type { StateEvent, StepEvent, TraceEvent } from "../../../../src/trace/format/events.ts";
 
 export class World {
   readonly up = new Set<number>();
   readonly paused = new Set<number>();
-  /** Those that rest until the next step, or until others look, having been turned away by a leader in office. */
+  /**
+   * The servers that a leader has refused and that the simulation keeps idle, until the next scenario step or until
+   * others become LOOKING.
+   */
   readonly resting = new Set<number>();
   readonly #leaderOf = new Map<number, number>();
   readonly #serving = new Set<number>();
@@ -26,7 +29,7 @@ export class World {
     return this.up.has(a) && this.up.has(b) && this.reachable(a, b);
   }
 
-  /** Whether it does nothing now, as far as anybody can see. */
+  /** Whether the server currently does nothing, because it is paused or the simulation keeps it idle. */
   still(sid: number): boolean {
     return this.paused.has(sid) || this.resting.has(sid);
   }

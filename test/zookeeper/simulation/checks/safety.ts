@@ -1,4 +1,4 @@
-/** What an election must never do, whatever fails. */
+/** Checks the safety properties of elections, which must hold whatever fails. */
 import { expect } from "vitest";
 import type { Cluster } from "../../../../src/scenario/model/cluster.ts";
 import type {
@@ -27,11 +27,11 @@ import { verifierOf } from "../arbitrary.ts";
 export class SafetyCheck {
   readonly #cluster: Cluster;
   readonly #verifier: QuorumVerifier;
-  /** The vote that each server cast for itself last. */
+  /** Each server's most recent vote for itself, by sid. */
   readonly #initial = new Map<number, VoteEvent>();
-  /** By receiver and sender: the lowest vote that a supporter's own may be. */
+  /** For each receiver and sender of a notification, a lower bound for the sender's vote for itself. */
   readonly #ownVotes = new Map<string, Vote>();
-  /** By electionEpoch and leader: who decided on it. */
+  /** The servers that decided on each leader, by electionEpoch and then by leader. */
   readonly #deciders = new Map<number, Map<number, Set<number>>>();
   readonly #epochs = new Map<number, number>();
 
@@ -53,12 +53,12 @@ export class SafetyCheck {
   }
 
   #hear({ sid, from, state, electionEpoch }: ReceiveEvent): void {
-    // A server's own vote changes only when it looks for a leader anew, under a clock of its own: its last one counts,
-    // unless the notification is older and was on its way while the server began anew.
+    // Record the sender's latest vote for itself, which changes only when it starts a new election. Skip a notification
+    // that was still in transit from one of the sender's older elections.
     const own = this.#initial.get(from);
     if (state === "LOOKING" && own && own.electionEpoch <= electionEpoch)
       this.#ownVotes.set(`${sid}<${from}`, own.vote);
-    // Who reports a leader may have joined it, whatever it would have voted: it supports an election that is over.
+    // A sender that has already decided may have joined its leader without voting, so its own vote does not matter.
     if (state !== "LOOKING") this.#ownVotes.delete(`${sid}<${from}`);
   }
 
@@ -83,7 +83,9 @@ export class SafetyCheck {
     expect(elected.length, `leaders of electionEpoch ${electionEpoch}`).toBeLessThanOrEqual(1);
   }
 
-  /** Whether the epoch is that of a leader in office from the beginning, which no quorum is in. */
+  /**
+   * Whether the epoch is that of the scenario's initial leader, and the servers that have this epoch are not a quorum.
+   */
   #onlyDescribed({ detail: { epoch, leader } }: PhaseEvent): boolean {
     const { leader: first, servers } = this.#cluster;
     const inIt = servers.filter((server) => server.epoch === epoch).map(({ sid }) => sid);

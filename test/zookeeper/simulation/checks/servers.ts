@@ -1,4 +1,7 @@
-/** Every server of a trace, lived again by the Java twin from what the trace says that it heard. */
+/**
+ * Replays the notifications that each server received on the reference implementation of FastLeaderElection.java, and
+ * checks that the trace agrees.
+ */
 import { expect } from "vitest";
 import type { Cluster } from "../../../../src/scenario/model/cluster.ts";
 import type {
@@ -19,28 +22,32 @@ import { text } from "../../election/step-results.ts";
 import { Disks } from "./disks.ts";
 import { World } from "./reachability.ts";
 
-/** A server, and what the trace has still to say of it. */
+/** A server's reference implementation, and the events that the trace must still show for that server. */
 interface Life {
   readonly twin: JavaServer;
-  /** What it wants sent, by destination: only the newest. */
+  /** The newest notification that the server wants to send to each destination. */
   readonly wants: Map<number, string>;
-  /** Destinations for which the newest has not left yet, and those of them that were out of reach when it should have. */
+  /**
+   * The destinations whose newest notification has not been sent yet. `stuck` holds those that were unreachable when it
+   * was due.
+   */
   readonly due: Set<number>;
   readonly stuck: Set<number>;
-  /** Its notifications to itself. */
+  /** The notifications that the server has sent to itself and not yet received. */
   readonly own: string[];
-  /** Whether the events so far announce that it casts a vote, and what it decides. */
+  /** Whether the trace must next show that the server casts a vote. `decision` is the decision that it must show. */
   casts: boolean;
   decision: Done["decided"];
-  /** Whether it looks for a leader anew, with a zxid that only its vote will say. */
+  /** Whether the server is starting a new election. Its zxid is unknown until the trace shows its vote. */
   begins: boolean;
-  /** What the last tally of its present vote said. */
+  /** The supporters in the last `tally` event for the server's current vote. */
   tally: readonly number[];
 }
 
 /**
- * Votes, waits, tallies, decisions and answers are those of Java; every notification that a server wants sent leaves
- * in the same instant when there is a connection, only the newest for each destination; what it sends itself arrives.
+ * Checks that votes, waits, tallies, decisions and replies match the Java code. If there is a connection, the newest
+ * notification for each destination must be sent in the same millisecond. Notifications that a server sends to itself
+ * must arrive.
  */
 export class ServersCheck {
   readonly #cluster: Cluster;
@@ -84,7 +91,7 @@ export class ServersCheck {
     }
   }
 
-  /** What must be true when an instant is over. */
+  /** Checks, at the end of a millisecond, that the trace has shown everything that each server had to do. */
   finish(): void {
     for (const sid of this.#world.up) {
       const { twin, casts, decision, own, tally, due, stuck } = this.#life(sid);
@@ -100,7 +107,10 @@ export class ServersCheck {
     }
   }
 
-  /** Connections that are made anew carry what was not sent, or else what was sent last, again. */
+  /**
+   * Handles a scenario step. A connection that it restores carries the unsent notification, or else repeats the last
+   * one sent.
+   */
   #step(event: StepEvent): void {
     const links = (): Set<string> =>
       new Set(
@@ -159,7 +169,8 @@ export class ServersCheck {
   #timeout({ sid, wait }: TimeoutEvent): void {
     const { twin, stuck } = this.#life(sid);
     expect({ sid, wait, finalizing: false }).toEqual({ sid, wait: twin.notTimeout, finalizing: twin.finalizing });
-    // QuorumCnxManager.haveDelivered
+    // The server resends its vote only if a notification to at least one other voter was delivered
+    // (QuorumCnxManager.haveDelivered).
     this.#did(sid, twin.timeout(this.#voters.some((voter) => voter.sid !== sid && !stuck.has(voter.sid))), false);
   }
 
@@ -184,7 +195,7 @@ export class ServersCheck {
     life.tally = supporters;
   }
 
-  /** Takes down what the trace must now tell. */
+  /** Records the effects of the reference implementation, which the trace must show next. */
   #did(sid: number, { sent, answers, decided }: Done, casts = sent.length > 0): void {
     const life = this.#life(sid);
     life.casts = casts;

@@ -1,13 +1,13 @@
 /**
- * What was done to the recorded servers, as scenarios. Who started when, and what was written, is read from the logs and
- * from observed.txt by hand; what came of it is left to the simulation.
+ * Scenarios that reproduce what was done to the recorded real servers. The start order and the writes were read by hand
+ * from the logs and from observed.txt; the simulation computes the outcome.
  */
 
-/** As in the configurations of all recordings but slow-snapshot. */
+/** The timing settings that all recordings except slow-snapshot were made with. */
 const timing = { tickTime: 500, initLimit: 10, syncLimit: 4 };
 
 interface Story {
-  /** Names of recordings of which this is the story. */
+  /** Names of the recordings that this scenario reproduces. */
   readonly of: readonly string[];
   readonly cluster: object;
 }
@@ -23,10 +23,11 @@ const oneAfterAnother = [{ start: [1] }, { start: [2] }, { start: [3] }, { start
 const at = (sid: number, zxid: string, epoch: number) => ({ sid, zxid, epoch });
 
 export const stories: readonly Story[] = [
-  // 4 and 5 come when 3 serves: they get its snapshot, taken at 1:0.
+  // Servers 4 and 5 start when server 3 is already serving, so they get its snapshot, taken at 1:0.
   story("cold-start-sequential", 5, oneAfterAnother),
   story("leader-crash", 5, [...oneAfterAnother, { fail: [3] }]),
-  // What 3 had in memory of epoch 1, its zxid 1:0, is gone: it votes with 0 and gets a snapshot taken at 2:0.
+  // Server 3 had its zxid 1:0 only in memory and loses it in the crash. It votes with zxid 0 and gets a snapshot taken
+  // at 2:0.
   story("rejoin-established", 5, [...oneAfterAnother, { fail: [3] }, { restart: [3] }]),
   story(
     "article-8-8-8-7-7",
@@ -34,7 +35,7 @@ export const stories: readonly Story[] = [
     [{ start: [1, 2, 4] }],
   ),
   story("all-at-once-debug", 5, [{ start: five }]),
-  // The five transactions are those of the client: four writes and its session,.
+  // The five transactions are the client's four writes and its session.
   story("three-confluent", 3, [
     { start: [1] },
     { start: [2] },
@@ -52,7 +53,7 @@ export const stories: readonly Story[] = [
     { restart: [5] },
   ]),
   story("apache-conf", 3, [{ start: three }, { write: 3 }, { fail: [3] }, { restart: [3] }]),
-  // Nothing crashes: the old leader still votes with its 1:0.
+  // No server crashes, so the old leader still votes with its zxid 1:0.
   story("paused-leader", 3, [{ start: three }, { pause: [3] }, { resume: [3] }]),
   story("partition", 5, [
     { start: five },
@@ -64,8 +65,9 @@ export const stories: readonly Story[] = [
     },
     { heal: true },
   ]),
-  // 3 comes while 2 still waits for a quorum, so it gets no snapshot. What takes real servers 300 ms, their disks, takes no
-  // time here, so 1 is stopped for as long. Killed and started again, nobody has anything but epochs.
+  // Server 3 starts while server 2 is still waiting for a quorum, so it gets no snapshot. Real servers need 300 ms for
+  // their disks, which takes no time here, so server 1 is held up for that long. After being killed and restarted, the
+  // servers have only their epochs.
   story("ensemble-restarts", 3, [
     { start: [1, 2], for: 202 },
     { start: [3], for: 2 },
@@ -75,16 +77,17 @@ export const stories: readonly Story[] = [
     ...[{ fail: three }, { restart: three }],
     ...[{ fail: three }, { restart: three }],
   ]),
-  // 2 comes when 3 serves. Follower 1 gets a snapshot at its first return, and has it at all others.
+  // Server 2 starts when server 3 is already serving. Follower 1 gets a snapshot at its first restart, and still has it
+  // at all later ones.
   story("follower-restarts", 3, [
     { start: [1, 3] },
     { start: [2] },
     ...Array.from({ length: 10 }, () => [{ fail: [1] }, { restart: [1] }]).flat(),
   ]),
-  // 1 comes when 3 serves.
+  // Server 1 starts when server 3 is already serving.
   story(["debug-staggered", "skewed-clocks"], 3, [{ start: [2, 3] }, { start: [1] }, { fail: [3] }, { restart: [3] }]),
   story("time-zones", 3, [{ start: three }, { fail: [3] }, { restart: [3] }]),
-  // Stopped at the end for good, since its files contradict each other.
+  // A server stays down at the end, because its files contradict each other.
   story(["accepted-epoch-behind", "epoch-older-than-zxid"], 3, [
     { start: three },
     { write: 3 },
@@ -99,7 +102,8 @@ export const stories: readonly Story[] = [
   story("port-taken", 3, [{ start: three }, { fail: [2] }]),
   story("unresolved-host", 3, [{ start: [1] }, { start: [2] }]),
   story("no-quorum", 5, [{ start: [1, 2] }]),
-  // 1 calls on 6 before that listens, waits, and comes when it serves: as if it had been away for a moment.
+  // Server 1 connects to server 6 before that listens, waits, and joins once server 6 serves. This is modelled as
+  // server 1 being briefly absent.
   story(
     "hierarchical",
     [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => ({ sid, group: Math.ceil(sid / 3) })),
@@ -111,7 +115,7 @@ export const stories: readonly Story[] = [
       { fail: [4, 6] },
     ],
   ),
-  // 4 comes while 3 still waits for a quorum; see ensemble-restarts.
+  // Server 4 starts while server 3 is still waiting for a quorum, as in the recording ensemble-restarts.
   story(
     "observer-leader-crash",
     [{ sid: 1 }, { sid: 2 }, { sid: 3 }, { sid: 4, role: "observer" }],

@@ -1,8 +1,11 @@
-/** What each server of a trace went through, in order, without times: what a recording and a simulation have in common. */
+/**
+ * Extracts each server's elections and Zab phases from a trace, in order and without times, so that a recording can be
+ * compared with a simulation.
+ */
 import type { PhaseEvent, TraceLine } from "../../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../../src/zxid.ts";
 
-/** A phase that it entered; what a log does not tell is absent. */
+/** A Zab phase that a server entered. Fields that a log does not show are absent. */
 export interface Entered {
   readonly phase: PhaseEvent["phase"];
   readonly leader: number;
@@ -11,17 +14,18 @@ export interface Entered {
   readonly zxid?: string;
 }
 
-/** From when a server began to look for a leader until it looked again, or ended. */
+/** The period from when a server became LOOKING until it became LOOKING again or went down. */
 export interface Stay {
-  /** What it proposed at first, as `zxid@peerEpoch`; undefined for an observer. */
+  /** The server's initial vote as `zxid@peerEpoch`, or undefined for an observer. */
   vote: string | undefined;
   readonly phases: Entered[];
   end: "DOWN" | "LOOKING" | undefined;
 }
 
 /**
- * The stays of each server. Of one in which it found no leader to bring it up to date, nothing but the vote counts, and that
- * only when it is its last: how often a server tries in vain is a matter of times.
+ * Splits each server's history into periods that begin when it becomes LOOKING. A period in which it found no leader to
+ * synchronize with is kept only if it is the server's last, and then only its vote counts. How often a server tries
+ * without success depends on timing.
  */
 export function staysOf(lines: readonly TraceLine[]): Map<number, Stay[]> {
   const stays = new Map<number, Stay[]>();
@@ -59,7 +63,7 @@ function entered({ phase, detail: { leader, mode, epoch, zxid } }: PhaseEvent): 
   };
 }
 
-/** The simulated stays, each phase with only those fields that its counterpart in the recording has. */
+/** Reduces each simulated Zab phase to the fields that the corresponding phase in the recording has. */
 export function asFarAsRecorded(simulated: readonly Stay[], recorded: readonly Stay[]): Stay[] {
   return simulated.map((stay, at) => ({
     ...stay,

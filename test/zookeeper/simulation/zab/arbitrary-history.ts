@@ -1,9 +1,11 @@
 /**
- * Servers as a real ensemble can have left them. What that is is defined by how it comes about: servers without data go
- * through terms of leaders. A quorum takes part in each; who has the best currentEpoch and zxid of them leads. Each term may
- * end anywhere: when only some have accepted the epoch, when only some have been brought up to date, when writes have
- * been logged by some. What the leader began with is committed when a quorum is up to date, a write when a quorum has it.
- * A leader begins with a snapshot, one can be taken at any other time, and who comes later gets one.
+ * Generates server data that a real ensemble could have left behind, by letting empty servers go through several
+ * leaderships. A quorum takes part in each, and its member with the best currentEpoch and zxid leads.
+ *
+ * A leadership may end at any point: when only some servers have accepted its epoch, have been synchronized, or have
+ * logged its writes. The leader's initial history is committed once a quorum is synchronized, and a write once a quorum
+ * has it. A leader begins with a snapshot, a server can take one at any other time, and a server that joins later gets
+ * one.
  */
 import fc from "fast-check";
 import type { Server } from "../../../../src/scenario/model/cluster.ts";
@@ -52,11 +54,11 @@ const members = fc
   )
   .filter((servers) => verifierOf(servers).containsQuorum(servers.map(({ sid }) => sid)));
 
-/** Servers, and what has been committed among them. */
+/** Generated servers, with the transactions that have been committed among them. */
 export interface Past {
   readonly servers: Server[];
   readonly committed: readonly bigint[];
-  /** Who led last, if everybody follows it, and it has written something. */
+  /** The sid of the last leader, if all servers follow it and it has written something. Otherwise null. */
   readonly inOffice: number | null;
 }
 
@@ -115,8 +117,8 @@ class History {
   }
 
   /**
-   * All follow the last leader and have what it has, but for some of the last that it wrote; null where that has written
-   * nothing, so that its zxid is no transaction.
+   * Makes all servers follow the last leader, with its whole history except for some of its last writes. Returns the
+   * leader's sid, or null if it has written nothing, in which case its zxid is not a transaction.
    */
   everybodyFollows(lack: readonly number[]): number | null {
     const leader = this.#leader;
@@ -132,7 +134,8 @@ class History {
       if (one.snapshot > last) one.snapshot = last;
     }
     this.committed = leader.txns.filter((zxid) => zxid < begin || this.#isQuorum(holders(zxid)));
-    // A snapshot holds what is applied, and that is committed as long as nobody has left office.
+    // Limit each snapshot to the committed transactions. A snapshot holds only applied transactions, and those are all
+    // committed while the leader is unchanged.
     const applied = this.committed.at(-1) ?? 0n;
     for (const one of this.had) if (one.snapshot > applied) one.snapshot = applied;
     return leader.sid;
@@ -166,7 +169,10 @@ function isBetter(one: Had, other: Had): boolean {
   return a === b ? one.sid > other.sid : a > b;
 }
 
-/** It is brought up to date before the leader serves: by a TRUNC or SNAP if it has what the leader has not. */
+/**
+ * Synchronizes a server with its leader before the leader serves. It takes a snapshot (TRUNC or SNAP) if it has
+ * transactions that the leader lacks.
+ */
 function follow(one: Had, leader: Had, epoch: number): void {
   one.currentEpoch = epoch;
   if (one === leader) return;
@@ -176,8 +182,9 @@ function follow(one: Had, leader: Had, epoch: number): void {
 }
 
 /**
- * Each server with its log, or, where that says the same (and it is wished), with nothing but a zxid. One that ends with
- * the zxid of a snapshot can't have a log; where its history can't be told, it has the last transaction's instead.
+ * Converts generated histories to a scenario's servers. Each gets an explicit log, or only a zxid if that means the
+ * same and `plain` asks for it. A server whose last zxid is that of a snapshot cannot have a log; if its history cannot
+ * be expressed, it gets the zxid of its last transaction instead.
  */
 function described(members: readonly Server[], all: readonly Had[], plain: readonly boolean[]): Server[] {
   let bare = all.filter((one) => isSnapshot(one) || one.txns.length === 0 || plain[one.sid - 1]);
@@ -185,7 +192,8 @@ function described(members: readonly Server[], all: readonly Had[], plain: reado
   for (let tries = all.length; tries > 0; tries--) {
     bare = bare.filter((one) => sharedBefore(lastOf(one) + 1n).join() === one.txns.join());
   }
-  // What comes before a log is what those share that have none.
+  // In a scenario, an explicit log is preceded by the shared history of the servers without a log. Check whether that
+  // would add transactions to a server.
   const isAmbiguous = all.some((one) => !bare.includes(one) && sharedBefore(one.txns[0] ?? 0n).length > 0);
   if (isAmbiguous) bare = bare.filter((one) => one.txns.length === 0);
   return members.map((member, index) => {

@@ -1,4 +1,4 @@
-/** Clusters with a past, and steps that break off whatever is going on. */
+/** Generates clusters with a random history, and scenario steps that interrupt whatever is in progress. */
 import fc from "fast-check";
 import {
   type Action,
@@ -37,7 +37,10 @@ const timing: fc.Arbitrary<Timing> = fc.record({
   maxNotificationInterval: fc.constant(60_000),
 });
 
-/** From when a step ends an election begins, decides after about 202 ms, and is over a few messages later. */
+/**
+ * Generates time limits for scenario steps. Many are near 202 ms, when an election decides, so that they interrupt the
+ * few messages that follow.
+ */
 const forMs = fc.oneof(
   { weight: 4, arbitrary: fc.constant(undefined) },
   { weight: 3, arbitrary: fc.integer({ min: 200, max: 212 }) },
@@ -65,7 +68,7 @@ const changes = {
   resume: { from: ["paused"], to: "up" },
 } as const;
 
-/** Crashes that lose what is committed, or after which a server does not start. */
+/** For each release, the points at which a crash loses committed transactions or keeps the server from starting. */
 const unsafeMoments: Readonly<Record<Release, readonly CrashPoint[]>> = {
   "3.8.0": ["epoch-written", "acknowledged"],
   "3.8.5": ["transactions-written"],
@@ -74,7 +77,7 @@ const unsafeMoments: Readonly<Record<Release, readonly CrashPoint[]>> = {
 
 export interface ZabRun {
   readonly cluster: Cluster;
-  /** What is committed before the first step. */
+  /** The transactions that are committed before the first scenario step. */
   readonly committed: readonly bigint[];
   readonly conditions: ReadonlyMap<number, Condition>;
 }
@@ -113,13 +116,16 @@ export const zabRun: fc.Arbitrary<ZabRun> = fc
   })
   .filter(({ cluster }) => cluster.steps.length > 0);
 
-/** Where a message takes about as long as anybody waits for it, nothing ever settles. */
+/**
+ * Adjusts the timing settings to the network. If a message takes about as long as the timeout for it, the cluster never
+ * becomes stable.
+ */
 function fitting({ latency, loss }: Network, timing: Timing): Timing {
   if (latency.max > 40) return defaultTiming;
   return loss > 0 ? { ...timing, tickTime: Math.max(timing.tickTime, 200) } : timing;
 }
 
-/** All at once, or some after the others. */
+/** Returns scenario steps that start all servers at once, or in two groups if some are marked as `late`. */
 function starts({ servers }: Past, late: readonly boolean[], forMs: number | undefined): Step[] {
   const groups = [servers.filter((_, index) => !late[index]), servers.filter((_, index) => late[index])];
   return groups
@@ -128,7 +134,10 @@ function starts({ servers }: Past, late: readonly boolean[], forMs: number | und
     .map((sids) => ({ action: { kind: "start", sids }, ...(forMs !== undefined && { forMs }) }));
 }
 
-/** The last server, which likely leads, fails with writes that few have, and comes back when others may have written. */
+/**
+ * Returns scenario steps in which the last running server, which probably leads, fails with writes that few others
+ * have. It returns after the others may have written more.
+ */
 function depose({ picks: [some, more], few, count, forMs, ...wish }: Wish, conditions: Map<number, Condition>): Step[] {
   const last = [...conditions].findLast(([, condition]) => condition === "up")?.[0];
   if (last === undefined) return [];
@@ -169,7 +178,7 @@ function actionOf(
     default: {
       const { from, to } = changes[kind];
       const fit = all.filter((sid) => (from as readonly Condition[]).includes(conditions.get(sid) ?? "up"));
-      // One at a time, most often: who fails all at once never sees what others make of it.
+      // Usually pick a single server, because failing all at once would never test how the others react.
       const sids =
         few > 2 ? fit.slice(few % Math.max(1, fit.length)).slice(0, 1) : fit.filter((sid) => picked.includes(sid));
       for (const sid of sids) conditions.set(sid, to);

@@ -1,4 +1,4 @@
-/** What a trace tells of Zab, held against a second account of what every server has. */
+/** Checks the Zab events of a trace against an independent model of each server's data. */
 import type {
   CommitEvent,
   EpochEvent,
@@ -23,9 +23,15 @@ import { type Sync, syncFollower, type View } from "./sync.ts";
 import { Term } from "./term.ts";
 
 interface Options {
-  /** What is committed before the first step, where more is known of it than the description says. */
+  /**
+   * The transactions that are committed before the first scenario step, if the test knows more than the scenario
+   * states.
+   */
   readonly committed?: readonly bigint[];
-  /** Whether the description is of servers that can have come to be like that: otherwise nothing is safe. */
+  /**
+   * Whether a real ensemble could have produced the servers' initial data. If not, the safety properties are not
+   * checked.
+   */
   readonly consistent?: boolean;
 }
 
@@ -45,16 +51,21 @@ export class ZabCheck {
   readonly #safety: Safety | undefined;
   readonly #where: Whereabouts;
   readonly #terms = new Map<string, Term>();
-  /** Who alone of its followers gets what the present step writes before the next, and after which zxid that begins. */
+  /** If the current `write` step limits its writes to some followers until the next scenario step, their sids. */
   #reach: readonly number[] | undefined;
   readonly #held = new Map<number, { readonly after: bigint; readonly kept: readonly number[] }>();
-  /** By server: whom it has decided on, when it began to connect, what it had then. */
+  /** The leader that each server has decided on, by sid. */
   readonly #leaders = new Map<number, number>();
   readonly #met = new Map<number, { t: number; acceptedEpoch: number; currentEpoch: number; last: bigint }>();
-  /** Who is described as following a leader in office without having all that it has: that comes with what is written next. */
+  /**
+   * The followers of the initial leader that start without all of its transactions. They receive the missing ones with
+   * the next write.
+   */
   readonly #behind = new Set<number>();
   readonly #release: string;
-  /** When in the step before the present one crashes servers. */
+  /**
+   * The point of the synchronization at which the current scenario step crashes its servers (the step's `at`), if any.
+   */
   #moment: unknown;
   #t = 0;
 
@@ -112,7 +123,7 @@ export class ZabCheck {
     else if (type === "settled") this.#settled();
   }
 
-  /** All that are up follow a leader that is in office before the first step. */
+  /** Sets up the model for a scenario with an initial leader, which all running servers follow. */
   #install(sid: number, committed: bigint): void {
     const leader = this.#account(sid);
     const term = new Term(leader, leader.currentEpoch);
@@ -123,7 +134,7 @@ export class ZabCheck {
       if (!this.#where.isUp(account.sid)) continue;
       account.state = account === leader ? "LEADING" : account.votes ? "FOLLOWING" : "OBSERVING";
       account.phase = "broadcast";
-      // It has been running for some time: it goes on in its file, unless that was full.
+      // The server has been running for some time, so it keeps appending to its current log file unless that was full.
       account.appends = account.files.some((first) => first > account.snapshot);
       this.#leaders.set(account.sid, sid);
       this.#met.set(account.sid, { ...account, last: account.last, t: 0 });
@@ -154,7 +165,10 @@ export class ZabCheck {
     else if (to === "LOOKING") account.look();
   }
 
-  /** `Learner.syncWithLeader`: up to 3.8.4 and 3.9.1 setCurrentEpoch comes before logRequest, later it is the last. */
+  /**
+   * Applies a crash during synchronization to a server's data. In `Learner.syncWithLeader`, setCurrentEpoch comes
+   * before logRequest up to 3.8.4 and 3.9.1, and last in later releases.
+   */
   #breaksOff(account: Account): void {
     const isEpochFirst = this.#release === "3.8.0";
     if (this.#moment === "transactions-written" && !isEpochFirst) account.synchronized();
@@ -290,12 +304,16 @@ export class ZabCheck {
 
   #writes(account: Account, file: EpochEvent["file"], epoch: number, was: number): void {
     same(`${file} before`, was, account[file]);
-    // Who comes back to the same leader writes the same currentEpoch again.
+    // acceptedEpoch must increase, but currentEpoch may stay the same, because a server that rejoins the same leader
+    // writes it again.
     if (file === "acceptedEpoch" ? epoch <= was : epoch < was) throw new Error(`${file} does not rise`);
     account[file] = epoch;
   }
 
-  /** `StateSummary.isMoreRecentThan`. */
+  /**
+   * Checks that a follower for which the leader gives up really is ahead of the leader
+   * (`StateSummary.isMoreRecentThan`).
+   */
   #refuse({ sid, from, currentEpoch, zxid }: RefuseEvent): void {
     const [leader, follower] = [this.#met.get(sid), this.#met.get(from)];
     same("phase", this.#account(sid).phase, "discovery");
@@ -324,7 +342,8 @@ export class ZabCheck {
     const { pending } = account;
     const term = this.#term(leader, pending ? account.acceptedEpoch : account.currentEpoch);
     same("leader", leader, this.#leaders.get(sid));
-    // From 3.8.5 on what comes while it is brought up to date is written before its currentEpoch.
+    // From 3.8.5 on, a server may log transactions during its synchronization, before it writes its currentEpoch. In
+    // 3.8.0 it may not.
     if (this.#release === "3.8.0") same("nothing is pending", pending, undefined);
     if (account.phase === "discovery" || !account.phase) throw new Error(`${sid} is in no phase to log`);
     const begin = term.history.indexOf((pending ?? account).txns.at(-1) ?? 0n) + 1;
@@ -365,7 +384,10 @@ export class ZabCheck {
     term.look(this.#t, this.#commitLogCount);
   }
 
-  /** Nothing is on its way: who reaches a leader that serves has all that it has, and that is committed. */
+  /**
+   * Checks the end of a scenario step, when no message is in transit. Each server that reaches a serving leader must
+   * have all of the leader's transactions, and they must be committed.
+   */
   #settled(): void {
     if (this.#reach) return;
     for (const account of this.#accounts.values()) {
@@ -380,7 +402,9 @@ export class ZabCheck {
     }
   }
 
-  /** Who is served by a leader, but for itself. */
+  /**
+   * Returns the sids of the servers, other than the leader itself, that are in the broadcast phase under this leader.
+   */
   #serving(leader: number): number[] {
     const accounts = [...this.#accounts.values()].filter(({ phase }) => phase === "broadcast");
     return accounts.map(({ sid }) => sid).filter((sid) => sid !== leader && this.#leaders.get(sid) === leader);
@@ -411,11 +435,14 @@ interface Outcome {
   readonly sync: Sync;
   readonly txns: readonly bigint[];
   readonly last: bigint;
-  /** What its tree has beside that. */
+  /** The transactions that the learner has in its data tree but not in its log. */
   readonly inTree: readonly bigint[];
 }
 
-/** What a learner has when it was brought up to date; proposals that are under way may come with that or after it. */
+/**
+ * Returns the possible contents of a learner after its synchronization. Uncommitted proposals may arrive either with
+ * the synchronization or after it.
+ */
 function outcomesOf(account: Account, view: View): Outcome[] {
   const sync = syncFollower(account.last, view);
   const kept = sync.mode === "SNAP" ? view.committed : account.txns;
@@ -427,7 +454,7 @@ function outcomesOf(account: Account, view: View): Outcome[] {
   return more.length === 0 ? [bare] : [{ ...bare, txns: [...txns, ...more], last: more.at(-1) ?? last }, bare];
 }
 
-/** What the trace must tell of it. */
+/** Returns the details that the trace must report for a learner's synchronization. */
 function tellable({ txns, inTree }: Account, to: Outcome) {
   const had = to.sync.mode === "SNAP" ? [...new Set([...txns, ...inTree])].sort((a, b) => (a < b ? -1 : 1)) : txns;
   return {
@@ -451,7 +478,7 @@ function same(what: string, found: unknown, expected: unknown): void {
   if (told(found) !== told(expected)) throw new Error(`${what}: ${told(found)}, expected ${told(expected)}`);
 }
 
-/** As JSON whose keys are in order, zxids as `epoch:counter`. */
+/** Serializes a value as JSON with sorted keys, and with zxids as `epoch:counter`. */
 function told(value: unknown): string {
   return (
     JSON.stringify(value, (_, part: unknown) => {

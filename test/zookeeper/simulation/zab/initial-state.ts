@@ -1,10 +1,10 @@
-/** What the servers of a description have before the first step. */
+/** Computes the data that a scenario's servers have before the first step. */
 import type { TraceCluster, TraceServer } from "../../../../src/trace/format/events.ts";
 import { Account, counterOf, highest, upTo } from "./server-model.ts";
 
 /**
- * Without logs all servers share one history, in which a zxid stands for its whole epoch up to it. A log takes the place of
- * that from its first entry on.
+ * Returns the model of each server's initial data. Servers without an explicit log share one history, in which a zxid
+ * stands for all transactions of its epoch up to it. An explicit log replaces that history from its first entry on.
  */
 export function accountsOf({ servers }: TraceCluster): Map<number, Account> {
   const shared = ascending(servers.flatMap(({ log, zxid }) => (log ? [] : upTo(zxid))));
@@ -29,11 +29,11 @@ function snapshotOf({ log, snapshot, zxid }: TraceServer, txns: readonly bigint[
   if (snapshot !== undefined) return snapshot;
   const [first] = log ?? [];
   if (first !== undefined) return txns.filter((other) => other < first).at(-1) ?? 0n;
-  // No transaction has such a zxid: it comes from a snapshot.
+  // A zxid with counter 0 is not a transaction, so it must come from a snapshot.
   return counterOf(zxid) === 0n ? zxid : 0n;
 }
 
-/** Up to where everything is committed before the first step, as far as the description says so. */
+/** Returns the transactions that are committed before the first step, as far as the scenario shows. */
 export function committedAtFirst(
   { leader, committed, servers }: TraceCluster,
   accounts: ReadonlyMap<number, Account>,

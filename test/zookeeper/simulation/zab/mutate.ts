@@ -1,8 +1,8 @@
-/** Everything that can be wrong in one place of what a trace tells of Zab. */
+/** Generates copies of a trace that each have one error in their Zab events. */
 import type { PhaseEvent, ResultEvent, TraceEvent, TraceLine, ZxidRange } from "../../../../src/trace/format/events.ts";
 
 interface Mutated {
-  /** What was done, in words for who reads a failure. */
+  /** A description of the change to the trace, for the message of a failing test. */
   readonly what: string;
   readonly lines: readonly TraceLine[];
 }
@@ -31,7 +31,10 @@ export function mutated(lines: readonly TraceLine[]): Mutated[] {
 type Told = Extract<TraceEvent, { type: "phase" | "epoch" | "refuse" | "propose" | "logged" | "commit" }>;
 type Change = readonly [what: string, event: TraceLine];
 
-/** Each of its numbers one more and one less, and what else it says differently. */
+/**
+ * Returns altered copies of a Zab event: each number increased and decreased by one, and other fields given different
+ * values.
+ */
 function fields(event: Told): Change[] {
   if (event.type === "phase") return phases(event);
   const changes: Change[] = [];
@@ -119,7 +122,9 @@ function results(result: ResultEvent): Change[] {
   );
 }
 
-/** Before what the same server was told to do last, or its leader. */
+/**
+ * Returns a copy of the trace in which the event at index `at` is moved before the same server's previous Zab event.
+ */
 function sooner(lines: readonly TraceLine[], at: number): TraceLine[][] {
   const event = lines[at] as Told;
   const before = lines.findLastIndex(
@@ -129,7 +134,7 @@ function sooner(lines: readonly TraceLine[], at: number): TraceLine[][] {
   return [lines.toSpliced(at, 1).toSpliced(before, 0, event)];
 }
 
-/** Whether the next line says the same again, so that nobody can miss one of them. */
+/** Whether the next trace line is identical to this one, so that removing one of them cannot be detected. */
 function isTwice(lines: readonly TraceLine[], at: number): boolean {
   return text(lines[at]) === text(lines[at + 1]);
 }

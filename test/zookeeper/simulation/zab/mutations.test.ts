@@ -1,11 +1,14 @@
-/** That the check notices: traces of simulations, each changed in one place, and not one of them passes. */
+/** Tests the Zab checker itself: it must reject every simulated trace that has been altered in one place. */
 import { expect, test } from "vitest";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../../src/trace/format/events.ts";
 import { linesOf } from "../../../trace/helpers.ts";
 import { ZabCheck } from "./check.ts";
 import { mutated } from "./mutate.ts";
 
-/** Together they have every mode, a leader that dies with writes of its own, one that is paused, and one that is refused. */
+/**
+ * Scenarios that together cover every synchronization mode, a leader that crashes with writes that only it has, a
+ * paused leader, and a refused one.
+ */
 const clusters: Record<string, object> = {
   "a deposed leader is truncated": {
     servers: 3,

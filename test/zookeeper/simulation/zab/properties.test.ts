@@ -1,4 +1,4 @@
-/** What holds of Zab in every simulation, whatever fails. */
+/** Tests the properties of Zab that hold in every simulation, whatever fails. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster, Step } from "../../../../src/scenario/model/cluster.ts";
@@ -35,7 +35,7 @@ test("after the last fault, a write is committed and reaches every server", prop
       expect(verifierOf(cluster.servers).containsQuorum(last?.servers ?? [])).toBe(true);
       const established = servers.find(({ sid }) => sid === leader)?.currentEpoch ?? -1;
       for (const { sid, state, lastZxid, acceptedEpoch = 0, currentEpoch } of servers) {
-        // Its leader turns it away: it has accepted an epoch that nobody established.
+        // Skip a server that has accepted an epoch that was never established, because its leader refuses it.
         if (acceptedEpoch > established) continue;
         expect({ sid, isUp: state !== "LOOKING", lastZxid, currentEpoch }).toEqual({
           ...{ sid, isUp: true },
@@ -47,7 +47,7 @@ test("after the last fault, a write is committed and reaches every server", prop
   );
 });
 
-/** Steps after which nothing fails any more, and a write. */
+/** Extends a run with scenario steps that end all failures, followed by a write. */
 function recovered({ cluster, conditions }: ZabRun): Cluster {
   const such = (wanted: string) => [...conditions].filter(([, it]) => it === wanted).map(([sid]) => sid);
   const back: Step["action"][] = [

@@ -1,4 +1,4 @@
-/** Who is up and who reaches whom, as the steps of a trace say. */
+/** Tracks which servers are up and which can reach each other, according to the scenario steps in a trace. */
 import type { StepEvent, TraceCluster } from "../../../../src/trace/format/events.ts";
 
 type Steps = readonly Readonly<Record<string, unknown>>[];
@@ -18,7 +18,7 @@ export class Whereabouts {
     return this.#up.has(sid);
   }
 
-  /** Whether both run and reach each other. */
+  /** Whether both servers are running, are not paused, and can reach each other. */
   linked(a: number, b: number): boolean {
     const runs = (sid: number) => this.#up.has(sid) && !this.#paused.has(sid);
     return runs(a) && runs(b) && (this.#groups?.some((group) => group.includes(a) && group.includes(b)) ?? true);

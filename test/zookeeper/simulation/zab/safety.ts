@@ -1,11 +1,11 @@
-/** What no failure may break: nothing committed is lost, and all have it in the same order. */
+/** Checks Zab's safety properties: no committed transaction is lost, and all servers have them in the same order. */
 
 import { ascending } from "./initial-state.ts";
 import type { Account } from "./server-model.ts";
 import type { Term } from "./term.ts";
 
 export class Safety {
-  /** All that was ever committed, with the epoch in which that was done. */
+  /** Every zxid that was ever committed, with the epoch in which it was committed. */
   readonly #committed: Map<bigint, number>;
   #inOrder: readonly bigint[] | undefined;
   readonly #terms: Term[] = [];
@@ -15,7 +15,10 @@ export class Safety {
     this.#committed = new Map(committed.map((zxid) => [zxid, -1]));
   }
 
-  /** A quorum has accepted the leader: it must have all that was committed in earlier epochs, and nothing in between. */
+  /**
+   * Checks a leader that a quorum has accepted. It must have every transaction committed in earlier epochs, with no
+   * others in between.
+   */
   begins(term: Term): void {
     const twin = this.#terms.find(({ epoch }) => epoch === term.epoch);
     if (twin) fail(`${term.leader.sid} and ${twin.leader.sid} both have a quorum for epoch ${term.epoch}`);
@@ -23,7 +26,7 @@ export class Safety {
     this.#mustHave(`leader ${term.leader.sid} of epoch ${term.epoch}`, term.begin, term.epoch);
   }
 
-  /** The leader serves, and so commits all that it began with. */
+  /** Records that a leader begins to serve, which commits its whole initial history. */
   serves(term: Term): void {
     if (term.epoch <= this.#established) fail(`epoch ${term.epoch} is established after ${this.#established}`);
     this.#established = term.epoch;
@@ -41,14 +44,17 @@ export class Safety {
     }
   }
 
-  /** A learner serves under its leader. */
+  /** Checks that a learner that begins to serve has all committed transactions and its leader's initial history. */
   joins(account: Account, term: Term): void {
     this.#mustHave(`server ${account.sid} in epoch ${term.epoch}`, account.txns, term.epoch);
     const missing = term.begin.find((zxid) => !account.txns.includes(zxid));
     if (missing !== undefined) fail(`server ${account.sid} serves without ${missing}, which its leader began with`);
   }
 
-  /** What all those who serve have that is committed is the beginning of one list, and nothing else is among it. */
+  /**
+   * Checks that each serving server's transactions, up to its last committed one, are a prefix of the list of all
+   * committed transactions.
+   */
   agrees(serving: Iterable<Account>): void {
     this.#inOrder ??= ascending([...this.#committed.keys()]);
     for (const { sid, txns } of serving) {

@@ -1,4 +1,4 @@
-/** Every built-in scenario, and the stories of the recordings. */
+/** Runs the Zab checker on every built-in scenario, and on the scenarios that reproduce the recordings. */
 
 import { expect, test } from "vitest";
 import { readScenario } from "../../../../src/app/protocols/scenarios.ts";
@@ -11,14 +11,14 @@ import { ZabCheck } from "./check.ts";
 const builtIns = zookeeperScenarios.map(({ name, text }) => [`${name}.yaml`, text] as const);
 const told = stories.map(({ of, cluster }) => [`${of.join("-")}.json`, JSON.stringify(cluster)] as const);
 
-/** Where a committed write is lost: the account must find that, and nothing before it. */
+/** The scenarios that lose a committed write, each with the error that the checker must report first. */
 const unsafe: Readonly<Record<string, RegExp>> = {
   "promised-too-early.yaml": /leader 1 of epoch 3 has undefined where 4294967305 is committed/,
 };
 
 test.each([...builtIns, ...told])("%s", async (name, text) => {
   const cluster = await readScenario(text, name);
-  // Who loses their disks can lose what was committed.
+  // Skip the safety checks if a disk is wiped, because committed transactions can then be lost.
   const consistent = cluster.steps.every(({ action }) => action.kind !== "wipe");
   const check = new ZabCheck(traceHeader(cluster), { consistent });
   const run = () => check.finish(simulate(cluster, (event) => check.add(event)));

@@ -1,4 +1,7 @@
-/** What one server has, on its disk and in memory, as ZooKeeper's Java keeps it: arrays of zxids, no ranges, no sharing. */
+/**
+ * A model of one server's data on disk and in memory, following ZooKeeper's Java code. It uses plain arrays of zxids,
+ * without ranges or sharing.
+ */
 import type { ServerState } from "../../../../src/trace/format/events.ts";
 
 const counterBits = 32n;
@@ -16,7 +19,7 @@ export function zxidOf(epoch: number, counter: bigint): bigint {
   return (BigInt(epoch) << counterBits) | counter;
 }
 
-/** Every transaction that a zxid stands for within its epoch: e:1 to e:c. */
+/** Returns all zxids of an epoch up to the given one: e:1 to e:c for the zxid e:c. */
 export function upTo(zxid: bigint): bigint[] {
   const list: bigint[] = [];
   for (let at = zxid - counterOf(zxid) + 1n; at <= zxid; at++) list.push(at);
@@ -27,17 +30,23 @@ export function highest(a: bigint, b: bigint): bigint {
   return a > b ? a : b;
 }
 
-/** How a server is brought up to date, from when it is told until it has written that down. */
+/**
+ * A server's synchronization with its leader, from when the leader announces it until the server has written it to
+ * disk.
+ */
 export interface Pending {
   readonly mode: "DIFF" | "TRUNC" | "SNAP";
-  /** TRUNC: up to where its log is cut, which happens at once. */
+  /** For a TRUNC, the zxid to which the server truncates its log. This happens immediately. */
   readonly cut: bigint;
-  /** What it has afterwards. */
+  /** The transactions that the server has after the synchronization. */
   readonly txns: readonly bigint[];
   readonly last: bigint;
-  /** SNAP: what the leader's tree has beside its log. */
+  /** For a SNAP, the transactions that the leader has in its data tree but not in its log. */
   readonly inTree: readonly bigint[];
-  /** What comes one by one as committed: after a TRUNC it is applied, and gets to the disk with a snapshot only. */
+  /**
+   * The committed transactions that the leader sends one by one. After a TRUNC, they are applied but reach the disk
+   * only with a snapshot.
+   */
   readonly sent: readonly bigint[];
 }
 
@@ -46,26 +55,37 @@ export class Account {
   readonly votes: boolean;
   state: ServerState = "DOWN";
   phase: "discovery" | "synchronization" | "broadcast" | undefined;
-  /** Transactions on its disk, be it in the log or in a snapshot. */
+  /** The transactions on the server's disk, whether in its log or in a snapshot. */
   txns: bigint[];
-  /** Transactions that no log has, and its tree has: a TRUNC does not cut them out of a snapshot. */
+  /**
+   * The transactions that are in the server's data tree but not in its log, because a TRUNC does not remove them from a
+   * snapshot.
+   */
   inTree: bigint[] = [];
-  /** With which zxid the newest snapshot on its disk was taken; what was logged before is not replayed. */
+  /**
+   * The zxid of the newest snapshot on the server's disk. Transactions logged before it are not replayed at startup.
+   */
   snapshot: bigint;
-  /** With which zxids the files of its log begin, as their names say (`log.…`), and whether its process has the newest open. */
+  /**
+   * The first zxid of each of the server's log files, as in their names (`log.…`). `appends` says whether the process
+   * has the newest file open.
+   */
   files: bigint[];
   appends = false;
-  /** Of its transactions those that are in a snapshot and in no file, though files stand before and after them. */
+  /** The server's transactions that are only in a snapshot, although it has log files before and after them. */
   #unlogged: ReadonlySet<bigint> = new Set();
-  /** In memory: `DataTree.lastProcessedZxid` where that is no transaction, else something lower. */
+  /**
+   * The value of `DataTree.lastProcessedZxid` in memory if that is not a transaction's zxid. Otherwise it is some lower
+   * zxid.
+   */
   floor: bigint;
-  /** In memory: `ZKDatabase.committedLog` has what came after this. */
+  /** The zxid after which `ZKDatabase.committedLog` (in memory) begins. */
   base: bigint;
   acceptedEpoch: number;
   currentEpoch: number;
   pending: Pending | undefined;
 
-  /** What it logged when it was last brought up to date. */
+  /** The transactions that the server logged during its last synchronization. */
   #logged: readonly bigint[] = [];
 
   constructor(
@@ -80,7 +100,7 @@ export class Account {
     this.votes = votes;
     this.txns = txns;
     this.snapshot = snapshot;
-    // That snapshot was taken when a file was full.
+    // Start a new log file after the snapshot, which is assumed to have been taken when a file was full.
     const begins = [txns[0], txns.find((zxid) => zxid > snapshot)].filter((zxid) => zxid !== undefined);
     this.files = [...new Set(begins)];
     this.floor = snapshot;
@@ -89,22 +109,25 @@ export class Account {
     this.currentEpoch = currentEpoch;
   }
 
-  /** `QuorumPeer.getLastLoggedZxid`. */
+  /** The server's last zxid, as `QuorumPeer.getLastLoggedZxid` returns it. */
   get last(): bigint {
     return highest(this.txns.at(-1) ?? 0n, this.floor);
   }
 
-  /** `ZKDatabase.committedLog`, if everything up to `committed` is: no more than one above the limit. */
+  /**
+   * Returns the contents of `ZKDatabase.committedLog` if everything up to `committed` is committed. It holds at most
+   * commitLogCount + 1 transactions.
+   */
   kept(committed: bigint, commitLogCount: number): bigint[] {
     return this.txns.filter((zxid) => zxid > this.base && zxid <= committed).slice(-(commitLogCount + 1));
   }
 
-  /** `ZooKeeperServer.loadData`: who begins to lead takes a snapshot. */
+  /** Takes the snapshot that a server takes when it begins to lead (`ZooKeeperServer.loadData`). */
   lead(): void {
     this.snapshot = this.last;
   }
 
-  /** `FileTxnLog.append`: a process that has no file open begins one. */
+  /** Appends transactions to the log. A process that has no log file open starts a new one (`FileTxnLog.append`). */
   log(zxids: readonly bigint[]): void {
     this.txns.push(...zxids);
     const [first] = zxids;
@@ -113,12 +136,15 @@ export class Account {
     this.appends = true;
   }
 
-  /** What can be read from the files of its log. */
+  /** The transactions that can be read from the server's log files. */
   get logged(): bigint[] {
     return this.txns.filter((zxid) => !this.#unlogged.has(zxid));
   }
 
-  /** `Learner.syncWithLeader`, at NEWLEADER: from now on it has what it was told. TRUNC and SNAP end with a snapshot. */
+  /**
+   * Writes the pending synchronization to disk, as `Learner.syncWithLeader` does at NEWLEADER. TRUNC and SNAP end with
+   * a snapshot.
+   */
   synchronized(): void {
     const { pending } = this;
     this.pending = undefined;
@@ -135,30 +161,32 @@ export class Account {
     this.#logged = txns.filter((zxid) => zxid > had);
     this.log(this.#logged);
     if (mode === "DIFF") return;
-    // `FileSnap.findNValidSnapshots`: the newest is the one with the highest zxid in its name.
+    // After a TRUNC, an older snapshot with a higher zxid in its name still counts as the newest
+    // (`FileSnap.findNValidSnapshots`).
     this.snapshot = mode === "TRUNC" ? highest(this.snapshot, last) : last;
     if (mode === "SNAP") this.#load();
   }
 
-  /** The transactions of a DIFF are lost, as they were not written when it crashed. */
+  /** Removes the transactions of the last DIFF, because the server crashed before it had written them. */
   unlog(): void {
     this.txns = this.txns.filter((zxid) => !this.#logged.includes(zxid));
   }
 
-  /** It looks for a leader again. What it was being told is void, but a log that was cut stays cut. */
+  /** Makes the server LOOKING again. A pending synchronization is discarded, but a truncated log stays truncated. */
   look(): void {
     const { pending } = this;
     this.pending = undefined;
     this.phase = undefined;
     if (!pending || pending.mode === "DIFF") return;
-    // Learner.shutdown clears the database when a snapshot did not come to its end.
+    // An unfinished TRUNC still truncates the log. After an unfinished SNAP, Learner.shutdown clears the database, so
+    // it is loaded from disk again.
     if (pending.mode === "TRUNC") this.#truncate(pending.cut);
     else this.#load();
   }
 
   /**
-   * `ZKDatabase.truncateLog`: a snapshot that was taken beyond the cut stays where it is, and is read again, with what was
-   * to be cut off (ZOOKEEPER-1549).
+   * Truncates the log as `ZKDatabase.truncateLog` does. A snapshot taken after the truncation point stays on disk and
+   * is loaded again, including the transactions that should have been removed (ZOOKEEPER-1549).
    */
   #truncate(cut: bigint): void {
     this.inTree = this.treeAfter(cut);
@@ -166,17 +194,23 @@ export class Account {
     this.#load();
     this.files = this.files.filter((first) => first <= cut);
     this.appends = false;
-    // DataTree.lastProcessedZxid is what the leader said, be it no transaction.
+    // DataTree.lastProcessedZxid becomes the zxid that the leader sent, even if that is not a transaction.
     this.floor = cut;
   }
 
-  /** What its tree has beside its log once that is cut. */
+  /**
+   * Returns the transactions that the server has in its data tree but not in its log, after the log is truncated to
+   * `cut`.
+   */
   treeAfter(cut: bigint): bigint[] {
     const kept = this.txns.filter((zxid) => zxid > cut && zxid <= this.snapshot);
     return [...new Set([...this.inTree, ...kept])].sort((a, b) => (a < b ? -1 : 1));
   }
 
-  /** What came with a snapshot is in no file: none that is left could be read on from. */
+  /**
+   * Replaces the server's data by a snapshot from the leader. The old log files are dropped, because they do not lead
+   * up to the snapshot.
+   */
   #restore(inTree: readonly bigint[]): void {
     this.inTree = [...inTree];
     this.files = [];
@@ -190,7 +224,7 @@ export class Account {
     this.#load();
   }
 
-  /** `ZKDatabase.loadDataBase`: the newest snapshot, and what was logged after it. */
+  /** Loads the newest snapshot and the transactions logged after it (`ZKDatabase.loadDataBase`). */
   #load(): void {
     this.floor = this.snapshot;
     this.base = this.snapshot;

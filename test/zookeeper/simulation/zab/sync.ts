@@ -1,30 +1,32 @@
-/** `LearnerHandler.syncFollower` of ZooKeeper 3.8.0 once more, over plain arrays. */
+/** A reference implementation of `LearnerHandler.syncFollower` from ZooKeeper 3.8.0, using plain arrays. */
 import type { SyncReason } from "../../../../src/trace/format/events.ts";
 import { counterOf, epochOf } from "./server-model.ts";
 
-/** What a leader has when it looks at a learner. */
+/** A leader's data at the time when it decides how to synchronize a learner. */
 export interface View {
-  /** `DataTree.lastProcessedZxid`. */
+  /** The last zxid that the leader has applied (`DataTree.lastProcessedZxid`). */
   readonly processed: bigint;
-  /** `ZKDatabase.committedLog`. */
+  /** The committed transactions that the leader keeps in memory (`ZKDatabase.committedLog`). */
   readonly kept: readonly bigint[];
-  /** With which zxids the files of its log begin, and what is in them. */
+  /** The first zxid of each of the leader's log files. `logged` holds the transactions in those files. */
   readonly files: readonly bigint[];
   readonly logged: readonly bigint[];
-  /** All that it has committed. */
+  /** All transactions that the leader has committed. */
   readonly committed: readonly bigint[];
-  /** What its tree has beside its log. */
+  /** The transactions that the leader has in its data tree but not in its log. */
   readonly inTree: readonly bigint[];
-  /** What it has proposed, and not committed. */
+  /** The transactions that the leader has proposed but not committed. */
   readonly outstanding: readonly bigint[];
 }
 
 export interface Sync {
   readonly mode: "DIFF" | "TRUNC" | "SNAP";
   readonly why: SyncReason;
-  /** With which zxid a learner goes on after a TRUNC or SNAP; its own after a DIFF. */
+  /**
+   * The zxid from which the learner continues after a TRUNC or SNAP. After a DIFF, it is the learner's own last zxid.
+   */
   readonly to: bigint;
-  /** What follows one by one. */
+  /** The committed transactions that the leader then sends to the learner one by one. */
   readonly sent: readonly bigint[];
 }
 
@@ -37,7 +39,7 @@ export function syncFollower(peer: bigint, view: View): Sync {
   if (max >= peer && min <= peer) return queueCommitted(peer, kept) ?? snap("other-epoch");
   if (peer >= min) return snap("unknown");
   const onDisk = proposalsFromLog(peer, view).filter((zxid) => zxid <= min);
-  // A gap between the end of the log and what is in memory.
+  // Send a snapshot if there is a gap between the end of the log on disk and the transactions in memory.
   if ((onDisk.at(-1) ?? 0n) < min) return snap("too-far");
   return queueCommitted(peer, [...onDisk, ...kept.filter((zxid) => zxid > min)]) ?? snap("other-epoch");
 
@@ -47,8 +49,9 @@ export function syncFollower(peer: bigint, view: View): Sync {
 }
 
 /**
- * `ZKDatabase.getProposalsFromTxnLog`: nothing when the log begins later, or when there are files behind the one that
- * it begins to read: of 64 MiB each, they are larger than a third of any snapshot here.
+ * Returns the transactions that the leader can read from its log files (`ZKDatabase.getProposalsFromTxnLog`). There are
+ * none if the log begins after the learner's zxid, or if more than one file would have to be read: at 64 MiB each, they
+ * would exceed a third of any snapshot here.
  */
 function proposalsFromLog(peer: bigint, { files, logged }: View): readonly bigint[] {
   const before = files.filter((first) => first < peer).at(-1);
@@ -62,7 +65,7 @@ function isNewEpoch(zxid: bigint): boolean {
   return counterOf(zxid) === 0n;
 }
 
-/** `LearnerHandler.queueCommittedProposals`; undefined when it queues no DIFF and no TRUNC. */
+/** Plans a DIFF or TRUNC as `LearnerHandler.queueCommittedProposals` does. Returns undefined if it queues neither. */
 function queueCommitted(peer: bigint, kept: readonly bigint[]): Sync | undefined {
   let previous = -1n;
   let op: Omit<Sync, "sent"> | undefined;
@@ -84,6 +87,7 @@ function queueCommitted(peer: bigint, kept: readonly bigint[]): Sync | undefined
     sent.push(zxid);
   }
   if (!op) return undefined;
-  // Nothing to send: they end with the same transaction, though the leader has gone on to the zxid of its epoch.
+  // If there is nothing to send, the learner has the same last transaction as the leader, although the leader's zxid
+  // has moved on to its new epoch.
   return sent.length === 0 && op.why === "behind" ? { ...op, why: "same", sent } : { ...op, sent };
 }

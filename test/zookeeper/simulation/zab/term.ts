@@ -1,4 +1,7 @@
-/** One leader in one epoch, from when it proposes that epoch: what it has, who follows, how far it has come. */
+/**
+ * A model of one leader in one epoch, from when it proposes that epoch: its transactions, its followers and its Zab
+ * phase.
+ */
 import { type Account, highest, zxidOf } from "./server-model.ts";
 import type { View } from "./sync.ts";
 
@@ -6,16 +9,16 @@ export class Term {
   readonly leader: Account;
   readonly epoch: number;
   stage: "discovery" | "synchronization" | "broadcast" = "discovery";
-  /** What it has when it begins, and all that it proposes later. */
+  /** The leader's transactions: those that it began with, followed by all that it proposes later. */
   readonly history: bigint[];
-  /** How much of that it began with. */
+  /** The number of transactions that the leader had when it began. */
   readonly begunWith: number;
-  /** Up to where it has committed. */
+  /** The last zxid that the leader has committed. */
   committed = 0n;
-  /** Who has promised it its epoch, and who has taken it for its own. */
+  /** The servers that have written the leader's epoch as their acceptedEpoch. */
   readonly accepted: Set<number>;
   readonly joined: Set<number>;
-  /** Up to where each has logged what it proposed, or was brought up to date by it. */
+  /** For each server, the last zxid that it has logged from this leader's proposals or received by synchronization. */
   readonly logged = new Map<number, bigint>();
   readonly #views: { readonly t: number; readonly view: View }[] = [];
 
@@ -32,7 +35,7 @@ export class Term {
     return this.history.slice(0, this.begunWith);
   }
 
-  /** Takes down what learners that turn up from now on find. */
+  /** Records the leader's data as of time `t`, which applies to the learners that connect from then on. */
   look(t: number, commitLogCount: number): void {
     const serves = this.stage === "broadcast";
     const { leader, committed, epoch } = this;
@@ -51,7 +54,7 @@ export class Term {
     });
   }
 
-  /** What a learner may have found between two moments, the latest first. */
+  /** Returns each version of the leader's data that a learner may have found between two times, latest first. */
   viewsBetween(from: number, to: number): View[] {
     const views = this.#views.filter(({ t }, at) => t <= to && (this.#views[at + 1]?.t ?? to) >= from);
     return views.map(({ view }) => view).reverse();
