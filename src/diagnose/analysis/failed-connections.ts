@@ -125,9 +125,13 @@ function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, m
   const away = isUnsure ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
-  // Excerpts from two servers that cannot reach each other show no more than this. Refusals are normal during a start.
+  // Refusals are normal while servers start, so a brief one counts only if all logs are fragments without a leader.
+  const isSelected = mayBeRefused(cause)
+    ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.foundMs))
+    : isFragment(log);
+  // If the peer has a log too, the failure counts only if that log is a fragment that cannot reach this server either.
   const isCut =
-    isFragment(log) && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
+    isSelected && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
   // If the peer is missing from an election, report the name that does not resolve.
   if (cause === "unresolved") return isCut || seen.count >= 3 || missing.has(peer);
   const runs = isPeerRunning(log, peer, facts);
@@ -199,7 +203,10 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   }
   const runs = isPeerRunning(log, peer, facts);
   const { have, need, guessed } = standing.support;
-  const severity = (have < need && !guessed) || runs ? "error" : "warning";
+  const isShortRefusal = ({ log, seen }: FailedConnection) =>
+    mayBeRefused(cause) && !log.service.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
+  // A fragment with a few seconds of refusals may be from a normal start, unless it shows a lost quorum too.
+  const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
   const moved = findChangedAddress(peer, address, facts);
   const detail = {
     kind: "unreachable",

@@ -212,7 +212,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const current = lastLogs(facts.logs).filter(({ sid }) => isKnownSid(sid));
   const leading = current
     .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
-    .filter((log) => !isDeposed(log, current))
+    .filter((log) => !isDeposed(log, current) && !hasSuccessor(log, current, facts))
     .sort((a, b) => b.until - a.until)[0];
   // A log that ends before this time is about an earlier leader. Clocks may differ.
   const sinceMs = (leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
@@ -236,9 +236,9 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   );
   // If a follower's log ends earlier, the leader's log shows whether it joined.
   const beginsMs = leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
-  const come = current.filter(
-    ({ sid, until, exit }) => sid !== led && !exit && until < beginsMs && leading?.service.present.has(sid),
-  );
+  const come = current
+    .filter(({ sid, until, exit }) => sid !== led && !exit && until < beginsMs && leading?.service.present.has(sid))
+    .filter((log) => !leading || !votedAfterTermBegan(log, leading));
   const found = leading
     ? []
     : own.flatMap(findFellowFollowers).filter((sid) => sid !== led && !isServerGone(sid, facts));
@@ -285,6 +285,23 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     missingSince: isShown ? findMissingSince(missing, facts) : null,
     unlogged: sortUnique(new Set([...members.sids, ...kept].filter((sid) => !known.has(sid)))),
   };
+}
+
+/**
+ * Returns whether a server voted after a leader's last term began. It compares epochs instead of timestamps, because
+ * the clocks of the two servers may differ.
+ */
+function votedAfterTermBegan({ votedEpoch }: ServerLog, leader: ServerLog): boolean {
+  const epoch = leader.service.terms.at(-1)?.epoch;
+  return epoch !== undefined && votedEpoch !== undefined && votedEpoch >= epoch;
+}
+
+/** Returns whether another running server won an election after this leader's last term began. */
+function hasSuccessor(leader: ServerLog, logs: readonly ServerLog[], facts: Facts): boolean {
+  return logs.some(
+    (log) =>
+      log !== leader && log.state === "LEADING" && votedAfterTermBegan(log, leader) && !isServerGone(log.sid, facts),
+  );
 }
 
 /** Returns the followers that joined a leader and have not left, according to its log. */
@@ -336,11 +353,13 @@ export function isDeposed({ sid, foundMs }: ServerLog, logs: readonly ServerLog[
 
 /** Returns whether a log starts after the server's last election, and nothing shows that the server has failed. */
 function hasUnknownState(
-  { sid, stream, state, start, isStarting, foundMs, longest }: ServerLog,
+  { sid, stream, state, start, isStarting, foundMs, longest, service }: ServerLog,
   facts: Facts,
 ): boolean {
   const hasFailed = facts.lives.some((one) => one.stream === stream && one.ends.size > 0) || isServerGone(sid, facts);
-  return state === undefined && !start && !isStarting && !Number.isFinite(foundMs) && !longest && !hasFailed;
+  const followsUnknownLeader = state === "FOLLOWING" && service.leader === null && service.failures === 0;
+  const isUnknown = followsUnknownLeader || (state === undefined && !Number.isFinite(foundMs));
+  return isUnknown && !start && !isStarting && !longest && !hasFailed;
 }
 
 /** Returns whether the log ends under an earlier leader: the server never joined this one, or this one lost it then. */

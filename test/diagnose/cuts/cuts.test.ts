@@ -19,17 +19,39 @@ interface Cut {
 
 /** Cuts that once gave a false claim, by recording. */
 const knownCuts: Readonly<Record<string, readonly (readonly [from: number, to: number, hasConfigs: boolean])[]>> = {
-  "3.4.14-pause3-restart": [[0, 348, false]],
+  "3.4.14-pause3-restart": [
+    [0, 348, false],
+    [249, 309, false],
+    [288, 312, true],
+  ],
   "accepted-epoch-behind": [[0, 219, true]],
   "cold-start-sequential": [[116, 228, true]],
   "damaged-log": [[223, 224, false]],
   "deposed-leader-late": [[309, 327, true]],
   hierarchical: [[809, 1031, false]],
+  "joined-between-epochs": [[177, 232, true]],
   "leader-crash": [[212, 276, true]],
-  "left-behind": [[232, 538, false]],
-  "one-way": [[0, 248, true]],
+  "leader-port-blocked": [
+    [49, 91, false],
+    [74, 87, false],
+  ],
+  "left-behind": [
+    [134, 502, false],
+    [208, 562, true],
+    [232, 538, false],
+    [575, 601, false],
+  ],
+  "one-way": [
+    [0, 225, true],
+    [0, 248, true],
+  ],
   "paused-leader": [[0, 534, false]],
-  "skewed-clocks": [[0, 83, true]],
+  "rejoin-established": [[174, 204, false]],
+  "removed-member": [[0, 61, true]],
+  "skewed-clocks": [
+    [0, 83, true],
+    [143, 243, false],
+  ],
 };
 
 /** Cuts off the end, the start, and both in turn. Positions are chosen by entry, so most fall within elections. */

@@ -224,7 +224,8 @@ export class RoleTracker {
         this.#presented = null;
         break;
       case "state":
-        this.#hasStates = true;
+        // A role that was only inferred from a notification may have begun long ago, with a complete synchronization.
+        this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
         this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
           this.#came.clear();
@@ -365,6 +366,8 @@ export class RoleTracker {
     if (period?.counted || reason === "") return;
     this.#recordDiskError(reason, evidence);
     if (period) period.counted = true;
+    // A learner leaves with this exception on purpose, when a reconfiguration changes its role or its leader.
+    if (reason.includes("changes proposed in reconfig")) return;
     if (period && (evidence.ms ?? 0) - period.fromMs > longSyncMs) [period.done, period.loads] = [true, false];
     const gap = this.#gap;
     const cause = gap ? "gap" : classifyFollowError(reason);

@@ -102,6 +102,8 @@ export class ServerLog {
   looking: LookingPeriod | undefined;
   /** The round of the server's own last vote. A process begins with round 1. */
   round: number | undefined;
+  /** The peerEpoch in the server's own last vote, or undefined if the log has no such vote. */
+  votedEpoch: number | undefined;
   /** The longest finished period in which the server was LOOKING. */
   longest: LookingPeriod | undefined;
   /** The leader that a follower, or the leader itself, reported while this server was LOOKING. */
@@ -364,8 +366,11 @@ export class ServerLog {
         this.isRecent ||= entry.release === "3.6.0";
         // Without a state line, the notification shows the state.
         if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
-        if (entry.from === this.sid) this.round = entry.vote.electionEpoch;
-        if (entry.from === this.sid && this.looking) recordVoteSent(this.looking, ms);
+        if (entry.from === this.sid) {
+          this.round = entry.vote.electionEpoch;
+          this.votedEpoch = entry.vote.peerEpoch;
+          if (this.looking) recordVoteSent(this.looking, ms);
+        }
         if (!this.#isPeer(entry.from)) break;
         this.#recordMessage(entry.from, ms, entry);
         if (this.looking && entry.state !== "LOOKING") {

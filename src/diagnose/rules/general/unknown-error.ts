@@ -68,7 +68,7 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
   const last = logs.flatMap(({ sid, lastErrors, service }) => {
     // `cannot-follow` decides whether failed connections to a leader matter.
     const isCounted = ({ said }: LastError) =>
-      service.failedFollows.size > 0 && said.text.startsWith("Failed connect to ");
+      (service.failedFollows.size > 0 || service.refused !== undefined) && said.text.startsWith("Failed connect to ");
     const first = service.isDone ? undefined : lastErrors.find((error) => isUnknown(error) && !isCounted(error));
     return first ? [{ sid, ...first }] : [];
   });

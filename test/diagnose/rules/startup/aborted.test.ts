@@ -330,8 +330,8 @@ test("a log that ends during startup is reported if the other logs continue", as
     const files = { "zk1.log": starts, "zk2.log": serves(2, last), "zoo.cfg": cfg([1, 2, 3]) };
     return (await diagnosed(files)).findings.map(({ kind, sids }) => `${kind} ${sids}`);
   };
-  expect(await found(9)).toEqual(["start-unfinished 1"]);
-  expect(await found(2)).toEqual([]);
+  expect(await found(15)).toEqual(["start-unfinished 1"]);
+  expect(await found(6)).toEqual([]);
   // Somebody who gives as many lines of each has cut them off.
   const told = async (...more: readonly Said[]) => {
     const begins = logOf(
@@ -342,7 +342,7 @@ test("a log that ends during startup is reported if the other logs continue", as
     );
     const files = {
       "zk1.log": begins + logOf(1, [1, "zookeeper.snapshot.trust.empty : false"], ...more),
-      "zk2.log": serves(2, 9),
+      "zk2.log": serves(2, 15),
     };
     return (await run(["diagnose", "zk1.log", "zk2.log"], { files })).out;
   };

@@ -12,7 +12,7 @@ const dynamicServers = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888;218
 const withoutClientPort = threeServers.replace("clientPort=2181\n", "");
 const pathNotFound = ["D:\\zk\\bin>zkServer.cmd", "", "The system cannot find the path specified."];
 const begins: Said[] = [starts(0, 1), [1, "zookeeper.snapshot.trust.empty : false"]];
-const otherServer = { "zk2.log": logOf(2, ...follows, [9, "Peer state changed: following - broadcast"]) };
+const otherServer = { "zk2.log": logOf(2, ...follows, [15, "Peer state changed: following - broadcast"]) };
 const lostConnection = "org.apache.curator.CuratorConnectionLossException: KeeperErrorCode = ConnectionLoss";
 
 testRule("stand-alone", {
