@@ -33,7 +33,12 @@ export function findLastingFailures(facts: Facts): FailedConnection[] {
   const failed = facts.logs.flatMap((log) =>
     [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
   );
-  return failed.filter((one) => !isCertificateRefusal(one) && isLasting(one, facts, missing));
+  const lasting = failed.filter((one) => !isCertificateRefusal(one) && isLasting(one, facts, missing));
+  // A server that has found a leader stops trying, but still has the same wrong name in its configuration.
+  const hasSameBadName = (one: FailedConnection) =>
+    one.cause === "unresolved" &&
+    lasting.some(({ cause, peer, address }) => cause === "unresolved" && peer === one.peer && address === one.address);
+  return failed.filter((one) => lasting.includes(one) || hasSameBadName(one));
 }
 
 /** Returns what port settings, firewall output and `ping` show about the hosts of servers that cannot be reached. */

@@ -1,14 +1,14 @@
-/** A server that runs, and whose election port nobody reaches: one finding, and it is not taken for gone. */
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { heard, logOf, refused, type Said, timedOut } from "../../support/log-builder.ts";
-import { diagnosed } from "../../support/rule-tester.ts";
+import { diagnosed, diagnosedFolder } from "../../support/rule-tester.ts";
 
 const at = [0.5, 20, 40, 60, 80, 100];
 
 test.each([
   ["refused", refused],
   ["timed out", timedOut],
-])("connections to a peer are %s", async (_, call) => {
+])("a running peer whose connections are %s is reported once, and not as down", async (_, call) => {
   const waits = [1, 2, 5, 11, 23, 49].map((second): Said => [second, `Notification time out: ${second * 1000}`]);
   const first = logOf(1, [0, "LOOKING"], heard(0.1, 1), ...waits);
   const led: Said[] = [
@@ -25,4 +25,9 @@ test.each([
   const { findings, service } = await diagnosed(files);
   expect(findings).toMatchObject([{ kind: "unreachable", peers: [1], peerRuns: true }]);
   expect(service).toMatchObject({ leader: 3, following: [2], missing: [1], missingSince: null });
+});
+
+test("a host name that does not resolve is reported for every server that failed to resolve it", async () => {
+  const { findings } = await diagnosedFolder(join(import.meta.dirname, "../../../../fixtures/logs/unresolved-host"));
+  expect(findings).toMatchObject([{ kind: "unresolved", sids: [1, 2], peers: [3] }]);
 });
