@@ -131,12 +131,15 @@ export class ConfigStore {
 
 function containerConfig(server: ComposeServer, source: SourceText, origin: string): ConfigFile {
   const { name, neighbours, published, forwarded, version, profiles, onOtherNetworks = [] } = server;
+  const line = server.settings[0]?.line ?? 1;
+  // `docker run` without --name gives no name.
+  const label = name === "" ? `${origin}:${line}` : `${origin} (${name})`;
   return {
-    ...parseConfig(`${origin} (${name})`, source, selectCertainSettings(server)),
+    ...parseConfig(label, source, selectCertainSettings(server)),
     ...{ origin, neighbours, published, forwarded },
     isOpen: server.isOpen === true,
     isPartial: server.unevaluated.length > 0,
-    container: { name, evidence: source.quote(server.settings[0]?.line ?? 1), profiles, onOtherNetworks },
+    container: { name, evidence: source.quote(line), profiles, onOtherNetworks },
     image: version && { version: version.text, evidence: source.quote(version.line) },
     ignored: server.ignored.map((one) => ({ ...one, evidence: source.quote(one.line) })),
   };

@@ -324,3 +324,12 @@ test.each([
   };
   expect((await run(["diagnose", "compose.yml"], { files })).code).toBe(0);
 });
+
+test("containers without a name that share an id are identified by their lines", async () => {
+  const list = [1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888;2181`).join(" ");
+  const commands = [1, 1, 3].map(
+    (id) => `docker run --network host -e ZOO_MY_ID=${id} -e "ZOO_SERVERS=${list}" zookeeper:3.8\n`,
+  );
+  const { out } = await run(["diagnose", "run.sh"], { files: { "run.sh": commands.join("") } });
+  expect(out).toContain("The id 1 is used twice: run.sh:1 and run.sh:2.");
+});
