@@ -1,32 +1,33 @@
 import { expect, test } from "vitest";
-import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { inPast } from "../../../src/diagnose/phrases/en/past-tense.ts";
 import { texts as en } from "../../../src/diagnose/report/en/index.ts";
 import { describeFinding } from "../../../src/diagnose/report/render.ts";
+import { rules } from "../../../src/diagnose/rules/index.ts";
 import { samples } from "../support/samples.ts";
 
-const passes: ReadonlySet<Finding["kind"]> = new Set([
-  ...([
-    "myid-missing",
-    "myid-not-number",
-    "not-in-list",
-    "invalid-config",
-    "database",
-    "cannot-bind",
-    "stand-alone",
-  ] as const),
-  ...(["cannot-follow", "never-synchronised", "one-way", "ahead-of-leader"] as const),
-]);
+/** Nouns and other words that look like verbs in the third person. */
+const notVerbs =
+  `was its as address addresses clients comments connections elections files followers groups ids lines logs
+  names observers peers ports replies rounds servers snapshots success ticks times transactions values votes`.split(
+    /\s+/,
+  );
 
-test("a resolved finding is in the past tense, and quoted log text is unchanged", () => {
-  for (const finding of samples) {
-    if (!passes.has(finding.kind)) continue;
-    const { what } = describeFinding({ ...finding, sids: [1], past: true }, en);
-    const reason = "reason" in finding ? (finding.reason ?? "") : "";
-    expect(what.replace(reason, "")).not.toMatch(
-      /\b(?:is|are|has|have|cannot|does|do|may|finds|hears|runs|comes|ends)\b/,
-    );
-  }
+test("the heading of every finding that can be resolved has no verb in the present tense", () => {
+  const presentWords = samples
+    .filter((finding) => rules.of(finding).recovery)
+    .flatMap((finding) => {
+      const { what } = describeFinding({ ...finding, past: true }, en);
+      const reason = "reason" in finding ? (finding.reason ?? "") : "";
+      return what.replace(reason, "").match(/(?<= )(?:[a-z]+s|are|have|cannot|can|do|may)(?=[ ,.:])/g) ?? [];
+    });
+  expect([...new Set(presentWords)].filter((word) => !notVerbs.includes(word))).toEqual([]);
+});
+
+test("a resolved finding converts every verb of its heading, but not infinitives or quoted log text", () => {
+  expect(inPast("S1 cannot reach S2: the connection times out, although S2 is running.", "")).toBe(
+    "S1 could not reach S2: the connection timed out, although S2 was running.",
+  );
+  expect(inPast("S1 cannot run: disk is full.", "disk is full")).toBe("S1 could not run: disk is full.");
 });
 
 test("the past tense leaves host names and paths unchanged", () => {

@@ -1,30 +1,37 @@
 /** Converts the heading of a resolved finding to the past tense. */
 
+/** The present-tense verbs in the headings of findings that can be resolved. */
 const verbs: readonly (readonly [now: string, then: string])[] = [
   ["cannot", "could not"],
+  ["can", "could"],
   ["do(?:es)? not", "did not"],
-  ["may not have", "was not allowed"],
-  ["may not", "was not allowed to"],
   ["is", "was"],
   ["are", "were"],
   ["ha(?:s|ve)", "had"],
-  ["finds", "found"],
-  ["holds", "held"],
-  ["comes", "came"],
-  ["ends", "ended"],
-  ["fails", "failed"],
-  ["gives up", "gave up"],
-  ["sends", "sent"],
-  ["lie", "lay"],
+  ["agrees", "agreed"],
+  ["connects", "connected"],
+  ["contains", "contained"],
   ["differ", "differed"],
+  ["ends", "ended"],
+  ["expects", "expected"],
+  ["fails", "failed"],
+  ["go", "went"],
+  ["holds", "held"],
+  ["needs", "needed"],
+  ["reads", "read"],
+  ["report", "reported"],
+  ["requires", "required"],
   ["runs?", "ran"],
-  ["never hears", "never heard"],
-  ["(?<!not )hears?", "heard"],
+  ["selects", "selected"],
+  ["sends", "sent"],
+  ["times out", "timed out"],
+  ["treats", "treated"],
+  ["writes", "wrote"],
 ];
 
-/** Matches whole words only, because host names and paths may contain the same letters. */
+/** Matches whole words only, because host names and paths may contain the same letters. Skips infinitives. */
 const patterns = verbs.map(
-  ([now, then]) => [new RegExp(`(?<![\\w./:@-])(?:${now})(?![\\w/@-]|[.:]\\w)`, "g"), then] as const,
+  ([now, then]) => [new RegExp(`(?<!\\b(?:not|to) )(?<![\\w./:@-])(?:${now})(?![\\w/@-]|[.:]\\w)`, "g"), then] as const,
 );
 
 /**
