@@ -20,6 +20,7 @@ import {
   findEmbeddedFiles,
   hasMultipleConfigs,
   hasSurroundingText,
+  looksPasted,
 } from "../evidence/document/embedded-files.ts";
 import { isPlainManifest } from "../evidence/kubernetes/manifests.ts";
 import { type Observations, readObservations } from "../evidence/readers.ts";
@@ -66,7 +67,7 @@ export async function readInputs(
   if (isEpochFile(file)) return [{ kind: "epoch", text: await decodeAllText(rest) }];
   const dataFile = head === "" ? parseDataFileName(file, true) : undefined;
   if (dataFile) return [{ kind: "data-file", dataFile }];
-  if (isPlainManifest(head) && !looksLikeConfig(head) && !hasSurroundingText(head)) {
+  if (isPlainManifest(head) && !looksLikeConfig(head) && !looksPasted(head)) {
     // Start scripts and probes quote log messages and status responses, which are not events here.
     const inputs = (await findEmbeddedInputs(file, head)).filter(({ kind }) => kind !== "status");
     if (inputs.length > 0 || isServerLog(head)) return inputs;

@@ -216,7 +216,7 @@ test.each<[string, Files]>([
   expect((await summarize(files)).kinds).toEqual([]);
 });
 
-test("a script in a manifest may quote a status response", async () => {
+test("a manifest is not read as a log if its script writes files or quotes a status response", async () => {
   const manifest = `apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -235,8 +235,13 @@ spec:
             - |
               until [ "$(echo srvr | nc localhost 2181)" != "This ZooKeeper instance is not currently serving requests" ]
               do sleep 1; done
+              cat << EOF > /conf/log4j.properties
+              zookeeper.console.threshold=INFO
+              EOF
+              java org.apache.zookeeper.server.quorum.QuorumPeerMain /conf/zoo.cfg
 `;
-  expect((await summarize({ "zk.yaml": manifest })).kinds).toEqual([]);
+  const { findings, looked } = JSON.parse((await report({ "zk.yaml": manifest }, "--json")).out);
+  expect({ findings, logs: looked.logs }).toEqual({ findings: [], logs: 0 });
 });
 
 test.each([

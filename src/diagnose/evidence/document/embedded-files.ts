@@ -23,7 +23,12 @@ const logLine = /\[myid[:=]\d*\]|^[ \t[]*\d{4}-\d\d-\d\d .{0,200}\b(?:INFO|WARN|
 
 /** Returns whether a text contains markup, log lines or commands, and so is more than one plain file. */
 export function hasSurroundingText(text: string): boolean {
-  return codeMarkup.test(text) || logLine.test(text) || containsFullPrompt(text) || splitLines(text).some(showsFile);
+  return looksPasted(text) || splitLines(text).some(showsFile);
+}
+
+/** Returns whether a text contains markup, log lines or shell prompts. Commands in a script do not count. */
+export function looksPasted(text: string): boolean {
+  return codeMarkup.test(text) || logLine.test(text) || containsFullPrompt(text);
 }
 
 /** Returns whether a text contains several configurations, such as those of all servers of an ensemble. */
