@@ -10,6 +10,6 @@ export type Messages<Kinds extends Kind = Kind> = {
     /** The effect on the ensemble or its clients. */
     readonly effect: (finding: FindingOf<K>) => string;
     /** The fix. Write several steps with `numberSteps`, which the report prints as a numbered list. */
-    readonly cure: (finding: FindingOf<K>) => string;
+    readonly fix: (finding: FindingOf<K>) => string;
   };
 };

@@ -16,11 +16,11 @@ export function renderGithubAnnotations(diagnosis: Diagnosis, words: DiagnoseMes
   if (ensembles) return ensembles.map((one) => renderGithubAnnotations(one, words)).join("");
   const lines = findings.map((raw) => {
     const finding = sanitizeDeep(raw);
-    const { what, effect, cure } = describeFinding(finding, words);
+    const { what, effect, fix } = describeFinding(finding, words);
     const [shown] = finding.evidence;
     const place = shown ? [`file=${property(shown.file)}`, `line=${shown.line}`] : [];
     const message = replaceIdsWithNames(
-      [what, words.effect(effect), words.cure(replaceSettingsWithVariables(cure, diagnosis.variables))].join("\n"),
+      [what, words.effect(effect), words.fix(replaceSettingsWithVariables(fix, diagnosis.variables))].join("\n"),
       sanitizeDeep(diagnosis.names),
     );
     return `::${levels[finding.severity]} ${[...place, `title=${finding.kind}`].join(",")}::${data(message)}`;

@@ -89,8 +89,8 @@ function uncheckedBlocks({ unchecked }: Diagnosis, words: DiagnoseMessages): Blo
 
 function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnosis["variables"]): Block[] {
   const finding = sanitizeDeep(raw);
-  const { what, effect, cure: told } = describeFinding(finding, words);
-  const cure = replaceSettingsWithVariables(told, variables);
+  const { what, effect, fix: told } = describeFinding(finding, words);
+  const fix = replaceSettingsWithVariables(told, variables);
   const { evidence, first, last, count, sids, severity } = finding;
   const lines = evidence.map((line): Block => ({ kind: "entry", text: lineText(line), whole: true }));
   const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
@@ -98,7 +98,7 @@ function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnos
   const seen = first?.at && last?.at ? words.seen(...timesOf(first.at, last.at), count) : "";
   const texts = [words.weight(severity, seen, others), words.effect(effect)];
   const entries = texts.map((text): Block => ({ kind: "entry", text }));
-  return [{ kind: "heading", text: what }, ...lines, ...entries, ...words.cure(cure).split("\n").map(fixLineBlock)];
+  return [{ kind: "heading", text: what }, ...lines, ...entries, ...words.fix(fix).split("\n").map(fixLineBlock)];
 }
 
 /** Converts one line of a fix to a block. A line from `numberSteps` becomes an item of a numbered list. */
@@ -142,17 +142,17 @@ function cutTo(length: number, text: string): string {
 export function describeFinding(
   finding: Finding,
   { findings, nameless, past, over }: DiagnoseMessages,
-): Record<"what" | "effect" | "cure", string> {
+): Record<"what" | "effect" | "fix", string> {
   // The compiler cannot see that the messages of each kind take a finding of that kind.
-  const told = findings[finding.kind] as Record<"what" | "effect" | "cure", (finding: Finding) => string>;
+  const told = findings[finding.kind] as Record<"what" | "effect" | "fix", (finding: Finding) => string>;
   const one = finding.sids.length === 0 && finding.first !== null ? withNobody(finding) : finding;
   const say = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
   if (finding.past) {
     const what = past.what(say(told.what(one), true), "reason" in finding ? (finding.reason ?? "") : "");
     const isMended = rules.recoversBy(finding, "restarted") || rules.recoversBy(finding, "later-status");
-    return isMended ? { ...past, what } : { what, effect: over.effect(one.sids), cure: over.cure(say(told.cure(one))) };
+    return isMended ? { ...past, what } : { what, effect: over.effect(one.sids), fix: over.fix(say(told.fix(one))) };
   }
-  return { what: say(told.what(one), true), effect: say(told.effect(one)), cure: say(told.cure(one)) };
+  return { what: say(told.what(one), true), effect: say(told.effect(one)), fix: say(told.fix(one)) };
 }
 
 /** Gives a finding from an unidentified log a placeholder id, which `nameless` later replaces in the text. */

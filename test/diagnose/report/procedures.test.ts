@@ -54,7 +54,7 @@ function expectInOrder(fix: string, patterns: readonly RegExp[]): void {
 }
 
 describe.each(["en", "zh-CN"] as const)("%s", (language) => {
-  const fixOf = (finding: Finding) => describeFinding(finding, diagnoseMessagesOf(language)).cure;
+  const fixOf = (finding: Finding) => describeFinding(finding, diagnoseMessagesOf(language)).fix;
   const step = phrases[language];
   const rebuild = [step.emptyOthers, step.bareQuorum, step.awaitLeader, step.startRest];
   const resync = [step.checkQuorum, step.stopOne, step.copy, step.emptyOne, step.startOne];
@@ -106,7 +106,7 @@ describe.each(["en", "zh-CN"] as const)("%s", (language) => {
 test("a fix for a past fault of an unidentified server shows no placeholder id", () => {
   const seen = { file: "a.log", line: 1, at: null, ms: null, text: "" };
   const finding = { ...missedProposal, sids: [], first: seen, last: seen, past: true } as const;
-  expect(describeFinding(finding, en).cure).toContain("Stop the server.");
+  expect(describeFinding(finding, en).fix).toContain("Stop the server.");
 });
 
 describe("numbered steps", () => {

@@ -10,15 +10,15 @@ describe.each(["en", "zh-CN"] as const)("%s", (language) => {
 
   // ZOOKEEPER-3781: a follower that gets a DIFF writes no snapshot, and would fail again at its next start.
   test("snapshot.trust.empty must stay set until the server has a snapshot", () => {
-    const { cure } = describeFinding({ ...common, kind: "database", problem: "no-snapshot", reason: "" }, messages);
-    expect(cure).toMatch(/until version-2 has a snapshot\.\* file|出现 snapshot\.\* 文件之前/);
-    expect(cure).toContain("3.5.6");
+    const { fix } = describeFinding({ ...common, kind: "database", problem: "no-snapshot", reason: "" }, messages);
+    expect(fix).toMatch(/until version-2 has a snapshot\.\* file|出现 snapshot\.\* 文件之前/);
+    expect(fix).toContain("3.5.6");
   });
 
   // FourLetterCommands.isEnabled adds srvr to every whitelist.
   test("a whitelist without srvr is not said to block srvr", () => {
-    const { effect, cure } = describeFinding({ ...common, kind: "commands-closed", allowed: ["ruok"] }, messages);
+    const { effect, fix } = describeFinding({ ...common, kind: "commands-closed", allowed: ["ruok"] }, messages);
     expect(effect).toMatch(/srvr command is always allowed|srvr 始终可用/);
-    expect(cure).not.toContain("srvr");
+    expect(fix).not.toContain("srvr");
   });
 });

@@ -16,11 +16,11 @@ export function checkMessages(finding: Finding): void {
   for (const language of languages) {
     const messages = diagnoseMessagesOf(language);
     const isChinese = language.startsWith("zh");
-    const { what, effect, cure } = describeFinding(finding, messages);
+    const { what, effect, fix } = describeFinding(finding, messages);
     // Only a fix may have several lines: the steps of a procedure.
     expect(what + effect).not.toContain("\n");
-    for (const text of [what, effect, cure]) checkSentences(text, isChinese);
-    expect(cure, "a fix must name the server").not.toMatch(/\b(?:stop|restart|empty) (?:it|them)\b/i);
+    for (const text of [what, effect, fix]) checkSentences(text, isChinese);
+    expect(fix, "a fix must name the server").not.toMatch(/\b(?:stop|restart|empty) (?:it|them)\b/i);
 
     const texts = describeFinding(unidentified, messages);
     expect(texts.what).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/u);

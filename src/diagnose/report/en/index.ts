@@ -62,15 +62,15 @@ export const texts = {
       .replace(/\bserver\.-1\b/g, "server.N")
       .replace(/\bS-1\b/g, "the server"),
   /** Messages for a problem that was corrected before the logs end. */
-  past: { what: inPast, effect: servedAfterRestart, cure: "None needed. The problem is already resolved." },
+  past: { what: inPast, effect: servedAfterRestart, fix: "None needed. The problem is already resolved." },
   /** Messages for a problem that ended without a visible correction, and so may return. */
   over: {
     effect: (sids: readonly number[]) =>
       `The problem has ended. ${sids.length === 0 ? "The servers are" : `${servers(sids)} ${pluralForm(sids, "is", "are")}`} serving at the end of the logs.`,
-    cure: (text: string) => `If the problem returns: ${text}`,
+    fix: (text: string) => `If the problem returns: ${text}`,
   },
   effect: (text: string) => `Effect: ${text}`,
-  cure: (text: string) => `Fix: ${text}`,
+  fix: (text: string) => `Fix: ${text}`,
   notes: "Notes",
   /** The severity, when the problem was seen ("" if unknown), and the other servers that have the same problem. */
   weight: (severity: Severity, seen: string, others: readonly number[]) => {

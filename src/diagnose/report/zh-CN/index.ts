@@ -55,15 +55,15 @@ export const texts: DiagnoseMessages = {
   past: {
     what: inPast,
     effect: servedAfterRestart,
-    cure: "无需处理：问题已经解决。",
+    fix: "无需处理：问题已经解决。",
   },
   over: {
     effect: (sids) =>
       `问题已经消失，日志结束时${sids.length === 0 ? "各台服务器都" : ` ${servers(sids)} `}在提供服务。`,
-    cure: (text) => `如果再次出现：${text}`,
+    fix: (text) => `如果再次出现：${text}`,
   },
   effect: (text) => `影响：${text}`,
-  cure: (text) => `解决方法：${text}`,
+  fix: (text) => `解决方法：${text}`,
   notes: "提示",
   weight: (severity, seen, others) => {
     const weight = [{ error: "错误", warning: "警告", note: "提示" }[severity], seen].filter(Boolean).join("，");

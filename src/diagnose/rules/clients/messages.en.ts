@@ -45,7 +45,7 @@ export const clientTlsText = {
         return `TLS between clients and ${who} fails${reasonSuffix(tls)}.`;
     }
   },
-  cure: (sids: readonly number[], { by, problem, begins, reason }: ClientTls): string => {
+  fix: (sids: readonly number[], { by, problem, begins, reason }: ClientTls): string => {
     const who = sids.length === 0 ? "the server" : servers(sids);
     if (by === "client" && problem !== "version") {
       if (problem === "time") return `Renew the certificate in ssl.keyStore.location of ${who}, then ${restart(sids)}.`;
@@ -93,7 +93,7 @@ export const messages: Messages<
           : alone
             ? "The server rejects those clients, and never receives the writes of the other servers."
             : "The server rejects those clients until it reaches that zxid.",
-    cure: ({ sids, begun, alone, fresh }) =>
+    fix: ({ sids, begun, alone, fresh }) =>
       fresh
         ? `If you do not need the old data, restart the clients at the addresses in the quoted lines, so that they forget the old zxid (127.0.0.1 is an older process on the same host). Continue only if you need the old data. ${restoreLostData()}`
         : begun
@@ -117,7 +117,7 @@ export const messages: Messages<
         : `A client ${failure}, although the server is running and listens on that port. The client probably reaches another host.`;
     },
     effect: () => noSession,
-    cure: ({ listens, trouble }) => {
+    fix: ({ listens, trouble }) => {
       if (trouble === "unreached") return networkPathFix;
       if (listens.length > 0)
         return `Use port ${listens[0]} in the client's connect string. A port that Docker publishes is for other hosts; containers reach each other on the server's own port.`;
@@ -158,7 +158,7 @@ export const messages: Messages<
       if (trouble === "paused") return "The client's sessions have expired, and their ephemeral nodes are deleted.";
       return hadSession ? "The session expires unless the client reconnects in time." : noSession;
     },
-    cure: ({ trouble, speaks, hadSession, expiredMs }) =>
+    fix: ({ trouble, speaks, hadSession, expiredMs }) =>
       ({
         "too-long": numberSteps([
           "Set the system property jute.maxbuffer of the client above that length. Use the same value on the servers.",
@@ -196,9 +196,9 @@ export const messages: Messages<
         ? clientTlsText.what(sids, tls)
         : `${Servers(sids)} ${verb(sids, "rejects", "reject")} clients that ${plain ? "connect to the TLS port without TLS" : "do not authenticate"}.`,
     effect: () => "These clients get no session. Other clients are not affected.",
-    cure: ({ sids, plain, tls }) =>
+    fix: ({ sids, plain, tls }) =>
       tls
-        ? clientTlsText.cure(sids, tls)
+        ? clientTlsText.fix(sids, tls)
         : plain
           ? "Point those clients at clientPort, or enable TLS in the clients: zookeeper.client.secure=true, zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty, and a trust store. Health checks that only open a connection should use clientPort too."
           : "Give those clients a JAAS file (java.security.auth.login.config) whose Client section has a user that the servers know. If you do not need authentication, remove sessionRequireClientSASLAuth and enforce.auth.enabled on all servers.",
@@ -207,7 +207,7 @@ export const messages: Messages<
     what: ({ sids, clients, limit }) =>
       `${Servers(sids)} ${verb(sids, "refuses", "refuse")} connections from ${list(clients)}: maxClientCnxns allows only ${limit} per address.`,
     effect: () => "Clients at such an address must connect to another server, or their sessions expire.",
-    cure: () =>
+    fix: () =>
       "Check whether a client at that address leaks connections. If all the connections are needed, raise maxClientCnxns in zoo.cfg.",
   },
 };

@@ -39,7 +39,7 @@ const clientTlsText: typeof englishClientTls = {
         return `客户端与${whose}之间的 TLS 握手失败${tls.reason === null ? "" : `：${tls.reason}`}。`;
     }
   },
-  cure: (sids, { by, problem, begins, reason }) => {
+  fix: (sids, { by, problem, begins, reason }) => {
     const whose = sids.length === 0 ? "服务器" : ` ${servers(sids)} `;
     if (by === "client" && problem !== "version") {
       if (problem === "time") return `更新${whose}的 ssl.keyStore.location 中的证书，再${restart(sids)}。`;
@@ -86,7 +86,7 @@ export const messages: Messages<
           : alone
             ? "该服务器会拒绝这些客户端，也收不到其他服务器写入的数据。"
             : "在服务器达到那个 zxid 之前，这些客户端都会被拒绝。",
-    cure: ({ sids, begun, alone, fresh }) =>
+    fix: ({ sids, begun, alone, fresh }) =>
       fresh
         ? `如果不需要旧的数据，重新启动这些客户端，让客户端忘掉见过的 zxid；地址写在这几行里（127.0.0.1 是本机上较早启动的进程）。如果需要，按下面的步骤${restoreLostData()}`
         : begun
@@ -109,7 +109,7 @@ export const messages: Messages<
         : `${how}，而服务器在运行，也在监听该端口。客户端很可能连到了别的主机。`;
     },
     effect: () => "客户端没有会话，不能读也不能写。",
-    cure: ({ listens, trouble }) => {
+    fix: ({ listens, trouble }) => {
       if (trouble === "unreached") return networkPathFix;
       if (listens.length > 0)
         return `在客户端的连接字符串中写上端口 ${listens[0]}。Docker 发布的端口供其他机器使用；容器之间要用服务器自己的端口。`;
@@ -147,7 +147,7 @@ export const messages: Messages<
       if (trouble === "paused") return "客户端的会话已过期，临时节点也已被删除。";
       return hadSession ? "如果没有及时重新连上，会话就会过期。" : "客户端没有会话，不能读也不能写。";
     },
-    cure: ({ trouble, speaks, hadSession, expiredMs }) =>
+    fix: ({ trouble, speaks, hadSession, expiredMs }) =>
       ({
         "too-long": numberSteps([
           "把客户端的系统属性 jute.maxbuffer 设得比这个长度大，服务器上也设成一样。",
@@ -182,9 +182,9 @@ export const messages: Messages<
         ? clientTlsText.what(sids, tls)
         : `${servers(sids)} 拒绝${plain ? "在 TLS 端口上不加密" : "没有通过认证"}的客户端。`,
     effect: () => "这些客户端得不到会话；其他客户端不受影响。",
-    cure: ({ sids, plain, tls }) =>
+    fix: ({ sids, plain, tls }) =>
       tls
-        ? clientTlsText.cure(sids, tls)
+        ? clientTlsText.fix(sids, tls)
         : plain
           ? "让这些客户端连接 clientPort，或使用 TLS：zookeeper.client.secure=true、zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty，以及信任库。只建立连接的健康检查也应该用 clientPort。"
           : "给这些客户端配置 JAAS 文件（java.security.auth.login.config），其中 Client 部分要有服务器认识的用户。如果不需要认证，在所有服务器上去掉 sessionRequireClientSASLAuth 和 enforce.auth.enabled。",
@@ -193,6 +193,6 @@ export const messages: Messages<
     what: ({ sids, clients, limit }) =>
       `${servers(sids)} 拒绝来自 ${list(clients)} 的连接：maxClientCnxns 只允许每个地址有 ${limit} 个连接。`,
     effect: () => "该地址上的客户端只能改连其他服务器；如果都连不上，会话就会过期。",
-    cure: () => "检查该地址上是否有客户端泄漏连接；如果确实需要这么多连接，调大 zoo.cfg 中的 maxClientCnxns。",
+    fix: () => "检查该地址上是否有客户端泄漏连接；如果确实需要这么多连接，调大 zoo.cfg 中的 maxClientCnxns。",
   },
 };

@@ -38,7 +38,7 @@ export const messages: Messages<
         : problem === "list-format"
           ? "The servers do not start as an ensemble."
           : "The container exits at startup.",
-    cure: (finding) => {
+    fix: (finding) => {
       const { name, problem } = finding;
       if (problem === "no-client-port")
         return `Set ${name}=2181. For TLS only, set ZOOKEEPER_SECURE_CLIENT_PORT instead.`;
@@ -46,8 +46,10 @@ export const messages: Messages<
         return `Set ${name} on each container to its position in the server list, starting at 1.`;
       if (problem === "client-port-suffix")
         return `Remove the semicolon and the client port from each entry of ${name}.`;
-      const fix = `Write the list in this format on all containers: ${correctedList(finding)}.`;
-      return problem === "bare-addresses" ? joinIfUsed(`${fix} For ZooKeeper 3.4, leave out ";2181".`) : fix;
+      const correction = `Write the list in this format on all containers: ${correctedList(finding)}.`;
+      return problem === "bare-addresses"
+        ? joinIfUsed(`${correction} For ZooKeeper 3.4, leave out ";2181".`)
+        : correction;
     },
   },
   "hasty-update": {
@@ -55,7 +57,7 @@ export const messages: Messages<
       `The rolling update was too fast. ${ended} was stopped when ${started} was only ${plural(age, "second")} old, probably before ${started} had rejoined the ensemble.`,
     effect: () =>
       "If the remaining servers are not a quorum, no clients are served until one of the two pods has rejoined.",
-    cure: () =>
+    fix: () =>
       `Do not delete any data:${numberSteps([
         "Wait until the pods are running. The servers then elect a leader automatically.",
         "Before the next update, give the StatefulSet a readinessProbe that succeeds only if srvr answers with a Mode line. Alternatively, set updateStrategy to OnDelete and delete one pod at a time, the leader last, waiting for each pod to rejoin.",
@@ -65,7 +67,7 @@ export const messages: Messages<
     what: ({ addresses, port }) =>
       `${list(addresses)} ${pluralForm(addresses, "uses a port that is", "use ports that are")} published on the host, but other containers must connect to port ${port}.`,
     effect: () => "Clients in other containers cannot connect.",
-    cure: ({ addresses, port }) =>
+    fix: ({ addresses, port }) =>
       `Use ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}. Published ports are only for clients outside the Docker network.`,
   },
   "ignored-variable": {
@@ -77,7 +79,7 @@ export const messages: Messages<
         : wanted.endsWith("_ID")
           ? "The containers get the default id, 1."
           : "Each container runs standalone, not as part of an ensemble.",
-    cure: ({ name, wanted, servers, isRequired }) => {
+    fix: ({ name, wanted, servers, isRequired }) => {
       if (isRequired) return `Rename ${name} to ${wanted}.`;
       if (servers)
         return joinIfUsed(
@@ -97,7 +99,7 @@ export const messages: Messages<
       scaled
         ? "Each server runs standalone with its own data, so a client sees different data depending on which server it reaches."
         : "Each server runs standalone with its own data.",
-    cure: ({ hosts, id, list: variable, scaled }) =>
+    fix: ({ hosts, id, list: variable, scaled }) =>
       joinIfUsed(
         scaled
           ? `${oneByOne(scaled, { id, list: variable })} For testing, one replica is enough.`
@@ -118,7 +120,7 @@ export const messages: Messages<
           : `${lines}, but no container in the file has such a name. The known names are ${list(known)}.`;
     },
     effect: ({ ids, isolated }) => `The other servers cannot reach ${isolated ? list(isolated) : servers(ids)}.`,
-    cure: ({ self, contained, known, isolated, hosts }) =>
+    fix: ({ self, contained, known, isolated, hosts }) =>
       isolated
         ? `Give ${list(isolated)} the same "networks:" as ${list(hosts)}. A service without that key is only in the default network.`
         : !contained
@@ -138,7 +140,7 @@ export const messages: Messages<
           : `The Service ${service} of the StatefulSet ${set} is not headless.`,
     effect: ({ set, service, ids, hosts }) =>
       `Names such as ${hosts[0] ?? `${set}-0.${service}`} do not resolve, so ${ids.length === 0 ? "the servers" : servers(ids)} cannot be reached.`,
-    cure: ({ why, set, service, wanted, has }) =>
+    fix: ({ why, set, service, wanted, has }) =>
       why === "selector"
         ? `Change the selector of the Service to the labels of the pods${has ? ` (${has})` : ""}. Check that kubectl get endpoints ${service} then lists the pods. No restart is needed.`
         : why === "service"
@@ -149,7 +151,7 @@ export const messages: Messages<
     what: ({ set, count, missing }) =>
       `${Servers(missing)} ${verb(missing, "is", "are")} not running. The StatefulSet ${set} is scaled to ${count}, but the configuration lists more servers.`,
     effect: ({ missing, standing }) => withQuorumState(`${servers(missing)} cannot vote`, standing),
-    cure: ({ set, namespace, wanted }) =>
+    fix: ({ set, namespace, wanted }) =>
       `Scale the StatefulSet up: kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}. If an operator or a Helm chart manages the StatefulSet, set the same number there. Do not change the data or the server lines.`,
   },
   sidecar: {
@@ -157,7 +159,7 @@ export const messages: Messages<
       "The pods have an Istio sidecar, and zoo.cfg has no quorumListenOnAllIPs=true. That is probably why the servers cannot reach each other.",
     effect: () =>
       "ZooKeeper listens for other servers only on the address of its pod, but before Istio 1.10, the sidecar forwards connections to 127.0.0.1.",
-    cure: () =>
+    fix: () =>
       `Add quorumListenOnAllIPs=true to zoo.cfg (the ConfigMap) for all servers, and restart the pods ${oneAtATime}. Alternatively, bypass the sidecar by setting traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts to "2888,3888". If the problem remains, run diagnose again with a server log.`,
   },
   unpublished: {
@@ -165,7 +167,7 @@ export const messages: Messages<
       `The ${pluralForm(Math.max(1, sids.length + hosts.length), "container", "containers")} of ${serversAndHosts(sids, hosts)} ${pluralForm(Math.max(1, sids.length + hosts.length), "does", "do")} not publish ${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}.`,
     effect: () =>
       "Servers on other hosts cannot connect to an unpublished port, so they cannot exchange votes or follow a leader through it.",
-    cure: ({ ports }) =>
+    fix: ({ ports }) =>
       `Start every container with ${ports.map((port) => `-p ${port}:${port}`).join(" ")} (in a Compose file, use "ports"). Alternatively, start all containers with --network host.`,
   },
 };

@@ -38,21 +38,21 @@ export const messages: Messages<
         : problem === "list-format"
           ? "这些服务器无法以集群方式启动。"
           : "容器在启动时退出。",
-    cure: (finding) => {
+    fix: (finding) => {
       const { name, problem } = finding;
       if (problem === "no-client-port")
         return `设置 ${name}=2181。如果只使用 TLS，改为设置 ZOOKEEPER_SECURE_CLIENT_PORT。`;
       if (problem === "no-id") return `把每个容器的 ${name} 设为该容器在服务器列表中的序号（从 1 开始）。`;
       if (problem === "client-port-suffix") return `删除 ${name} 每一项中的分号和客户端端口。`;
-      const fix = `在所有容器上按以下格式写列表：${correctedList(finding)}。`;
-      return problem === "bare-addresses" ? joinIfUsed(`${fix}ZooKeeper 3.4 要去掉“;2181”。`) : fix;
+      const correction = `在所有容器上按以下格式写列表：${correctedList(finding)}。`;
+      return problem === "bare-addresses" ? joinIfUsed(`${correction}ZooKeeper 3.4 要去掉“;2181”。`) : correction;
     },
   },
   "hasty-update": {
     what: ({ started, ended, age }) =>
       `滚动更新过快：${started} 启动仅 ${age} 秒，很可能还没有重新加入集群，${ended} 就被停止了。`,
     effect: () => "如果剩余的服务器不过半，在这两个 Pod 之一重新加入之前，集群无法提供服务。",
-    cure: () =>
+    fix: () =>
       `不要删除任何数据：${numberSteps([
         "等待所有 Pod 运行起来，服务器会自动选出 Leader。",
         "下次更新之前，为 StatefulSet 设置 readinessProbe，仅当 srvr 的响应中有 Mode 行时才算就绪。也可以把 updateStrategy 设为 OnDelete，逐个删除 Pod，等上一个重新加入后再删下一个，最后删除 Leader。",
@@ -61,7 +61,7 @@ export const messages: Messages<
   "host-port": {
     what: ({ addresses, port }) => `${list(addresses)} 用的是主机上的端口：容器之间应当用 ${port}。`,
     effect: () => "其他容器中的客户端无法连接。",
-    cure: ({ addresses, port }) =>
+    fix: ({ addresses, port }) =>
       `改成 ${list(addresses.map((one) => one.replace(/:\d+$/, `:${port}`)))}；主机上的端口只供容器之外的客户端使用。`,
   },
   "ignored-variable": {
@@ -75,7 +75,7 @@ export const messages: Messages<
         : wanted.endsWith("_ID")
           ? "容器会使用默认 ID（1）。"
           : "每个容器都以单机模式运行，没有其他成员。",
-    cure: ({ name, wanted, servers, isRequired }) => {
+    fix: ({ name, wanted, servers, isRequired }) => {
       if (isRequired) return `把 ${name} 改为 ${wanted}。`;
       if (servers)
         return joinIfUsed(`在每台上都设置 ${wanted}="${listFor(servers.id, servers.places)}"，各台的 ID 保持不变。`);
@@ -93,7 +93,7 @@ export const messages: Messages<
       scaled
         ? "各服务器以单机模式运行，数据互不同步，客户端连到不同的服务器会看到不同的数据。"
         : "各服务器以单机模式运行，数据互不同步。",
-    cure: ({ hosts, id, list: variable, scaled }) =>
+    fix: ({ hosts, id, list: variable, scaled }) =>
       joinIfUsed(
         scaled
           ? `${oneByOne(scaled, { id, list: variable })}如果只是试用，一台就够了。`
@@ -112,7 +112,7 @@ export const messages: Messages<
             ? `${servers(ids)} 的 server 行写的是 ${list(hosts)}，而没有用 --network 启动的容器，彼此的名字无法解析。`
             : `${servers(ids)} 的 server 行写的是 ${list(hosts)}，而文件中没有叫这个名字的容器：${list(known)}。`,
     effect: ({ ids, isolated }) => `其他服务器无法连接 ${isolated ? list(isolated) : servers(ids)}。`,
-    cure: ({ self, contained, known, isolated, hosts }) =>
+    fix: ({ self, contained, known, isolated, hosts }) =>
       isolated
         ? `为 ${list(isolated)} 设置与 ${list(hosts)} 相同的 networks。没有这一项的服务只在默认网络中。`
         : !contained
@@ -132,7 +132,7 @@ export const messages: Messages<
           : `StatefulSet ${set} 的 Service ${service} 不是 headless。`,
     effect: ({ set, service, ids, hosts }) =>
       `${hosts[0] ?? `${set}-0.${service}`} 这样的名字无法解析：连不上${ids.length === 0 ? "这些服务器" : ` ${servers(ids)}`}。`,
-    cure: ({ why, set, service, wanted, has }) =>
+    fix: ({ why, set, service, wanted, has }) =>
       why === "selector"
         ? `把 Service 的 selector 改成 Pod 的标签${has ? `（${has}）` : ""}，之后 kubectl get endpoints ${service} 应当列出这些 Pod。Pod 不必重启。`
         : why === "service"
@@ -143,21 +143,21 @@ export const messages: Messages<
     what: ({ set, count, missing }) =>
       `${servers(missing)} 没有运行：StatefulSet ${set} 的副本数是 ${count}，少于配置中的服务器数。`,
     effect: ({ missing, standing }) => withQuorumState(`${servers(missing)} 不能投票`, standing),
-    cure: ({ set, namespace, wanted }) =>
+    fix: ({ set, namespace, wanted }) =>
       `恢复副本数：kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}。如果该 StatefulSet 由 operator 或 Helm chart 管理，在那里也要设成这个数。数据和 server 行都不要动。`,
   },
   sidecar: {
     what: () =>
       "Pod 带有 Istio sidecar，而 zoo.cfg 中没有 quorumListenOnAllIPs=true：服务器之间连不上，很可能就是这个原因。",
     effect: () => "ZooKeeper 只在 Pod 的地址上等待其他服务器，而 sidecar（Istio 1.10 之前）转发到的是 127.0.0.1。",
-    cure: () =>
+    fix: () =>
       `在所有服务器的 zoo.cfg（ConfigMap）中加上 quorumListenOnAllIPs=true，并逐个重启 Pod${oneAtATime}；或让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果仍然如此，请带上一台服务器的日志重新运行 diagnose。`,
   },
   unpublished: {
     what: ({ sids, hosts, ports }) =>
       `${serversAndHosts(sids, hosts)}的容器没有把端口 ${list(ports.map(String))} 映射到主机上。`,
     effect: () => "其他主机上的服务器连不上未映射的端口，因此无法通过该端口交换选票或跟随 Leader。",
-    cure: ({ ports }) =>
+    fix: ({ ports }) =>
       `每个容器启动时都加上 ${ports.map((port) => `-p ${port}:${port}`).join(" ")}（docker-compose 文件中为 ports），或都使用 --network host。`,
   },
 };

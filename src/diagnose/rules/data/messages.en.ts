@@ -36,7 +36,7 @@ export const messages: Messages<
   "ahead-of-leader": {
     what: ({ sids }) => `A follower has newer data than leader S${sids[0]}.`,
     effect: () => "The leader rejects that follower.",
-    cure: ({ sids }) =>
+    fix: ({ sids }) =>
       `If you restored data by hand, check that it is the same on all servers. Then force an election:${electNewestData(sids)}`,
   },
   "data-lost": {
@@ -46,7 +46,7 @@ export const messages: Messages<
       const kept = holder === null ? "" : ` S${holder.sid} has newer data (zxid ${holder.zxid}).`;
       return `If servers without the data form a quorum, they elect a leader and serve as if the data had never been written.${kept}`;
     },
-    cure: ({ sids, severity, holder }) => {
+    fix: ({ sids, severity, holder }) => {
       const why = `Check whether dataDir of ${nameServers(sids)} is on storage that is lost at a restart.`;
       if (severity !== "error") return `None needed if the data was removed on purpose. ${why}`;
       return holder === null
@@ -58,18 +58,18 @@ export const messages: Messages<
     what: ({ sids }) =>
       `${first(sids)} has different data from its leader after the same transactions: the digests differ.`,
     effect: () => spreadsIfLeader,
-    cure: ({ sids }) => resyncFromLeader(sids),
+    fix: ({ sids }) => resyncFromLeader(sids),
   },
   diverged: {
     what: ({ sids, snapshot, truncated }) =>
       `S${sids[0]} still has transactions that its leader discarded: its log was truncated to zxid ${truncated}, but its snapshot has zxid ${snapshot}.`,
     effect: ({ sids }) => `Clients of S${sids[0]} may see data that no other server has (ZOOKEEPER-1549).`,
-    cure: ({ sids }) => resyncFromLeader(sids),
+    fix: ({ sids }) => resyncFromLeader(sids),
   },
   "other-epoch": {
     what: ({ sids, from }) => `S${from} acknowledges a different epoch from that of leader S${sids[0]}.`,
     effect: ({ from }) => `The acknowledgement of S${from} does not count, so the leader may not reach a quorum.`,
-    cure: ({ from }) => `First ${restart([from])}. Continue only if the error returns. ${resyncFromLeader([from])}`,
+    fix: ({ from }) => `First ${restart([from])}. Continue only if the error returns. ${resyncFromLeader([from])}`,
   },
   overwritten: {
     what: ({ sids, had, leader, taken }) =>
@@ -78,7 +78,7 @@ export const messages: Messages<
       taken === "0x0"
         ? "The ensemble has lost all earlier writes."
         : `The ensemble has lost the writes after zxid ${taken}. A majority of the servers was probably emptied, or restored from an older copy.`,
-    cure: (finding) =>
+    fix: (finding) =>
       finding.isCut
         ? `The log of ${nameServers(finding.sids)} was truncated, so you need a backup, or a server that has not followed S${finding.leader} yet. Stop such a server now. ${restoreLostData()}`
         : rescueOverwritten(finding),
@@ -89,14 +89,14 @@ export const messages: Messages<
       return `${who.length === 0 ? "A server" : list(who)} ${pluralForm(who, "has", "have")} ${plural(nodes, "znode")}, but the other servers have ${usual} at the same zxid (${zxid}).`;
     },
     effect: () => spreadsIfLeader,
-    cure: ({ sids, hosts }) =>
+    fix: ({ sids, hosts }) =>
       `Query the servers again, because the counts can differ briefly during writes. Continue only if they still differ. ${resyncFromLeader(sids, { hosts })}`,
   },
   "zxid-rollover": {
     what: ({ sids }) => `Leader S${sids[0]} ran out of zxids in its epoch.`,
     effect: () =>
       "The leader steps down to start a new epoch. This causes a short election every 4,294,967,295 transactions.",
-    cure: () =>
+    fix: () =>
       "None needed. To choose the time of the next such election, restart the leader beforehand, while all other servers are up.",
   },
 };

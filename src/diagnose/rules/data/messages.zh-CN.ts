@@ -35,7 +35,7 @@ export const messages: Messages<
   "ahead-of-leader": {
     what: ({ sids }) => `有一台跟随者的数据比 Leader S${sids[0]} 的新。`,
     effect: () => "Leader 会拒绝该跟随者。",
-    cure: ({ sids }) => `如果手工恢复过数据，先确认各台服务器上的数据相同。然后触发一次选举：${electNewestData(sids)}`,
+    fix: ({ sids }) => `如果手工恢复过数据，先确认各台服务器上的数据相同。然后触发一次选举：${electNewestData(sids)}`,
   },
   "data-lost": {
     what: ({ sids, lost }) => `${servers(sids)} 重新启动后，数据比原有的少：${zxidText(lost)}。`,
@@ -44,7 +44,7 @@ export const messages: Messages<
       const kept = holder === null ? "" : `；S${holder.sid} 有较新的数据（zxid ${holder.zxid}）`;
       return `没有这些数据的服务器一旦过半，就会选出没有这些数据的 Leader，如同从未写入过${kept}。`;
     },
-    cure: ({ sids, severity, holder }) => {
+    fix: ({ sids, severity, holder }) => {
       const why = `检查${nameServers(sids)}的 dataDir 所在的存储是否会在重启时丢失。`;
       if (severity !== "error") return `如果是有意清空的，不必处理；否则${why}`;
       return holder === null
@@ -55,18 +55,18 @@ export const messages: Messages<
   digest: {
     what: ({ sids }) => `${of(sids)}在执行同样的事务之后，数据与 Leader 不同：两者的摘要不一致。`,
     effect: () => spreadsIfLeader,
-    cure: ({ sids }) => resyncFromLeader(sids),
+    fix: ({ sids }) => resyncFromLeader(sids),
   },
   diverged: {
     what: ({ sids, snapshot, truncated }) =>
       `S${sids[0]} 仍保留着 Leader 已丢弃的事务：日志被截断到 zxid ${truncated}，快照却到了 ${snapshot}。`,
     effect: ({ sids }) => `连接 S${sids[0]} 的客户端可能看到其他服务器没有的数据（ZOOKEEPER-1549）。`,
-    cure: ({ sids }) => resyncFromLeader(sids),
+    fix: ({ sids }) => resyncFromLeader(sids),
   },
   "other-epoch": {
     what: ({ sids, from }) => `S${from} 确认的不是 Leader S${sids[0]} 的 epoch。`,
     effect: ({ from }) => `S${from} 的确认无效，Leader 可能因此得不到过半的确认。`,
-    cure: ({ from }) => `${restart([from])}。如果再次出现，${resyncFromLeader([from])}`,
+    fix: ({ from }) => `${restart([from])}。如果再次出现，${resyncFromLeader([from])}`,
   },
   overwritten: {
     what: ({ sids, had, leader, taken }) =>
@@ -75,7 +75,7 @@ export const messages: Messages<
       taken === "0x0"
         ? "集群丢失了之前的所有写入。"
         : `集群丢失了 zxid ${taken} 之后的写入。很可能有过半的服务器被清空，或恢复成了较旧的副本。`,
-    cure: (finding) =>
+    fix: (finding) =>
       finding.isCut
         ? `${nameServers(finding.sids).trimStart()}的日志已被截断，需要以前的备份，或一台还没有跟随 S${finding.leader} 的服务器。如果有这样的服务器，立即停止该服务器。然后${restoreLostData()}`
         : rescueOverwritten(finding),
@@ -84,12 +84,12 @@ export const messages: Messages<
     what: ({ sids, hosts, nodes, usual, zxid }) =>
       `最后一次写入相同（zxid ${zxid}），${list([...sids.map((sid) => `S${sid}`), ...hosts]) || "某台服务器"} 却有 ${nodes} 个 znode，其他服务器有 ${usual} 个。`,
     effect: () => spreadsIfLeader,
-    cure: ({ sids, hosts }) =>
+    fix: ({ sids, hosts }) =>
       `再查询一次：正在写入时，数目可能短暂不同。如果一直不同，${resyncFromLeader(sids, { hosts })}`,
   },
   "zxid-rollover": {
     what: ({ sids }) => `Leader S${sids[0]} 用完了本 epoch 的 zxid。`,
     effect: () => "Leader 主动退位，以便开始新的 epoch：每 4294967295 个事务会有一次短暂的选举。",
-    cure: () => "不必处理；如果时间不合适，可以提前挑一个其余服务器都在线的时间重新启动 Leader。",
+    fix: () => "不必处理；如果时间不合适，可以提前挑一个其余服务器都在线的时间重新启动 Leader。",
   },
 };

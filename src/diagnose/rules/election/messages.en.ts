@@ -80,7 +80,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         ? `S${sids[0]} serves no clients and cannot commit writes, so this is not a split brain.`
         : `S${sids[0]} serves no clients and does not count towards a quorum.`;
     },
-    cure: ({ sids, leader, why }) => {
+    fix: ({ sids, leader, why }) => {
       switch (why?.is) {
         case "old-list":
           return `S${sids[0]} has an outdated member list.${numberSteps([`Back up the dynamic configuration file of S${sids[0]}.`, `Copy the server lines from the newest dynamic file of a working server into the dynamic file of S${sids[0]}.`, `Restart S${sids[0]}.`])}`;
@@ -131,7 +131,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         ? "There is no leader, so the ensemble serves no clients."
         : `${servers(looking)} ${pluralForm(looking, "serves", "serve")} no clients. There is no leader, unless ${servers(perhaps)} elected one separately.`;
     },
-    cure: ({ looking, missing, support, voteless, unwalled, pinged, open }) => {
+    fix: ({ looking, missing, support, voteless, unwalled, pinged, open }) => {
       const short = support.need - support.have;
       if (support.of === 1 && missing.length === 0)
         return "Check that the other servers are running, and that the election port (3888 by default) is open in both directions. For a better diagnosis, add zoo.cfg and the logs of the other servers.";
@@ -172,7 +172,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       return `${elections} elections within ${duration(withinMs)}${reasons.length === 0 ? "" : `: ${list(reasons)}`}.`;
     },
     effect: () => "No client is served during an election, and sessions may expire.",
-    cure: ({ slowDisks }) =>
+    fix: ({ slowDisks }) =>
       slowDisks.length > 0
         ? `First fix the slow ${pluralForm(slowDisks, "disk", "disks")} of ${servers(slowDisks)}.`
         : "Check for long GC pauses, packet loss and slow disks at those times.",
@@ -185,7 +185,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} lead at the same time${both.length === 0 ? "" : `, and ${servers(both)} ${pluralForm(both, "follows", "follow")} both`}. There are two ensembles${why}.`;
     },
     effect: () => "Writes to one ensemble are missing in the other.",
-    cure: ({ leaders, lists }) => {
+    fix: ({ leaders, lists }) => {
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);
       return lists && odd !== undefined && others.length === 0

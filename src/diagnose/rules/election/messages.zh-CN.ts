@@ -78,7 +78,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         ? `S${sids[0]} 不提供服务，也写不进任何数据：这不是脑裂。`
         : `S${sids[0]} 不提供服务，也不计入过半。`;
     },
-    cure: ({ sids, leader, why }) => {
+    fix: ({ sids, leader, why }) => {
       switch (why?.is) {
         case "old-list":
           return `S${sids[0]} 的成员列表已经过时。${numberSteps([`备份 S${sids[0]} 的动态配置文件。`, `从正常服务器最新的动态配置文件中，把 server 行复制到 S${sids[0]} 的动态配置文件。`, `重启 S${sids[0]}。`])}`;
@@ -119,7 +119,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         ? "没有 Leader，整个集群不提供服务。"
         : `${servers(looking)} 不提供服务；除非 ${servers(perhaps)} 自己选出了 Leader，否则整个集群都没有服务。`;
     },
-    cure: ({ looking, missing: away, support, voteless, unwalled, pinged, open }) => {
+    fix: ({ looking, missing: away, support, voteless, unwalled, pinged, open }) => {
       const short = support.need - support.have;
       if (support.of === 1 && away.length === 0)
         return "检查其他服务器是否在运行，以及所有服务器之间的选举端口（默认 3888）双向是否都能连通。提供 zoo.cfg 和其他服务器的日志，可以得到更准确的诊断。";
@@ -163,7 +163,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       return `${padBeforeChinese(duration(withinMs))}内有 ${elections} 次选举${reasonSuffix(list(reasons))}。`;
     },
     effect: () => "每次选举期间都没有服务，会话可能过期。",
-    cure: ({ slowDisks }) =>
+    fix: ({ slowDisks }) =>
       slowDisks.length > 0
         ? `先解决 ${servers(slowDisks)} 的慢磁盘。`
         : "检查那些时刻有没有长时间停顿（GC）、网络丢包和慢磁盘。",
@@ -174,7 +174,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       return `${list([...(leaders.length > 0 ? [servers(leaders)] : []), ...hosts])} 同时是 Leader${both.length === 0 ? "" : `，${servers(both)} 两边都跟随`}：实际上有两个集群${why}。`;
     },
     effect: () => "客户端写到一边的数据，另一边没有。",
-    cure: ({ leaders, lists }) => {
+    fix: ({ leaders, lists }) => {
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);
       return lists && odd !== undefined && others.length === 0

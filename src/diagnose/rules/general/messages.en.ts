@@ -10,7 +10,7 @@ interface MishapMessage {
   /** @param who the subject of the sentence: "S1" or "A server" */
   readonly what: (who: string, about: string) => string;
   readonly effect: string;
-  readonly cure: string | ((sids: readonly number[]) => string);
+  readonly fix: string | ((sids: readonly number[]) => string);
 }
 
 const inSentence = (who: string) => who.replace(/^A /, "a ");
@@ -22,145 +22,145 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
     what: (who) => `${who} cannot write its member list (the file zoo.cfg.dynamic.VERSION)`,
     effect: "The server uses the new member list now, but returns to the old one after a restart.",
-    cure: "Give the ZooKeeper user write access to the folder of zoo.cfg. If that folder is a ConfigMap or read-only, copy zoo.cfg to a volume at startup, and start the server with the copy.",
+    fix: "Give the ZooKeeper user write access to the folder of zoo.cfg. If that folder is a ConfigMap or read-only, copy zoo.cfg to a volume at startup, and start the server with the copy.",
   },
   "members-stale": {
     what: (who) => `${who} received a member list that is older than its own`,
     effect: "A server that restarted with old files counts the quorum by an outdated list.",
-    cure: (sids) =>
+    fix: (sids) =>
       `Compare the zoo.cfg.dynamic files of all servers. The newest has the highest number at the end of its name. Keep a copy of the old file of ${nameServers(sids)}, put the newest file in its place, and ${restart(sids)}.`,
   },
   "epoch-unwritten": {
     what: (who, about) => `${who} cannot write its epoch${about === "" ? "" : ` (${about})`}`,
     effect: "The server cannot follow a new leader.",
-    cure: (sids) =>
+    fix: (sids) =>
       `Give the user that runs ${nameServers(sids)} write access to dataDir, and check whether that disk is full or read-only. Then ${restart(sids)}.`,
   },
   "log-damaged": {
     what: (who) => `A transaction log of ${inSentence(who)} is truncated`,
     effect: "The end of this file is lost. The server copies the missing data from the leader.",
-    cure: repairFix,
+    fix: repairFix,
   },
   "snapshot-damaged": {
     what: (who, about) => `${who} cannot read a snapshot${about === "" ? "" : ` (${about})`}`,
     effect: "The server starts from an older snapshot.",
-    cure: repairFix,
+    fix: repairFix,
   },
   "init-short": {
     what: (who) =>
       `${who} was elected and enough followers connected, but they did not synchronize within initLimit ticks`,
     effect: "The leader steps down, and a new election begins.",
-    cure: "Raise initLimit on all servers, and check for a large snapshot, a slow disk or a slow network.",
+    fix: "Raise initLimit on all servers, and check for a large snapshot, a slow disk or a slow network.",
   },
   "syncs-limited": {
     what: (who) => `${who} rejects followers, because too many are synchronizing at once`,
     effect: "The rejected followers retry until they are accepted.",
-    cure: "Start the followers one at a time, or raise the limit (leader.maxConcurrentSnapshots in 3.5, leader.maxConcurrentSnapSyncs and leader.maxConcurrentDiffSyncs from 3.6).",
+    fix: "Start the followers one at a time, or raise the limit (leader.maxConcurrentSnapshots in 3.5, leader.maxConcurrentSnapSyncs and leader.maxConcurrentDiffSyncs from 3.6).",
   },
   unpurged: {
     what: (who) => `${who} cannot remove old snapshots and logs`,
     effect: "The old files will fill the disk.",
-    cure: "Check that dataDir, dataLogDir and their version-2 folders belong to the user that runs ZooKeeper (chown).",
+    fix: "Check that dataDir, dataLogDir and their version-2 folders belong to the user that runs ZooKeeper (chown).",
   },
   "user-unknown": {
     what: (who, about) =>
       `${who} does not know the user ${about === "" ? "in an authentication request" : `"${about}"`}`,
     effect: "Connections that authenticate as this user are rejected.",
-    cure: 'Add user_NAME="PASSWORD" to the JAAS file of the server: in the Server section for clients, or in QuorumServer for other servers. Or correct the user name on the connecting side.',
+    fix: 'Add user_NAME="PASSWORD" to the JAAS file of the server: in the Server section for clients, or in QuorumServer for other servers. Or correct the user name on the connecting side.',
   },
   "no-login": {
     what: (who) => `${who} has no SASL login configured, but clients try to authenticate with SASL`,
     effect: "The clients can connect, but cannot authenticate.",
-    cure: "Give the server a JAAS file with a Server section (-Djava.security.auth.login.config=FILE). For Kerberos, include the keytab and the principal zookeeper/HOST. Set authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider in zoo.cfg. If clients do not need to authenticate, remove the Client section from their JAAS files.",
+    fix: "Give the server a JAAS file with a Server section (-Djava.security.auth.login.config=FILE). For Kerberos, include the keytab and the principal zookeeper/HOST. Set authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider in zoo.cfg. If clients do not need to authenticate, remove the Client section from their JAAS files.",
   },
   "settings-lost": {
     what: (_, about) => `The shell cannot read ${about === "" ? "a settings file" : about}`,
     effect: "The server starts without the settings in that file, such as the heap size.",
-    cure: (sids) =>
+    fix: (sids) =>
       `Correct the reported line, or one above it. Quote values that contain spaces, and put no spaces around =. Then ${restart(sids)}.`,
   },
   "keys-unread": {
     what: (who) => `${who} cannot read a key store or trust store`,
     effect:
       "The server keeps using the keys that it loaded before. TLS connections fail if there are none, or after the next restart.",
-    cure: "Check the path, password, type and permissions of the store that was changed last. Servers use ssl.quorum.keyStore and ssl.quorum.trustStore, and clients use ssl.keyStore and ssl.trustStore. To replace a store safely, write a new file and rename it (mv).",
+    fix: "Check the path, password, type and permissions of the store that was changed last. Servers use ssl.quorum.keyStore and ssl.quorum.trustStore, and clients use ssl.keyStore and ssl.trustStore. To replace a store safely, write a new file and rename it (mv).",
   },
   "keys-unwatched": {
     what: (who) => `${who} cannot watch its key store or trust store for changes`,
     effect: "The server keeps using its old certificate, even after that expires.",
-    cure: (sids) =>
+    fix: (sids) =>
       `Check that the folder of the stores exists, and that the ZooKeeper user can read it. Then ${restart(sids)}.`,
   },
   "auth-unloaded": {
     what: (who, about) =>
       `${who} cannot load ${about ? `the authentication provider ${about}` : "an authentication provider"}`,
     effect: "The server starts without the provider, and rejects clients that use its scheme.",
-    cure: `Put the provider's jar and its dependencies in the lib folder of every server, or correct the class name (authProvider.N in zoo.cfg). Then restart the servers ${oneAtATime}.`,
+    fix: `Put the provider's jar and its dependencies in the lib folder of every server, or correct the class name (authProvider.N in zoo.cfg). Then restart the servers ${oneAtATime}.`,
   },
   "auth-refused": {
     what: (who, about) =>
       `${who} rejects clients that try to authenticate${about === "" ? "" : ` with the scheme "${about}"`}`,
     effect: "The clients get AuthFailed, and are disconnected.",
-    cure: "Check the clients' user names and passwords. If the servers do not support the scheme, add its provider on all servers (authProvider.N in zoo.cfg), or use a different scheme.",
+    fix: "Check the clients' user names and passwords. If the servers do not support the scheme, add its provider on all servers (authProvider.N in zoo.cfg), or use a different scheme.",
   },
   "ensemble-strange": {
     what: (who, about) => `${who} has clients that expect a different ensemble${about === "" ? "" : `, "${about}"`}`,
     effect: "These clients are rejected.",
-    cure: "Correct the connect string of these clients. If the connect string is right, correct zookeeper.ensembleAuthName on the servers.",
+    fix: "Correct the connect string of these clients. If the connect string is right, correct zookeeper.ensembleAuthName on the servers.",
   },
   "log-uncut": {
     what: (who, about) =>
       `${who} cannot remove ${about || "a transaction log"}, which has transactions that the leader discarded`,
     effect:
       "After a restart, the server loads those transactions again, and its data differs from that of the other servers.",
-    cure: (sids) => resyncFromLeader(sids, { change: "Give dataLogDir to the user that runs ZooKeeper (chown)." }),
+    fix: (sids) => resyncFromLeader(sids, { change: "Give dataLogDir to the user that runs ZooKeeper (chown)." }),
   },
   "log-short": {
     what: (who) => `The transaction logs of ${inSentence(who)} end before its last snapshot`,
     effect:
       "Logs were lost or moved, or the server was killed while writing them. Its data may differ from that of the other servers.",
-    cure: (sids) =>
+    fix: (sids) =>
       `Check that dataLogDir of ${nameServers(sids)} is still the same folder as before. ${resyncFromLeader(sids)}`,
   },
   "proposal-missed": {
     what: (who) => `${who} never received a transaction that the leader committed`,
     effect: "The server's data may differ from that of the other servers, and its clients may read old values.",
-    cure: (sids) =>
+    fix: (sids) =>
       `${resyncFromLeader(sids)}\nReleases before 3.9.4 keep running after such a gap: upgrade all servers, one at a time.`,
   },
   "snapshots-skipped": {
     what: (who) => `${who} is still writing a snapshot when the next one is due`,
     effect: "The server skips the snapshot. Its transaction logs grow, and its next start takes longer.",
-    cure: "Use a faster disk, put dataLogDir on a separate disk, or raise snapCount.",
+    fix: "Use a faster disk, put dataLogDir on a separate disk, or raise snapCount.",
   },
   "quota-exceeded": {
     what: (who, about) =>
       `${who} has clients that write more${about === "" ? "" : ` below ${about}`} than the quota allows`,
     effect: "If the quota is a hard limit and quotas are enforced, these writes fail.",
-    cure: "Find the client that writes to that path, or raise the quota (setquota in zkCli.sh).",
+    fix: "Find the client that writes to that path, or raise the quota (setquota in zkCli.sh).",
   },
   "vote-unread": {
     what: (who, about) => `${who} cannot parse the votes of ${about === "" ? "another server" : `S${about}`}`,
     effect: "Those votes do not count.",
-    cure: "Check that both servers run the same release, and that no proxy changes the traffic between them.",
+    fix: "Check that both servers run the same release, and that no proxy changes the traffic between them.",
   },
   "answer-misread": {
     what: (who, about) =>
       `${who} has clients that use the protocol from before 3.4${about === "" ? "" : ` (${about})`}`,
     effect:
       "ZooKeeper 3.9.0 to 3.9.2 sends these clients one byte too many, which probably makes some of them reconnect repeatedly.",
-    cure: "Upgrade the servers to 3.9.3 or later, or upgrade these clients.",
+    fix: "Upgrade the servers to 3.9.3 or later, or upgrade these clients.",
   },
   "login-ended": {
     what: (who) => `${who} cannot renew its Kerberos ticket`,
     effect: "Once the ticket expires, SASL authentication to and from this server fails.",
-    cure: (sids) =>
+    fix: (sids) =>
       `Check that the server can reach the KDC (kinit with its keytab), and that their clocks agree. Use a keytab (useKeyTab=true in the JAAS file), not only a ticket cache. Then ${restart(sids)}.`,
   },
   "learner-strange": {
     what: (who) => `Something other than a follower connects to the quorum port of ${inSentence(who)}`,
     effect: "The connection is dropped.",
-    cure: "Find out what connects to that port: a health check, a port scanner, or a server of a much older release.",
+    fix: "Find out what connects to that port: a health check, a port scanner, or a server of a much older release.",
   },
 };
 
@@ -185,7 +185,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
           : what === "admin"
             ? "Elections and clients are not affected. Only the HTTP commands are unavailable."
             : "The server and other clients are not affected.",
-    cure: ({ what }) =>
+    fix: ({ what }) =>
       ({
         "hang-up":
           "None needed. Applications should close their ZooKeeper client before they exit. Health checks that only open the port cause these lines too.",
@@ -202,22 +202,22 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
     what: ({ files }) =>
       `${pluralForm(files, "A log was", "Some logs were")} given twice: ${list(files.map(({ file, of }) => `${file} repeats ${of}`))}.`,
     effect: () => "Repeated lines are counted once.",
-    cure: () => "None needed.",
+    fix: () => "None needed.",
   },
   mishap: {
     what: ({ sids, what, about, reason }) =>
       `${mishaps[what].what(first(sids), about)}${reason === null ? "" : `: ${reason}`}.`,
     effect: ({ what }) => mishaps[what].effect,
-    cure: ({ what, sids }) => {
-      const { cure } = mishaps[what];
-      return typeof cure === "string" ? cure : cure(sids);
+    fix: ({ what, sids }) => {
+      const { fix } = mishaps[what];
+      return typeof fix === "string" ? fix : fix(sids);
     },
   },
   "other-times": {
     what: ({ spans }) =>
       `The logs have no time in common: ${list(spans.map(({ sid, from, to }) => `S${sid} from ${from} to ${to}`))}.`,
     effect: () => "These logs cannot be compared with each other.",
-    cure: () => "Collect the logs of all servers for the same period.",
+    fix: () => "Collect the logs of all servers for the same period.",
   },
   "unknown-error": {
     what: ({ sids, said, reason }) =>
@@ -226,6 +226,6 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
       serves
         ? "The server kept running, but the operation may have failed."
         : "This may be why the logs do not show a leader.",
-    cure: () => "Read the stack trace below that line, and search for the error's text.",
+    fix: () => "Read the stack trace below that line, and search for the error's text.",
   },
 };

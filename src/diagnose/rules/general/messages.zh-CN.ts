@@ -9,7 +9,7 @@ import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../phrase
 interface MishapMessage {
   readonly what: (who: string, about: string) => string;
   readonly effect: string;
-  readonly cure: string | ((sids: readonly number[]) => string);
+  readonly fix: string | ((sids: readonly number[]) => string);
 }
 
 const repairFix = (sids: readonly number[]) =>
@@ -21,130 +21,130 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
     what: (who) => `${who}无法写入成员名单（文件 zoo.cfg.dynamic.VERSION）`,
     effect: "该服务器现在使用新的成员名单，但下次启动后又会用旧的。",
-    cure: "让运行 ZooKeeper 的用户能写入 zoo.cfg 所在的目录。如果该目录来自 ConfigMap 或是只读的，就在启动时把 zoo.cfg 复制到卷中，并用那个文件启动。",
+    fix: "让运行 ZooKeeper 的用户能写入 zoo.cfg 所在的目录。如果该目录来自 ConfigMap 或是只读的，就在启动时把 zoo.cfg 复制到卷中，并用那个文件启动。",
   },
   "members-stale": {
     what: (who) => `${who}收到的成员名单比它自己的旧`,
     effect: "带着旧文件回来的服务器，会按已经不存在的集群计算过半。",
-    cure: (sids) =>
+    fix: (sids) =>
       `比较所有服务器的 zoo.cfg.dynamic 文件：文件名末尾数字最大的那份最新。先备份${nameServers(sids)}的旧文件，换成最新的那份，再${restart(sids)}。`,
   },
   "epoch-unwritten": {
     what: (who, about) => `${who}无法写入它的纪元（epoch）${shown(about)}`,
     effect: "该服务器无法跟随新的 Leader。",
-    cure: (sids) => `让运行${nameServers(sids)}的用户能写入 dataDir，并查看磁盘是否已满或只读，再${restart(sids)}。`,
+    fix: (sids) => `让运行${nameServers(sids)}的用户能写入 dataDir，并查看磁盘是否已满或只读，再${restart(sids)}。`,
   },
   "log-damaged": {
     what: (who) => `${who}有一个事务日志不完整`,
     effect: "该文件的末尾已经丢失，服务器会从 Leader 同步缺少的数据。",
-    cure: repairFix,
+    fix: repairFix,
   },
   "snapshot-damaged": {
     what: (who, about) => `${who}有一个快照无法读取${shown(about)}`,
     effect: "该服务器从更早的快照开始恢复。",
-    cure: repairFix,
+    fix: repairFix,
   },
   "init-short": {
     what: (who) => `${who}当选后，虽然有足够的 Follower 连上，却没有在 initLimit 个 tick 内完成同步`,
     effect: "Leader 退位，接着开始下一次选举。",
-    cure: "在所有服务器上调大 initLimit，并查看是否快照太大、磁盘或网络太慢。",
+    fix: "在所有服务器上调大 initLimit，并查看是否快照太大、磁盘或网络太慢。",
   },
   "syncs-limited": {
     what: (who) => `${who}拒绝了要来同步的服务器：同时来的太多`,
     effect: "被拒绝的跟随者会一再重试，直到轮到自己。",
-    cure: "逐台启动跟随者，或调大上限（3.5 中是 leader.maxConcurrentSnapshots，3.6 起是 leader.maxConcurrentSnapSyncs 和 leader.maxConcurrentDiffSyncs）。",
+    fix: "逐台启动跟随者，或调大上限（3.5 中是 leader.maxConcurrentSnapshots，3.6 起是 leader.maxConcurrentSnapSyncs 和 leader.maxConcurrentDiffSyncs）。",
   },
   unpurged: {
     what: (who) => `${who}无法删除旧快照和旧日志`,
     effect: "旧文件会占满磁盘。",
-    cure: "检查 dataDir 和 dataLogDir（包括其中的 version-2）是否属于运行 ZooKeeper 的用户（chown）。",
+    fix: "检查 dataDir 和 dataLogDir（包括其中的 version-2）是否属于运行 ZooKeeper 的用户（chown）。",
   },
   "user-unknown": {
     what: (who, about) => `${who}不认识${about === "" ? "请求认证的用户" : `用户 "${about}"`}`,
     effect: "用这个名字认证的一方会被拒绝。",
-    cure: '在该服务器的 JAAS 文件中写入 user_NAME="PASSWORD"：客户端用 Server 一节，服务器之间用 QuorumServer 一节；或在另一方改正用户名。',
+    fix: '在该服务器的 JAAS 文件中写入 user_NAME="PASSWORD"：客户端用 Server 一节，服务器之间用 QuorumServer 一节；或在另一方改正用户名。',
   },
   "no-login": {
     what: (who) => `${who}没有自己的 SASL 登录，而客户端要用 SASL 认证`,
     effect: "客户端连得上，但无法通过认证。",
-    cure: "给该服务器配置含有 Server 一节的 JAAS 文件（-Djava.security.auth.login.config=文件；使用 Kerberos 时，还要写上 keytab 和 principal zookeeper/主机名），并在 zoo.cfg 中设置 authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider。如果客户端不需要认证，就删掉客户端 JAAS 文件中的 Client 一节。",
+    fix: "给该服务器配置含有 Server 一节的 JAAS 文件（-Djava.security.auth.login.config=文件；使用 Kerberos 时，还要写上 keytab 和 principal zookeeper/主机名），并在 zoo.cfg 中设置 authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider。如果客户端不需要认证，就删掉客户端 JAAS 文件中的 Client 一节。",
   },
   "settings-lost": {
     what: (_, about) => `shell 无法读取${about === "" ? "含有设置的文件" : ` ${about}`}`,
     effect: "服务器照样启动，但其中的设置（例如堆大小）没有生效。",
-    cure: (sids) =>
+    fix: (sids) =>
       `改正报错的那一行，或前面的某一行：含空格的值要用成对的引号括起来，= 两边不能有空格。然后${restart(sids)}。`,
   },
   "keys-unread": {
     what: (who) => `${who}无法读取 keyStore 或 trustStore`,
     effect: "TLS 继续使用以前读到的证书；如果以前没有读到过，或在下次启动之后，TLS 连接就会失败。",
-    cure: "检查最近改过的那个文件的路径、密码和类型（服务器之间是 ssl.quorum.keyStore 和 ssl.quorum.trustStore，客户端是 ssl.keyStore 和 ssl.trustStore），以及运行 ZooKeeper 的用户能否读取。更换时先在旁边写好新文件，再改名（mv），以免读到只写了一半的文件。",
+    fix: "检查最近改过的那个文件的路径、密码和类型（服务器之间是 ssl.quorum.keyStore 和 ssl.quorum.trustStore，客户端是 ssl.keyStore 和 ssl.trustStore），以及运行 ZooKeeper 的用户能否读取。更换时先在旁边写好新文件，再改名（mv），以免读到只写了一半的文件。",
   },
   "keys-unwatched": {
     what: (who) => `${who}发现不了 keyStore 或 trustStore 的更改`,
     effect: "该服务器继续使用旧证书，过期了也不换。",
-    cure: (sids) => `不要移动或删除这些文件所在的目录，并让运行 ZooKeeper 的用户能读取；然后${restart(sids)}。`,
+    fix: (sids) => `不要移动或删除这些文件所在的目录，并让运行 ZooKeeper 的用户能读取；然后${restart(sids)}。`,
   },
   "auth-unloaded": {
     what: (who, about) => `${who}无法加载客户端认证所用的类${about === "" ? "" : ` ${about}`}`,
     effect: "该服务器照样启动，但会拒绝用这种方式认证的客户端。",
-    cure: `把该类的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。然后逐台重启服务器${oneAtATime}。`,
+    fix: `把该类的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。然后逐台重启服务器${oneAtATime}。`,
   },
   "auth-refused": {
     what: (who, about) => `${who}拒绝了${about === "" ? "" : `用 "${about}" 方式`}认证的客户端`,
     effect: "客户端收到 AuthFailed，连接被断开。",
-    cure: "检查客户端给出的用户名和密码。如果服务器不支持这种认证方式，就在所有服务器的 zoo.cfg 中用 authProvider.N 配置对应的类，或让客户端改用其他方式。",
+    fix: "检查客户端给出的用户名和密码。如果服务器不支持这种认证方式，就在所有服务器的 zoo.cfg 中用 authProvider.N 配置对应的类，或让客户端改用其他方式。",
   },
   "ensemble-strange": {
     what: (who, about) => `${who}有客户端要连接的是另一个集群${about === "" ? "" : ` "${about}"`}`,
     effect: "这些客户端会被拒绝。",
-    cure: "改正这些客户端连接串中的服务器；如果连接串没错，就改正服务器上的 zookeeper.ensembleAuthName。",
+    fix: "改正这些客户端连接串中的服务器；如果连接串没错，就改正服务器上的 zookeeper.ensembleAuthName。",
   },
   "log-uncut": {
     what: (who, about) => `${who}无法删除${about === "" ? "一个事务日志" : ` ${about}`}，其中有 Leader 已丢弃的事务`,
     effect: "下次启动后，这些事务又会出现，它的数据将与其他服务器不同。",
-    cure: (sids) => resyncFromLeader(sids, { change: "把 dataLogDir 交给运行 ZooKeeper 的用户（chown）。" }),
+    fix: (sids) => resyncFromLeader(sids, { change: "把 dataLogDir 交给运行 ZooKeeper 的用户（chown）。" }),
   },
   "log-short": {
     what: (who) => `${who}的事务日志比最新的快照结束得早`,
     effect: "日志丢失或被移走，或者写日志时进程被杀：它的数据可能与其他服务器不同。",
-    cure: (sids) => `检查${nameServers(sids)}的 dataLogDir 是否还是原来的目录。然后${resyncFromLeader(sids)}`,
+    fix: (sids) => `检查${nameServers(sids)}的 dataLogDir 是否还是原来的目录。然后${resyncFromLeader(sids)}`,
   },
   "proposal-missed": {
     what: (who) => `${who}缺少一个 Leader 已提交的事务`,
     effect: "该服务器的数据可能与其他服务器不同，连到那里的客户端会读到旧值。",
-    cure: (sids) => `${resyncFromLeader(sids)}\n3.9.4 之前的版本出现这种缺口后会继续运行：请逐台升级所有服务器。`,
+    fix: (sids) => `${resyncFromLeader(sids)}\n3.9.4 之前的版本出现这种缺口后会继续运行：请逐台升级所有服务器。`,
   },
   "snapshots-skipped": {
     what: (who) => `该写下一个快照时，${who}还没有写完上一个`,
     effect: "该服务器跳过这个快照；事务日志越来越大，下次启动也更慢。",
-    cure: "换用更快的磁盘，并让 dataLogDir 独占一块盘；或调大 snapCount。",
+    fix: "换用更快的磁盘，并让 dataLogDir 独占一块盘；或调大 snapCount。",
   },
   "quota-exceeded": {
     what: (who, about) => `${who}有客户端${about === "" ? "" : `在 ${about} 下`}写入的内容超过了配额`,
     effect: "如果是硬限制并且启用了配额检查，这些写入会失败。",
-    cure: "查出是谁在写入，或调大配额（在 zkCli.sh 中用 setquota）。",
+    fix: "查出是谁在写入，或调大配额（在 zkCli.sh 中用 setquota）。",
   },
   "vote-unread": {
     what: (who, about) => `${who}无法读取${about === "" ? "另一台服务器" : ` S${about} `}在选举中发来的消息`,
     effect: "这些选票不会计入。",
-    cure: "检查两台服务器的版本是否相同，以及中间是否有程序改动了消息内容。",
+    fix: "检查两台服务器的版本是否相同，以及中间是否有程序改动了消息内容。",
   },
   "answer-misread": {
     what: (who, about) => `${who}有客户端使用 3.4 之前的协议${shown(about)}`,
     effect: "ZooKeeper 3.9.0 到 3.9.2 给它们的应答多一个字节：有些客户端很可能因此断开，并一再重连。",
-    cure: "把服务器升级到 3.9.3 或更高版本，或者升级这些客户端。",
+    fix: "把服务器升级到 3.9.3 或更高版本，或者升级这些客户端。",
   },
   "login-ended": {
     what: (who) => `${who}无法更新它的 Kerberos 票据`,
     effect: "票据过期后，与该服务器之间的 SASL 认证都会失败。",
-    cure: (sids) =>
+    fix: (sids) =>
       `检查该服务器能否连上 KDC（用其 keytab 运行 kinit）、两边的时钟是否一致，以及使用的是 keytab（JAAS 文件中 useKeyTab=true）而不只是票据缓存。然后${restart(sids)}。`,
   },
   "learner-strange": {
     what: (who) => `${who}的 quorum 端口有程序在连接，但不是要跟随它的服务器`,
     effect: "连接被断开。",
-    cure: "查出是谁在连接：健康检查、端口扫描，或版本太旧的服务器。",
+    fix: "查出是谁在连接：健康检查、端口扫描，或版本太旧的服务器。",
   },
 };
 
@@ -167,7 +167,7 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
           : what === "admin"
             ? "选举和客户端都不受影响，只是不能通过 HTTP 使用它的命令。"
             : "服务器和其他客户端都不受影响。",
-    cure: ({ what }) =>
+    fix: ({ what }) =>
       ({
         "hang-up": "不必处理。程序结束时应关闭自己的客户端；只测试端口通不通的健康检查也会留下这样的行。",
         refusal: "不必处理，除非客户端自己报错。",
@@ -182,27 +182,27 @@ export const messages: Messages<"harmless" | "log-copy" | "mishap" | "other-time
   "log-copy": {
     what: ({ files }) => `有日志给了两份：${list(files.map(({ file, of: other }) => `${file} 与 ${other} 相同`))}。`,
     effect: () => "重复的内容只算一次。",
-    cure: () => "不必处理。",
+    fix: () => "不必处理。",
   },
   mishap: {
     what: ({ sids, what, about, reason }) =>
       `${mishaps[what].what(of(sids), about)}${reason === null ? "" : `：${reason}`}。`,
     effect: ({ what }) => mishaps[what].effect,
-    cure: ({ what, sids }) => {
-      const { cure } = mishaps[what];
-      return typeof cure === "string" ? cure : cure(sids);
+    fix: ({ what, sids }) => {
+      const { fix } = mishaps[what];
+      return typeof fix === "string" ? fix : fix(sids);
     },
   },
   "other-times": {
     what: ({ spans }) =>
       `各份日志没有共同的时间段：${list(spans.map(({ sid, from, to }) => `S${sid} 为 ${from} 至 ${to}`))}。`,
     effect: () => "一份日志说明不了另一份当时的情况。",
-    cure: () => "请给出所有服务器在同一时间段的日志。",
+    fix: () => "请给出所有服务器在同一时间段的日志。",
   },
   "unknown-error": {
     what: ({ sids, said, reason }) => `${of(sids)}记录了一个本工具不认识的错误：${reason ?? said}。`,
     effect: ({ serves }) =>
       serves ? "该服务器仍在运行，但当时要做的事也许没有做成。" : "没有服务器提供服务，原因也许就在这里。",
-    cure: () => "查看那一行下面的堆栈，并搜索该错误的文本。",
+    fix: () => "查看那一行下面的堆栈，并搜索该错误的文本。",
   },
 };

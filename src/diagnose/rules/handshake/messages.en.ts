@@ -68,7 +68,7 @@ export const certificateText = {
       ? "The servers cannot exchange votes, so no leader can be elected."
       : withQuorumState(`${servers(out)} cannot exchange votes with the other servers`, standing);
   },
-  cure: ({ of, by, ends, begins }: Certificate, problem: TlsProblem): string => {
+  fix: ({ of, by, ends, begins }: Certificate, problem: TlsProblem): string => {
     const isOne = of.length < 2;
     const certificate = isOne ? "the certificate" : "the certificates";
     const owners = of.length === 0 ? "that server" : servers(of);
@@ -124,7 +124,7 @@ export const messages: Messages<
         : speaks === "ipv6"
           ? "The connections are dropped, so the servers cannot exchange votes."
           : "The connection is dropped. If it comes from a server with another version or with TLS, that server's votes are lost.",
-    cure: ({ speaks }) => {
+    fix: ({ speaks }) => {
       if (speaks === "much-newer")
         return `Releases from 3.4.6 on understand both formats.${numberSteps([
           "Upgrade all servers to the last 3.4 release, one at a time.",
@@ -144,7 +144,7 @@ export const messages: Messages<
     what: ({ sids }) =>
       `${Servers(sids)} cannot authenticate to the other servers: FIPS mode, which is the default from 3.9, does not allow DIGEST-MD5.`,
     effect: ({ sids }) => `${subject(sids)} cannot receive votes.`,
-    cure: ({ sids }) =>
+    fix: ({ sids }) =>
       `Start ${nameServers(sids)} with -Dzookeeper.fips-mode=false (in SERVER_JVMFLAGS). Do not upgrade another server until ${nameServers(sids)} ${verb(sids, "has", "have")} rejoined. Or switch all servers to Kerberos or TLS authentication.`,
   },
   "other-protocol": {
@@ -152,7 +152,7 @@ export const messages: Messages<
       `A program${clients.length === 0 ? "" : ` at ${list(clients)}`} sends ${speaks === "text" ? "data in " : ""}${protocolNames[speaks]} to the ${port} port of ${servers(sids)}.`,
     effect: ({ port }) =>
       `That program gets no response, and each attempt is logged.${port === "client" ? " Other clients are not affected." : ""}`,
-    cure: ({ speaks, port }) => {
+    fix: ({ speaks, port }) => {
       if (port === "client" && speaks === "tls")
         return "Connect to that port without TLS, or set secureClientPort and use that port for TLS.";
       if (speaks === "http")
@@ -164,7 +164,7 @@ export const messages: Messages<
     what: ({ sids, peers, reason }) =>
       `${Servers(sids)} cannot authenticate (SASL) to ${servers(peers)}${reason === null ? "" : `: ${reason}`}.`,
     effect: () => "The connections are rejected, so these servers cannot exchange votes.",
-    cure: ({ sids, reason }) =>
+    fix: ({ sids, reason }) =>
       /clock skew/i.test(reason ?? "")
         ? clockFix
         : `Compare the QuorumLearner section in the JAAS file of ${nameServers(sids)} with the QuorumServer section on the other servers. With Kerberos, also check quorum.auth.kerberos.servicePrincipal, and that each host name matches its principal.`,
@@ -181,7 +181,7 @@ export const messages: Messages<
       return `${servers(sids)} ${pluralForm(sids, "rejects", "reject")} ${rejected}: ${why}.`;
     },
     effect: ({ peer }) => `${peer === null ? "The rejected server" : `S${peer}`} receives no votes, and cannot join.`,
-    cure: ({ sids, peer, observes, principal, reason }) =>
+    fix: ({ sids, peer, observes, principal, reason }) =>
       principal !== null
         ? "On all servers, write each host name in the server lines exactly as in its principal (service/host@REALM)."
         : reason !== null
@@ -207,8 +207,8 @@ export const messages: Messages<
               ? hearsOnlyItself
               : noVotesExchanged
             : withQuorumState(`S${sids[0]} cannot exchange votes with ${servers(peers)}`, standing),
-    cure: ({ problem, certificate }) => {
-      if (certificate) return certificateText.cure(certificate, problem);
+    fix: ({ problem, certificate }) => {
+      if (certificate) return certificateText.fix(certificate, problem);
       if (problem === "plain") return sslQuorumFix;
       if (problem === "version")
         return "Use the same ssl.quorum.protocol, ssl.quorum.enabledProtocols and ssl.quorum.ciphersuites on all servers, and compare their Java versions.";
@@ -221,13 +221,13 @@ export const messages: Messages<
         ? "sslQuorum=true is set on some servers, but not on others."
         : `${servers(secure)} ${pluralForm(secure, "uses", "use")} TLS between servers (sslQuorum=true), but ${servers(without)} ${pluralForm(without, "does", "do")} not.`,
     effect: () => "Servers with TLS and servers without TLS cannot connect to each other.",
-    cure: () => sslQuorumFix,
+    fix: () => sslQuorumFix,
   },
   "too-long": {
     what: ({ sids, length }) =>
       `${servers(sids)} received a packet of ${length} bytes, which is more than jute.maxbuffer allows.`,
     effect: () => "The connection is dropped. A follower then cannot synchronize, or a client may lose its session.",
-    cure: () =>
+    fix: () =>
       numberSteps([
         "Set the system property jute.maxbuffer above that length. Use the same value on all servers and clients.",
         "Find the znode that has so much data or so many children.",

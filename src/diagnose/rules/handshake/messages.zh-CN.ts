@@ -55,7 +55,7 @@ const certificateText: typeof englishCertificate = {
       ? "这些服务器之间无法交换选票，选不出 Leader。"
       : withQuorumState(`${servers(out)} 与其他服务器之间无法交换选票`, standing);
   },
-  cure: ({ of, by, ends, begins }, problem) => {
+  fix: ({ of, by, ends, begins }, problem) => {
     const whose = of.length === 0 ? "那台服务器" : ` ${servers(of)} `;
     switch (problem) {
       case "time":
@@ -109,7 +109,7 @@ export const messages: Messages<
         : speaks === "ipv6"
           ? "连接被断开，服务器之间无法交换选票。"
           : "连接被断开；对方如果是别的版本，或用了 TLS，就收不到对方的选票。",
-    cure: ({ speaks }) => {
+    fix: ({ speaks }) => {
       if (speaks === "much-newer")
         return `3.4.6 及以后的版本能识别两种格式。${numberSteps(["逐台把所有服务器升级到 3.4 的最后一个版本。", "之后再升级到 3.5 或更新版本。"])}`;
       if (speaks === "ipv6") return "升级到 3.5.7 或更高版本，或在所有服务器的 server 行中用主机名代替地址。";
@@ -125,7 +125,7 @@ export const messages: Messages<
   "fips-digest": {
     what: ({ sids }) => `${all(sids)}无法向其他服务器认证：从 3.9 起默认开启 FIPS 模式，不允许使用 DIGEST-MD5。`,
     effect: ({ sids }) => `${subject(sids)}收不到选票。`,
-    cure: ({ sids }) =>
+    fix: ({ sids }) =>
       `用 -Dzookeeper.fips-mode=false 启动${nameServers(sids).trimEnd()}（写在 SERVER_JVMFLAGS 中），确认已加入集群后再升级下一台；或让所有服务器改用 Kerberos 或 TLS 认证。`,
   },
   "other-protocol": {
@@ -135,7 +135,7 @@ export const messages: Messages<
       port === "client"
         ? "该程序得不到应答，每次尝试都会留下一行日志；其他客户端不受影响。"
         : "该程序得不到应答，每次尝试都会留下一行日志。",
-    cure: ({ speaks, port }) => {
+    fix: ({ speaks, port }) => {
       if (port === "client" && speaks === "tls")
         return "连接该端口时不要用 TLS，或设置 secureClientPort 并改用那个端口。";
       if (speaks === "http")
@@ -147,7 +147,7 @@ export const messages: Messages<
     what: ({ sids, peers, reason }) =>
       `${all(sids)}连到 ${servers(peers)} 时未通过 SASL 认证${reason === null ? "" : `：${reason}`}。`,
     effect: () => "连接被拒绝，这些服务器之间无法交换选票。",
-    cure: ({ sids, reason }) =>
+    fix: ({ sids, reason }) =>
       /clock skew/i.test(reason ?? "")
         ? clockFix
         : `对照${nameServers(sids)}的 JAAS 文件中的 QuorumLearner 部分和其他服务器的 QuorumServer 部分；使用 Kerberos 时，还要检查 quorum.auth.kerberos.servicePrincipal，以及各主机名是否与 principal 中的一致。`,
@@ -156,7 +156,7 @@ export const messages: Messages<
     what: ({ sids, peer, addresses, principal, reason }) =>
       `${all(sids)}拒绝${peer === null ? (addresses.length === 0 ? "一台服务器" : ` ${list(addresses)} `) : ` S${peer} `}的连接：${principal === null ? (reason === null ? "必须用 SASL 认证，而对方没有认证" : `对方未通过 SASL 认证（${reason}）`) : `对方以 ${principal} 认证，而 server 行中没有这个主机`}。`,
     effect: ({ peer }) => `${peer === null ? "被拒绝的服务器" : `S${peer} `}收不到选票，无法加入集群。`,
-    cure: ({ sids, peer, observes, principal, reason }) =>
+    fix: ({ sids, peer, observes, principal, reason }) =>
       principal !== null
         ? "在所有服务器的 server 行中，把每个主机名写得与它的 principal（service/host@REALM）一致。"
         : reason !== null
@@ -182,8 +182,8 @@ export const messages: Messages<
               ? hearsOnlyItself
               : "这些服务器之间无法交换选票。"
             : withQuorumState(`S${sids[0]} 与 ${servers(peers)} 之间无法交换选票`, standing),
-    cure: ({ problem, certificate }) => {
-      if (certificate) return certificateText.cure(certificate, problem);
+    fix: ({ problem, certificate }) => {
+      if (certificate) return certificateText.fix(certificate, problem);
       if (problem === "plain")
         return "所有服务器的 sslQuorum 要一致；如果不能停机，先在所有服务器上设置 portUnification=true。";
       if (problem === "version")
@@ -197,12 +197,12 @@ export const messages: Messages<
         ? "有的服务器设置了 sslQuorum=true，有的没有。"
         : `${all(secure)}要求服务器之间使用 TLS（sslQuorum=true），${all(without)}没有。`,
     effect: () => "使用 TLS 与不使用 TLS 的服务器之间无法通信。",
-    cure: () => "让所有服务器的 sslQuorum 一致；要不停机切换，先在所有服务器上设置 portUnification=true。",
+    fix: () => "让所有服务器的 sslQuorum 一致；要不停机切换，先在所有服务器上设置 portUnification=true。",
   },
   "too-long": {
     what: ({ sids, length }) => `${all(sids)}收到 ${length} 字节的数据包，超过了 jute.maxbuffer。`,
     effect: () => "连接被断开：跟随者始终无法同步，或客户端可能失去会话。",
-    cure: () =>
+    fix: () =>
       numberSteps([
         "把系统属性 jute.maxbuffer 调到比该长度大，并在所有服务器和客户端上保持一致。",
         "找出数据或子节点过多的 znode。",

@@ -38,7 +38,7 @@ export const messages: Messages<
     what: ({ sids, peers }) => `${first(sids)} has the addresses of ${servers(peers)} swapped.`,
     effect: ({ sids }) =>
       `${subject(sids)} sends votes to the wrong server, and tries to follow a server that does not lead. One of these servers may then find no leader.`,
-    cure: ({ sids, peers }) =>
+    fix: ({ sids, peers }) =>
       numberSteps([
         `On ${nameServers(sids)}, correct ${list(peers.map((sid) => `server.${sid}`))} in zoo.cfg to match the other servers, or correct /etc/hosts.`,
         `${capitalize(restart(sids))}.`,
@@ -56,7 +56,7 @@ export const messages: Messages<
     },
     effect: ({ free }) =>
       `Only one server per id can take part in elections.${free.length === 0 ? "" : ` No server has the ${pluralForm(free, "id", "ids")} ${list(free)}.`}`,
-    cure: ({ how, setup, scaled }) => {
+    fix: ({ how, setup, scaled }) => {
       if (setup && scaled) return oneByOne(scaled, setup);
       if (setup)
         return `Give each container its own ${setup.id}. If the myid file in a volume still has the old id afterwards, correct that file too.`;
@@ -84,7 +84,7 @@ export const messages: Messages<
       how === "unknown"
         ? `Either the file belongs to another server, or the file was changed and the server still runs as S${sids[0]}.`
         : `The server uses the address and the vote of S${sids[0]}, and no server is S${file}.`,
-    cure: ({ sids, host, how }) => {
+    fix: ({ sids, host, how }) => {
       const where = host === "" ? "" : ` on ${host},`;
       if (how === "changed")
         return `A server reads myid only at startup, so${where} ${restart(sids)}. You do not need to change the file.`;
@@ -98,7 +98,7 @@ export const messages: Messages<
       `${hosts.length === 1 ? "A server has the id of another server" : "Servers have each other's ids"}: ${list(hosts.map(({ host, id, wanted }) => `${host} has ${id} instead of ${wanted}`))}.`,
     effect: () =>
       "A server with the wrong id cannot listen on the address in that id's server line, or is mistaken for the other server. Such a server takes no part in elections.",
-    cure: ({ hosts }) =>
+    fix: ({ hosts }) =>
       numberSteps([
         `Stop ZooKeeper on ${list(hosts.map(({ host }) => host))}.`,
         `Write ${list(hosts.map(({ host, wanted }) => `${wanted} into myid on ${host}`))}. Do not remove any data.`,
@@ -109,7 +109,7 @@ export const messages: Messages<
   "myid-missing": {
     what: ({ sids }) => `${first(sids)} cannot find its myid file.`,
     effect: () => "The server does not start.",
-    cure: ({ sids, cut, swept, variable }) =>
+    fix: ({ sids, cut, swept, variable }) =>
       variable
         ? `The image writes myid from ${variable} into the image's data folder, but the mounted zoo.cfg has another dataDir. Set dataDir to the image's folder (/data in the official image), and mount the volume there.`
         : swept
@@ -124,7 +124,7 @@ export const messages: Messages<
         ? `${variable} is set to the pod's ${field}, and "${found}" is not a number.`
         : `${sids.length === 0 ? "A myid file" : `The myid file of S${sids[0]}`} ${found === "" ? "is empty" : `does not contain a number: "${found}"`}.`,
     effect: () => "The server does not start.",
-    cure: ({ sids, found, variable, field }) => {
+    fix: ({ sids, found, variable, field }) => {
       if (field)
         return recreateMyid(
           sids,
@@ -143,7 +143,7 @@ export const messages: Messages<
     what: ({ ids, listed }) =>
       `${servers(ids)} ${pluralForm(ids, "is", "are")} not in the server list${listed.length === 0 ? "" : ` (${servers(listed)})`}.`,
     effect: ({ ids }) => `${servers(ids)} ${pluralForm(ids, "does", "do")} not start.`,
-    cure: ({ id, ids, setup, dynamic, refused, removed, pods, listed }) => {
+    fix: ({ id, ids, setup, dynamic, refused, removed, pods, listed }) => {
       const myids = `the myid ${pluralForm(ids, "file", "files")} of ${servers(ids)}`;
       if (pods)
         return pods.from === pods.wanted

@@ -38,7 +38,7 @@ export const messages: Messages<
     what: ({ sids, peers }) => `${of(sids)}把 ${servers(peers)} 的地址写反了。`,
     effect: ({ sids }) =>
       `${subject(sids)}会把选票发给错误的服务器，并试图跟随不是 Leader 的服务器。其中一台可能因此找不到 Leader。`,
-    cure: ({ sids, peers }) =>
+    fix: ({ sids, peers }) =>
       numberSteps([
         `在${nameServers(sids)}上，照其他服务器的写法改正 zoo.cfg 中的 ${list(peers.map((sid) => `server.${sid}`))}，或改正 /etc/hosts。`,
         `${restart(sids)}。`,
@@ -54,7 +54,7 @@ export const messages: Messages<
     },
     effect: ({ free }) =>
       `每个 ID 只有一台服务器能参加选举。${free.length === 0 ? "" : `没有服务器使用 ID ${list(free.map(String))}。`}`,
-    cure: ({ how, setup, scaled }) =>
+    fix: ({ how, setup, scaled }) =>
       setup && scaled
         ? oneByOne(scaled, setup)
         : setup
@@ -83,7 +83,7 @@ export const messages: Messages<
       how === "unknown"
         ? `要么这个文件属于另一台服务器，要么文件改过，而服务器仍以 S${sids[0]} 的身份运行。`
         : `该服务器使用 S${sids[0]} 的地址和选票，而没有任何服务器是 S${file}。`,
-    cure: ({ sids, host, how }) => {
+    fix: ({ sids, host, how }) => {
       if (how === "changed")
         return `${host === "" ? "" : `在 ${host} 上`}${restart(sids)}：服务器只在启动时读取 myid。文件不用再改。`;
       return how === "elsewhere"
@@ -95,7 +95,7 @@ export const messages: Messages<
     what: ({ hosts }) =>
       `服务器的 ID 弄混了：${list(hosts.map(({ host, id, wanted }) => `${host} 是 ${id}，应为 ${wanted}`))}。`,
     effect: () => "ID 错误的服务器无法监听对应 server 行中的地址，或被当成另一台服务器，因此不能参加选举。",
-    cure: ({ hosts }) =>
+    fix: ({ hosts }) =>
       numberSteps([
         `停止 ${list(hosts.map(({ host }) => host))} 上的 ZooKeeper。`,
         `修改 myid：${list(hosts.map(({ host, wanted }) => `${host} 写 ${wanted}`))}。不要删除数据。`,
@@ -106,7 +106,7 @@ export const messages: Messages<
   "myid-missing": {
     what: ({ sids }) => `${of(sids)}没有 myid 文件。`,
     effect: () => "该服务器无法启动。",
-    cure: ({ sids, cut, swept, variable }) =>
+    fix: ({ sids, cut, swept, variable }) =>
       variable
         ? `镜像按 ${variable} 把 myid 写在自己的数据目录中，而挂载的 zoo.cfg 用了另一个 dataDir：把 dataDir 改成镜像的目录（官方镜像是 /data），卷也挂载到那里。`
         : swept
@@ -121,7 +121,7 @@ export const messages: Messages<
         ? `${variable} 取的是 Pod 的 ${field}，而“${found}”不是数字。`
         : `${sids.length === 0 ? "有一个 myid 文件" : `S${sids[0]} 的 myid 文件`}${found === "" ? "是空的" : `写的不是数字：“${found}”`}。`,
     effect: () => "服务器无法启动。",
-    cure: ({ sids, found, variable, field }) =>
+    fix: ({ sids, found, variable, field }) =>
       field
         ? recreateMyid(
             sids,
@@ -140,7 +140,7 @@ export const messages: Messages<
     what: ({ ids, listed }) =>
       `${servers(ids)} 不在服务器列表${listed.length === 0 ? "" : `（${servers(listed)}）`}中。`,
     effect: ({ ids }) => `${servers(ids)} 无法启动。`,
-    cure: ({ id, ids, setup, dynamic, refused, removed, pods, listed }) => {
+    fix: ({ id, ids, setup, dynamic, refused, removed, pods, listed }) => {
       if (pods)
         return pods.from === pods.wanted
           ? `StatefulSet ${pods.set} 有 ${pods.count} 个 Pod：列出所有 Pod（server 行或 --servers），或设置 replicas: ${listed.length}。`

@@ -56,7 +56,7 @@ export const messages: Messages<
         ? "The servers disagree about who counts towards a quorum."
         : `Some servers may connect to ${servers(ids)} at the wrong address.`;
     },
-    cure: ({ sids, files, right, how, renamed = [] }) => {
+    fix: ({ sids, files, right, how, renamed = [] }) => {
       const [one] = renamed;
       if (how === "id")
         return one && right !== undefined
@@ -82,7 +82,7 @@ export const messages: Messages<
       isRemoved(sids, stranger)
         ? `S${stranger} cannot take part in elections.`
         : `The votes of S${stranger} do not count, and the servers count the quorum differently. S${stranger} may be unable to join, or there may be two leaders.`,
-    cure: ({ sids, stranger }) =>
+    fix: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
         ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. Otherwise add S${stranger} again (reconfig -add in zkCli.sh, connected to a working server). Or correct server.${stranger} in the configuration of S${stranger}, including the dynamic file, and restart S${stranger}.`
         : `Make the server lines equal on all servers, starting with ${servers(sids)}. Then restart the servers ${oneAtATime}.`,
@@ -91,7 +91,7 @@ export const messages: Messages<
     what: ({ sids, leader, observes }) =>
       `${first(sids)} ${observes ? "observes" : "follows"} S${leader} without a vote, because S${sids[0]} is not in the leader's member list.`,
     effect: ({ sids }) => `S${sids[0]} serves clients, but does not count in elections or towards a quorum.`,
-    cure: ({ sids, isStatic }) =>
+    fix: ({ sids, isStatic }) =>
       isStatic
         ? `If S${sids[0]} should vote, add server.${sids[0]} to zoo.cfg on all servers, and restart the servers ${oneAtATime}.`
         : `If S${sids[0]} was removed, stop S${sids[0]}. To give S${sids[0]} a vote, use reconfig -add in zkCli.sh.`,
@@ -100,7 +100,7 @@ export const messages: Messages<
     what: ({ sids, leader }) => `${first(sids)} is an observer, but S${leader} counts S${sids[0]} as a voting member.`,
     effect: ({ sids }) =>
       `S${sids[0]} raises the size of the quorum, but never acknowledges a write. The ensemble therefore tolerates fewer failures.`,
-    cure: ({ sids }) =>
+    fix: ({ sids }) =>
       `Add :observer to the end of server.${sids[0]} on all servers, and restart the servers ${oneAtATime}. If S${sids[0]} should vote instead, remove :observer and peerType=observer from the zoo.cfg of S${sids[0]}.`,
   },
   "old-list": {
@@ -112,7 +112,7 @@ export const messages: Messages<
       isLed
         ? `${servers(strangers)} still ${pluralForm(strangers, "counts", "count")} as down, so the ensemble tolerates fewer failures.`
         : `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${servers(strangers)} as down, so a quorum needs more of the remaining servers. Votes from new members are ignored.`,
-    cure: ({ sids, strangers, how }) =>
+    fix: ({ sids, strangers, how }) =>
       how === "unread"
         ? `To load the new zoo.cfg, ${restart(sids)}. Do not change any data.`
         : how === "dynamic"
@@ -128,7 +128,7 @@ export const messages: Messages<
       joins
         ? `The server exits repeatedly.${waiting.length === 0 ? "" : ` ${servers(waiting)} ${pluralForm(waiting, "is", "are")} LOOKING without a quorum, so no client is served. This does not resolve itself.`}`
         : `The member list is unchanged${why === "few" ? "" : ", so a server that was being added has no vote"}.`,
-    cure: ({ why, joins }) =>
+    fix: ({ why, joins }) =>
       joins && why === "quorum"
         ? "Keep all data. Restore a quorum without a reconfiguration: start the missing servers with their old data and the old member list. Or update the operator whose script requests the change. In future, delete one pod at a time, and wait until the new pod is ready."
         : {
@@ -143,6 +143,6 @@ export const messages: Messages<
   "voter-left": {
     what: ({ sids }) => `Leader S${sids[0]} stepped down, because some of its voters were LOOKING again.`,
     effect: () => "Another election follows.",
-    cure: () => "Check whether those servers lost their connections or restarted.",
+    fix: () => "Check whether those servers lost their connections or restarted.",
   },
 };

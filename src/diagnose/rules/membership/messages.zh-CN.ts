@@ -46,7 +46,7 @@ export const messages: Messages<
       if (how === "id") return "服务器不理会自己名单中没有的 ID 投来的票；名单中没有自己的 ID 时，它无法启动。";
       return how === "role" ? "各台按不同的成员名单计算过半。" : `有的服务器会到错误的地址去找 ${servers(ids)}。`;
     },
-    cure: ({ sids, files, right, how, renamed = [] }) => {
+    fix: ({ sids, files, right, how, renamed = [] }) => {
       const [one] = renamed;
       if (how === "id")
         return one && right !== undefined
@@ -72,7 +72,7 @@ export const messages: Messages<
       isRemoved(sids, stranger)
         ? `S${stranger} 无法参加选举。`
         : `S${stranger} 的选票不计入，各台按不同的成员名单计算过半；S${stranger} 可能被排除在外，也可能出现两个 Leader。`,
-    cure: ({ sids, stranger }) =>
+    fix: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
         ? `如果是有意通过重新配置移除的，停止 S${stranger}。否则重新加入 S${stranger}（连到正在服务的服务器，用 zkCli.sh 执行 reconfig -add），或在 S${stranger} 的配置（包括动态配置文件）中改正 server.${stranger}，再重新启动 S${stranger}。`
         : `让所有服务器的 server 行一致，先改 ${servers(sids)}，再逐台重启${oneAtATime}。`,
@@ -81,7 +81,7 @@ export const messages: Messages<
     what: ({ sids, leader, observes }) =>
       `${of(sids)}${observes ? "以观察者身份" : ""}跟随 S${leader}，但没有投票权：它不在成员列表中。`,
     effect: ({ sids }) => `S${sids[0]} 为客户端服务，但不参与选举，也不计入过半。`,
-    cure: ({ sids, isStatic }) =>
+    fix: ({ sids, isStatic }) =>
       isStatic
         ? `如果要让 S${sids[0]} 投票，在所有服务器的 zoo.cfg 中写上 server.${sids[0]}，再逐台重启${oneAtATime}。`
         : `如果已经移除了 S${sids[0]}，就停止 S${sids[0]}；如果要让 S${sids[0]} 投票，在 zkCli.sh 中执行 reconfig -add。`,
@@ -89,7 +89,7 @@ export const messages: Messages<
   "observer-counted": {
     what: ({ sids, leader }) => `${of(sids)}是观察者，S${leader} 却把它当作有投票权的成员。`,
     effect: ({ sids }) => `写入所需的过半把 S${sids[0]} 也算在内，而观察者从不确认写入，所以集群能容忍的故障更少。`,
-    cure: ({ sids }) =>
+    fix: ({ sids }) =>
       `在所有服务器上，都在 server.${sids[0]} 行末尾加上 :observer，再逐台重启${oneAtATime}。如果要让 S${sids[0]} 投票，就去掉 S${sids[0]} 的 zoo.cfg 中的 :observer 和 peerType=observer。`,
   },
   "old-list": {
@@ -101,7 +101,7 @@ export const messages: Messages<
       isLed
         ? `${servers(strangers)} 仍算作宕机的成员，其余服务器能容忍的故障因此更少。`
         : `${servers(sids)} 把 ${servers(strangers)} 算作宕机的成员，过半就需要更多的其余服务器；新加入的服务器则被忽略。`,
-    cure: ({ sids, strangers, how }) =>
+    fix: ({ sids, strangers, how }) =>
       how === "unread"
         ? `${restart(sids)}，以读取新的 zoo.cfg。数据不用动。`
         : how === "dynamic"
@@ -117,7 +117,7 @@ export const messages: Messages<
       joins
         ? `该服务器反复退出。${waiting.length === 0 ? "" : `${servers(waiting)} 在找 Leader，但不过半：整个集群不提供服务，而且不会自行恢复。`}`
         : `成员保持原样${why === "few" ? "" : "：要加入的服务器没有投票权"}。`,
-    cure: ({ why, joins }) =>
+    fix: ({ why, joins }) =>
       joins && why === "quorum"
         ? "跳过这一步，先让过半的服务器运行起来：用原来的数据和成员列表启动不在线的服务器，或者升级发出该请求的 operator。不要删除任何数据。以后每次只删除一个 pod，等它就绪后再删下一个。"
         : {
@@ -132,6 +132,6 @@ export const messages: Messages<
   "voter-left": {
     what: ({ sids }) => `Leader S${sids[0]} 主动退位，因为投过它的服务器又回到了 LOOKING。`,
     effect: () => "接着又是一次选举。",
-    cure: () => "查明那些服务器为什么又去寻找 Leader：连接断开，或重新启动。",
+    fix: () => "查明那些服务器为什么又去寻找 Leader：连接断开，或重新启动。",
   },
 };

@@ -56,7 +56,7 @@ export const messages: Messages<
     what: ({ sids, peers, count }) =>
       `S${sids[0]} loses its connection to ${servers(peers)} before any vote arrives${count > 1 ? ` (${plural(count, "time")})` : ""}.`,
     effect: ({ sids, peers }) => `S${sids[0]} exchanges no votes with ${servers(peers)}.`,
-    cure: () =>
+    fix: () =>
       "A proxy or sidecar probably accepts the connection, but cannot forward it. Check whether there is one between the servers. With Istio, exclude ports 2888 and 3888, or set quorumListenOnAllIPs=true.",
   },
   firewalled: {
@@ -75,7 +75,7 @@ export const messages: Messages<
         : peers.length > 0
           ? withQuorumState(`${servers(peers)} cannot vote`, standing)
           : "Other servers cannot connect to that host, unless a rule that is not shown allows it.",
-    cure: ({ by, ports, open }) =>
+    fix: ({ by, ports, open }) =>
       `Open the quorum and election ports on every server: ${openPortsFix(open, by, ports)}.`,
   },
   loopback: {
@@ -89,7 +89,7 @@ export const messages: Messages<
       unlisted
         ? "If the server line uses that name, the server probably listens only on that address, and receives no votes."
         : "The other servers cannot connect to that address, so their votes do not arrive.",
-    cure: ({ sids, reached }) =>
+    fix: ({ sids, reached }) =>
       reached
         ? `Set quorumListenOnAllIPs=true, or use 0.0.0.0 in the server's own server line (3.5.8, 3.6.1 or later). Then ${restart(sids)}. In Docker Swarm, you can instead set endpoint_mode: dnsrr, so that the service name resolves to the container.`
         : numberSteps([
@@ -109,7 +109,7 @@ export const messages: Messages<
       isUp
         ? "The server takes no part in elections. Either it runs standalone, or it could not open the port."
         : "No server is running on that host.",
-    cure: ({ isUp }) =>
+    fix: ({ isUp }) =>
       isUp
         ? 'Check that the configuration file has the server lines (zkServer.sh prints its path after "Using config"). Then search the log for a bind error.'
         : "Start the server. If it exits immediately, add its log (logs/zookeeper-*.out) to the diagnosis.",
@@ -126,7 +126,7 @@ export const messages: Messages<
     },
     effect: ({ sids, peers, longestWaitMs }) =>
       `Votes between ${servers([...sids, ...peers])} are probably lost${longestWaitMs > 0 ? `. The wait between retries has grown to ${duration(longestWaitMs)}` : ""}.`,
-    cure: ({ sids, peers, mutual, isHeard }) =>
+    fix: ({ sids, peers, mutual, isHeard }) =>
       isHeard && !mutual
         ? reconnectFix(peers, sids)
         : "Check whether a firewall or NAT blocks the election port in either direction. To detect dead connections, set tcpKeepAlive=true.",
@@ -134,7 +134,7 @@ export const messages: Messages<
   "other-address": {
     what: ({ name, called, own }) => `Other servers connect to ${name} at ${called}, but its address is ${list(own)}.`,
     effect: ({ name }) => `No other server can reach ${name}.`,
-    cure: ({ name }) =>
+    fix: ({ name }) =>
       numberSteps([
         `Correct the entry for ${name} in /etc/hosts on every host.`,
         `Restart the servers ${oneAtATime}.`,
@@ -148,7 +148,7 @@ export const messages: Messages<
       halved
         ? "Neither side has a quorum, so no client is served until the network is restored."
         : "Only a side with a quorum can elect a leader and serve clients.",
-    cure: ({ leader }) =>
+    fix: ({ leader }) =>
       `Check the network between the two sides (switch, firewall, route)${leader === null ? "" : ". A paused leader would have lost all its followers, not only some"}.`,
   },
   unreachable: {
@@ -166,7 +166,7 @@ export const messages: Messages<
           : peerRuns
             ? withQuorumState(`Votes do not reach ${servers(peers)} over this connection`, standing)
             : withQuorumState(`${servers(peers)} cannot vote`, standing),
-    cure: ({
+    fix: ({
       sids,
       peer,
       peers,
@@ -216,7 +216,7 @@ export const messages: Messages<
             `${peers.length > 0 ? servers(peers) : hosts.length > 1 ? "Those servers" : "A server"} cannot vote`,
             standing,
           ),
-    cure: ({ sids, peers, hosts, unanswered }) => {
+    fix: ({ sids, peers, hosts, unanswered }) => {
       if (unanswered)
         return `The DNS server of ${servers(sids)} does not answer. Check the nameserver line in /etc/resolv.conf, and that DNS is running (CoreDNS in Kubernetes).`;
       if (hosts.some(isOfPod))
@@ -244,7 +244,7 @@ export const messages: Messages<
       peers.length === 0
         ? "In 3.5.0 to 3.5.7 and in 3.6.0, servers with larger ids cannot connect back to that address. Later releases are not affected."
         : `S${sids[0]} receives no votes from ${servers(peers)}, and cannot join the ensemble.`,
-    cure: ({ sids, peers, proven }) => {
+    fix: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
         ? `Put the real address in ${own} in ${verb(sids, "that", "each")} server's own zoo.cfg, with quorumListenOnAllIPs=true if needed. Or upgrade to 3.5.8, 3.6.1 or later.`

@@ -55,7 +55,7 @@ export const messages: Messages<
     what: ({ sids, peers, count }) =>
       `S${sids[0]} 连到 ${servers(peers)} 之后，连接立刻断开${count > 1 ? `，共 ${count} 次` : ""}，从未收到选票。`,
     effect: ({ sids, peers }) => `S${sids[0]} 与 ${servers(peers)} 之间的选票会丢失。`,
-    cure: () =>
+    fix: () =>
       "很可能是代理或 sidecar 接受了连接，却无法转发。检查服务器之间是否有这样的代理。使用 Istio 时，让 2888 和 3888 端口绕过 sidecar，或设置 quorumListenOnAllIPs=true。",
   },
   firewalled: {
@@ -71,7 +71,7 @@ export const messages: Messages<
         : peers.length > 0
           ? withQuorumState(`${servers(peers)} 不能投票`, standing)
           : "其他服务器连不上该主机，除非有这里没有显示的规则放行。",
-    cure: ({ by, ports, open }) => `在每台服务器上开放 quorum 端口和选举端口：${openPortsFix(open, by, ports)}。`,
+    fix: ({ by, ports, open }) => `在每台服务器上开放 quorum 端口和选举端口：${openPortsFix(open, by, ports)}。`,
   },
   loopback: {
     what: ({ sids, addresses, reached, unlisted }) =>
@@ -84,7 +84,7 @@ export const messages: Messages<
       unlisted
         ? "如果 server 行中写的是这个名字，服务器很可能只监听该地址，收不到选票。"
         : "其他服务器连不到该地址，选票无法送达。",
-    cure: ({ sids, reached }) =>
+    fix: ({ sids, reached }) =>
       reached
         ? `设置 quorumListenOnAllIPs=true，或在该服务器自己的 server 行中写 0.0.0.0（3.5.8、3.6.1 起），然后${restart(sids)}。在 Docker swarm 中，endpoint_mode: dnsrr 使服务名直接指向它的容器。`
         : numberSteps([
@@ -102,7 +102,7 @@ export const messages: Messages<
     },
     effect: ({ isUp }) =>
       isUp ? "该服务器不参加选举：要么是以单机模式运行，要么是没能监听那个端口。" : "该主机上没有服务器在运行。",
-    cure: ({ isUp }) =>
+    fix: ({ isUp }) =>
       isUp
         ? "查看 zkServer.sh 在 Using config 后面给出的文件里有没有那些 server 行，以及日志中没能监听的原因。"
         : "启动该服务器。如果一启动就退出，请同时提供日志（logs/zookeeper-*.out）。",
@@ -116,7 +116,7 @@ export const messages: Messages<
     },
     effect: ({ sids, peers, longestWaitMs }) =>
       `${servers([...sids, ...peers])} 之间的选票很可能丢失了${longestWaitMs > 0 ? `；重试间隔已经增加到 ${duration(longestWaitMs)}` : ""}。`,
-    cure: ({ sids, peers, mutual, isHeard }) =>
+    fix: ({ sids, peers, mutual, isHeard }) =>
       isHeard && !mutual
         ? reconnectFix(peers, sids)
         : "检查选举端口的两个方向（防火墙、NAT）；如果是连接悄悄失效，设置 tcpKeepAlive=true。",
@@ -124,7 +124,7 @@ export const messages: Messages<
   "other-address": {
     what: ({ name, called, own }) => `其他服务器用 ${called} 连接 ${name}，而该主机的地址是 ${list(own)}。`,
     effect: ({ name }) => `其他服务器连不上 ${name}。`,
-    cure: ({ name }) =>
+    fix: ({ name }) =>
       numberSteps([
         `在每台主机上改正 /etc/hosts 中 ${name} 的那一行。`,
         `逐台重启服务器${oneAtATime}。`,
@@ -136,7 +136,7 @@ export const messages: Messages<
       `很可能发生了网络分区，把 ${groups.map((group) => servers(group)).join(" 与 ")} 隔开：${leader === null ? "两边互相收不到消息" : `Leader S${leader} 只剩下自己这一边`}。`,
     effect: ({ halved }) =>
       halved ? "哪一边都不过半：在重新连通之前，谁也不能提供服务。" : "只有过半的一边在选出 Leader 之后才能提供服务。",
-    cure: ({ groups, leader }) =>
+    fix: ({ groups, leader }) =>
       `检查 ${groups.map(servers).join(" 与 ")} 之间的网络（交换机、防火墙、路由）${leader === null ? "" : "：如果是 Leader 停顿，它会失去所有跟随者"}。`,
   },
   unreachable: {
@@ -152,7 +152,7 @@ export const messages: Messages<
         : isMutual(sids, peers)
           ? hearsOnlyItself
           : withQuorumState(peerRuns ? `选票到不了 ${servers(peers)}` : `${servers(peers)} 不能投票`, standing),
-    cure: ({
+    fix: ({
       sids,
       peer,
       peers,
@@ -198,7 +198,7 @@ export const messages: Messages<
       isMutual(sids, peers)
         ? hearsOnlyItself
         : withQuorumState(peers.length === 0 ? "有一台服务器不能投票" : `${servers(peers)} 不能投票`, standing),
-    cure: ({ sids, peers, hosts, unanswered }) => {
+    fix: ({ sids, peers, hosts, unanswered }) => {
       if (unanswered)
         return `${servers(sids)} 的域名服务器没有应答：查看那里 /etc/resolv.conf 中的 nameserver，以及 DNS（Kubernetes 中为 CoreDNS）是否在运行。`;
       if (hosts.some(isOfPod))
@@ -226,7 +226,7 @@ export const messages: Messages<
       peers.length === 0
         ? "3.5.0 到 3.5.7 以及 3.6.0 版本中，sid 更大的服务器无法连回来；之后的版本可以。"
         : `S${sids[0]} 收不到 ${servers(peers)} 的消息，被排除在外。`,
-    cure: ({ sids, peers, proven }) => {
+    fix: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
         ? `在${sids.length > 1 ? "各自" : "该服务器自己"}的 zoo.cfg 里，把 ${own} 写成真实地址（需要时加上 quorumListenOnAllIPs=true），或使用 3.5.8、3.6.1 及以后的版本。`

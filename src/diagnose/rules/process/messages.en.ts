@@ -86,7 +86,7 @@ export const messages: Messages<
             ? "The server can no longer exchange votes, so it cannot find a leader until it is restarted."
             : "The process may keep running, but not work correctly."
           : "The server serves no clients, and does not count towards a quorum.",
-    cure: ({ sids, said, flaw }) =>
+    fix: ({ sids, said, flaw }) =>
       /^#? ?SIG/.test(said ?? "")
         ? "The JVM crashed, and hs_err_pid*.log has the details. SIGBUS usually means a full disk, which may be /tmp. Otherwise, update Java."
         : said === null
@@ -129,7 +129,7 @@ export const messages: Messages<
             : by === "itself" && restarts === null
               ? "A server cannot vote while it is down."
               : "Each time, the server is unavailable until it has started and synchronized again.",
-    cure: ({ by, unit, pod }) =>
+    fix: ({ by, unit, pod }) =>
       ({
         pending: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""}. Common causes are too few nodes for podAntiAffinity, too little memory, an unbound volume claim, or a volume that only another node can use.`,
         forbidden:
@@ -171,7 +171,7 @@ export const messages: Messages<
       return `${Servers(sids)} was killed by hand: ${process} was ZooKeeper itself.`;
     },
     effect: () => "The server has not been started again, so clients cannot connect.",
-    cure: ({ port }) =>
+    fix: ({ port }) =>
       port === 8080
         ? "Set admin.serverPort=8081 in zoo.cfg, or admin.enableServer=false, because the AdminServer uses port 8080, which the other program needs. Then start the server again (zkServer.sh start)."
         : "Start the server again (zkServer.sh start).",
@@ -179,7 +179,7 @@ export const messages: Messages<
   neighbour: {
     what: ({ name, reason }) => `${name}, which is not ZooKeeper, exited: ${reason}.`,
     effect: () => "ZooKeeper is not the cause.",
-    cure: ({ reason }) =>
+    fix: ({ reason }) =>
       /memory|reserve/i.test(reason)
         ? "Give the container's host more memory, or reduce that program's heap (KAFKA_HEAP_OPTS for Kafka)."
         : "Fix the problem that the line names, and start that container again.",
@@ -189,13 +189,13 @@ export const messages: Messages<
       `No ZooKeeper server is running on ${serversAndHosts(sids, hosts)}: the process list has no QuorumPeerMain.`,
     effect: ({ sids, hosts }) =>
       `${pluralForm(Math.max(1, sids.length + hosts.length), "That server", "Those servers")} cannot vote.`,
-    cure: () =>
+    fix: () =>
       "Start the server (zkServer.sh start). If it exits immediately, add its log (logs/zookeeper-*.out) to the diagnosis. Note that jps lists only your own processes, unless you run it as root.",
   },
   "open-files": {
     what: ({ sids }) => `${first(sids)} cannot open any more files or connections.`,
     effect: () => "The server accepts no connections from clients or other servers, and may exit.",
-    cure: () =>
+    fix: () =>
       "Raise the limit on open files (ulimit -n, or LimitNOFILE in systemd). To find clients with many connections, run echo cons | nc HOST 2181.",
   },
   "out-of-memory": {
@@ -203,7 +203,7 @@ export const messages: Messages<
       `${first(sids)} ${/thread/i.test(reason) ? "could not start a new thread" : "ran out of memory"}${timesText(count)}: ${reason}.`,
     effect: ({ severity }) =>
       severity === "warning" ? servedAfterRestart : "The server exits, often after repeated long pauses.",
-    cure: ({ reason, heapVariable = "-Xmx in SERVER_JVMFLAGS or ZK_SERVER_HEAP" }) =>
+    fix: ({ reason, heapVariable = "-Xmx in SERVER_JVMFLAGS or ZK_SERVER_HEAP" }) =>
       /thread/i.test(reason)
         ? "Raise the number of threads that its user or container may have (ulimit -u, pids limit). With EPERM in a container, update Docker to 20.10.10 or later: older ones refuse threads to new images."
         : /insufficient memory|reserve enough|[Cc]annot allocate/.test(reason)
@@ -215,7 +215,7 @@ export const messages: Messages<
       `The JVM or host of ${sids.length === 0 ? "a server" : first(sids)} paused for ${pluralForm(count, "", "up to ")}${duration(longestMs)}.`,
     effect: () =>
       "If a pause is longer than syncLimit ticks, the leader and its followers disconnect, and sessions may expire.",
-    cure: () => "Check the GC log for too small a heap. Check whether the host was swapping, paused or overloaded.",
+    fix: () => "Check the GC log for too small a heap. Check whether the host was swapping, paused or overloaded.",
   },
   "server-down": {
     what: ({ sids, since, until, standing: { support } }) => {
@@ -233,7 +233,7 @@ export const messages: Messages<
       until !== null
         ? `${servers(sids)} cannot vote while down.`
         : withQuorumState(`${servers(sids)} cannot vote`, standing),
-    cure: ({ sids, until }) =>
+    fix: ({ sids, until }) =>
       until !== null
         ? `Check whether ${servers(sids)} is up now: echo srvr | nc HOST 2181.`
         : `Start ${servers(sids)}, or check ${pluralForm(sids, "its log", "their logs")} for the reason for the exit.`,
@@ -245,7 +245,7 @@ export const messages: Messages<
       led
         ? "Each restart causes an election, during which no client is served."
         : "After each restart, the server must synchronize again.",
-    cure: ({ mute }) =>
+    fix: ({ mute }) =>
       mute
         ? "Remove leaderServes=no, or use ruok in health checks. With that setting, a leader answers srvr as if it were not serving, so health checks restart the leader."
         : "Check for a failing liveness probe (kubectl describe pod), the OOM killer (exit code 137, dmesg), or a supervisor. If a probe is the cause, give the probe more time.",
@@ -262,7 +262,7 @@ export const messages: Messages<
         ? `There was no quorum, so no client was served from ${from} to ${to}.`
         : "Clients cannot connect to a server that is not serving.";
     },
-    cure: ({ by, problem }) => {
+    fix: ({ by, problem }) => {
       if (problem === "nameless")
         return joinIfUsed(
           `Start ${by} with --hostname and a name that the other hosts resolve, then correct its server list.`,
@@ -276,7 +276,7 @@ export const messages: Messages<
     what: ({ by }) =>
       `${by === "systemd" ? "systemd" : "Supervisor"} runs zkServer.sh start, which returns as soon as the server is launched.`,
     effect: () => "The service manager assumes that the server has exited, and kills or restarts the server.",
-    cure: ({ by }) =>
+    fix: ({ by }) =>
       by === "systemd"
         ? "Add Type=forking to the [Service] section of the unit, or use zkServer.sh start-foreground. Then run systemctl daemon-reload."
         : "Change the command to zkServer.sh start-foreground.",

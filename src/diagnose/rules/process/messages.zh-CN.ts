@@ -82,7 +82,7 @@ export const messages: Messages<
             ? "该服务器无法再收发选票，重启之前找不到 Leader。"
             : "服务器也许还在运行，但可能不再正常工作。"
           : "该服务器不提供服务，也不计入过半。",
-    cure: ({ sids, said, flaw }) =>
+    fix: ({ sids, said, flaw }) =>
       /^#? ?SIG/.test(said ?? "")
         ? "JVM 自己崩溃了：详情见 hs_err_pid*.log。SIGBUS 通常是磁盘满了，包括 /tmp；否则请更新 Java。"
         : said === null
@@ -116,7 +116,7 @@ export const messages: Messages<
         ? "服务器宕机期间不能投票。"
         : "每次都要等该服务器重新启动并同步之后才能恢复。";
     },
-    cure: ({ by, unit, pod }) =>
+    fix: ({ by, unit, pod }) =>
       ({
         pending: `在该 Pod 的事件中查看原因${pod ? `（kubectl describe pod ${pod}）` : ""}：节点太少，不满足反亲和性（podAntiAffinity，许多 chart 中可以设置）；内存不足；存储卷申领没有绑定；或存储卷只能在别的节点上使用。`,
         forbidden: "解决该事件所指的问题：配额、安全策略（PodSecurity、SCC），或缺少的 service account。",
@@ -149,7 +149,7 @@ export const messages: Messages<
     what: ({ sids, pid, port }) =>
       `${all(sids)}被人为终止：${port === null ? "" : `占用端口 ${port} 的`}${pid === null ? "进程" : `进程 ${pid} `}就是 ZooKeeper 本身。`,
     effect: () => "之后没有重新启动，客户端连不上。",
-    cure: ({ port }) =>
+    fix: ({ port }) =>
       port === 8080
         ? "在 zoo.cfg 中设置 admin.serverPort=8081，或 admin.enableServer=false：它的 AdminServer 占用 8080，而另一个程序也要用这个端口。然后再次启动该服务器（zkServer.sh start）。"
         : "再次启动该服务器（zkServer.sh start）。",
@@ -157,7 +157,7 @@ export const messages: Messages<
   neighbour: {
     what: ({ name, reason }) => `${name} 退出了，它不是 ZooKeeper：${reason}。`,
     effect: () => "与 ZooKeeper 无关。",
-    cure: ({ reason }) =>
+    fix: ({ reason }) =>
       /memory|reserve/i.test(reason)
         ? "给容器所在的机器更多内存，或调小它的 JVM 堆（Kafka 用 KAFKA_HEAP_OPTS）。"
         : "解决那一行所指的问题，再启动那个容器。",
@@ -166,13 +166,13 @@ export const messages: Messages<
     what: ({ sids, hosts }) =>
       `${serversAndHosts(sids, hosts)}上没有运行 ZooKeeper 服务器：进程中没有 QuorumPeerMain。`,
     effect: () => "没有运行的服务器不能投票。",
-    cure: () =>
+    fix: () =>
       "启动该服务器（zkServer.sh start）。如果一启动就退出，请同时提供日志（logs/zookeeper-*.out）。除非由 root 执行，jps 只列出自己用户的进程。",
   },
   "open-files": {
     what: ({ sids }) => `${of(sids)}不能再打开文件或连接。`,
     effect: () => "该服务器不再接受客户端和其他服务器的连接，也可能退出。",
-    cure: () =>
+    fix: () =>
       "调大文件描述符上限（ulimit -n，systemd 的 LimitNOFILE），并查明哪些客户端打开了这么多连接：echo cons | nc HOST 2181。",
   },
   "out-of-memory": {
@@ -180,7 +180,7 @@ export const messages: Messages<
       `${of(sids)}${/thread/i.test(reason) ? "无法再创建线程" : "内存不足"}${count > 1 ? `（${count} 次）` : ""}：${reason}。`,
     effect: ({ severity }) =>
       severity === "warning" ? servedAfterRestart : "该服务器会退出，退出之前往往多次长时间停顿。",
-    cure: ({ reason, heapVariable = "SERVER_JVMFLAGS 中的 -Xmx 或 ZK_SERVER_HEAP" }) =>
+    fix: ({ reason, heapVariable = "SERVER_JVMFLAGS 中的 -Xmx 或 ZK_SERVER_HEAP" }) =>
       /thread/i.test(reason)
         ? "调大它的用户或容器可以拥有的线程数（ulimit -u、pids 限制）。如果容器中报 EPERM，把 Docker 更新到 20.10.10 及以后的版本：旧版本不让新镜像创建线程。"
         : /insufficient memory|reserve enough|[Cc]annot allocate/.test(reason)
@@ -191,7 +191,7 @@ export const messages: Messages<
     what: ({ sids, longestMs, count }) =>
       `${of(sids)}的 JVM 或主机${count === 1 ? "停顿了" : "多次停顿，最长"} ${duration(longestMs)}。`,
     effect: () => "超过 syncLimit 个 tick，Leader 和跟随者就会断开，会话也可能过期。",
-    cure: () => "查看垃圾回收日志（堆太小、使用了交换空间），以及主机是否被暂停或过载。",
+    fix: () => "查看垃圾回收日志（堆太小、使用了交换空间），以及主机是否被暂停或过载。",
   },
   "server-down": {
     what: ({ sids, since, until, standing: { support } }) => {
@@ -206,7 +206,7 @@ export const messages: Messages<
     },
     effect: ({ sids, until, standing }) =>
       until !== null ? `宕机期间，${servers(sids)} 不能投票。` : withQuorumState(`${servers(sids)} 不能投票`, standing),
-    cure: ({ sids, until }) =>
+    fix: ({ sids, until }) =>
       until !== null
         ? `检查 ${servers(sids)} 现在是否在线：echo srvr | nc HOST 2181。`
         : `启动 ${servers(sids)}，或在日志中查看退出的原因。`,
@@ -215,7 +215,7 @@ export const messages: Messages<
     what: ({ sids, starts, withinMs, led }) =>
       `${servers(sids)} 在 ${padBeforeChinese(duration(withinMs))}内启动了 ${starts} 次，之前都没有记录错误。很可能有外部程序一再停止${led ? " Leader" : "该进程"}。`,
     effect: ({ led }) => (led ? "每次都要重新选举，其间没有服务。" : "每次都要重新同步。"),
-    cure: ({ mute }) =>
+    fix: ({ mute }) =>
       mute
         ? "去掉 leaderServes=no：有了它，Leader 对 srvr 的应答就像出了故障，健康检查会把它重新启动；或者让健康检查改用 ruok。"
         : "检查是什么停止了进程：存活探针（kubectl describe pod）、OOM killer（退出码 137，dmesg）或守护程序；给探针更多时间。",
@@ -233,7 +233,7 @@ export const messages: Messages<
         ? `从 ${from} 到 ${to} 没有过半的服务器，无法提供服务。`
         : "连到那里的客户端会被拒绝。";
     },
-    cure: ({ by, problem }) => {
+    fix: ({ by, problem }) => {
       if (problem === "nameless")
         return joinIfUsed(`启动 ${by} 时用 --hostname 指定别的主机能解析的名字，再改正它的服务器列表。`);
       return problem === "together"
@@ -245,7 +245,7 @@ export const messages: Messages<
     what: ({ by }) =>
       `${by === "systemd" ? "systemd" : "Supervisor"} 执行的是 zkServer.sh start，服务器一启动，这个命令就结束了。`,
     effect: () => "服务管理器会以为服务器已经退出，于是终止服务器，或一再重新启动。",
-    cure: ({ by }) =>
+    fix: ({ by }) =>
       by === "systemd"
         ? "在 unit 的 [Service] 部分加上 Type=forking，或改为执行 zkServer.sh start-foreground；然后执行 systemctl daemon-reload。"
         : "改为执行 zkServer.sh start-foreground。",

@@ -70,7 +70,7 @@ export const messages: Messages<
     what: ({ sids }) =>
       `${servers(sids)} leads, but is not allowed to commit, because its configuration designates another server as the leader.`,
     effect: () => "Clients cannot write or open sessions.",
-    cure: ({ sids }) =>
+    fix: ({ sids }) =>
       `Restart ${servers(sids)} once its own host name resolves. If the members never change, set reconfigEnabled=false.`,
   },
   "cannot-follow": {
@@ -86,7 +86,7 @@ export const messages: Messages<
         : observes
           ? `${Servers(sids)} ${verb(sids, "serves", "serve")} no clients. Observers have no vote, so the other servers are not affected.`
           : `${Servers(sids)} ${verb(sids, "returns", "return")} to LOOKING. If too few followers remain, so does the leader.`,
-    cure: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
+    fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
       if (elected)
         return `Open ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers (firewall, security group, network policy). Check that each server listens on the address in its server line.`;
       if (elsewhere)
@@ -121,7 +121,7 @@ export const messages: Messages<
   "follower-returns": {
     what: ({ sids, follower, count }) => `S${follower} joined leader S${sids[0]} ${count} times, and left again.`,
     effect: ({ follower }) => `Each time, S${follower} is unavailable until synchronization is complete.`,
-    cure: ({ sids, follower, reason }) =>
+    fix: ({ sids, follower, reason }) =>
       reason === undefined
         ? `Add the log of S${follower} to the diagnosis. That log should show why S${follower} exits or disconnects.`
         : `${reason === "" ? `Check the exceptions in the log of S${follower}.` : `S${follower} logged: ${reason}.`} Check the log of leader S${sids[0]} at the same times. If there is no error, look for a proxy or firewall between the two servers, and compare their versions.`,
@@ -138,7 +138,7 @@ export const messages: Messages<
     },
     effect: ({ followers, hosts }) =>
       `${followers.length + hosts.length > 1 ? "Those followers" : "That follower"} must reconnect and synchronize again.`,
-    cure: ({ sids, followers, hosts, loading, mutual }) => {
+    fix: ({ sids, followers, hosts, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts, "that follower");
       if (loading)
         return `Raise initLimit in zoo.cfg on all servers, because a large snapshot, a slow network or a slow disk needs more time. Restart S${sids[0]}, then the other servers, ${oneAtATime}.`;
@@ -154,7 +154,7 @@ export const messages: Messages<
       `${servers(sids)} lost ${leaderName(leader)} ${count} times${together ? ", each time at the same moment, so the leader itself probably failed" : ""}.`,
     effect: () =>
       "Each time, no client is served until a new leader is elected. These logs contain only warnings, so they do not show the new leader.",
-    cure: ({ leader, together }) =>
+    fix: ({ leader, together }) =>
       `Check whether ${leaderName(leader)} exited or was restarted at those times. ${together ? "Add the leader's log, including that of its previous process (kubectl logs --previous POD, and kubectl describe pod)" : "Set the log level to INFO to see the elections"}.`,
   },
   "leader-silent": {
@@ -166,7 +166,7 @@ export const messages: Messages<
       observed
         ? "The observers serve no clients until they reconnect. The other servers are not affected."
         : `${verb(sids, "The follower disconnects and starts", "The followers disconnect and start")} a new election.`,
-    cure: ({ leader, ticks }) =>
+    fix: ({ leader, ticks }) =>
       `Check ${leaderName(leader)} for long pauses (GC, a stopped process), a slow disk or network problems. Or raise syncLimit${ticks === undefined ? "" : `, which is ${ticks}. The usual value is 5, or more between distant sites`}.`,
   },
   "never-synchronised": {
@@ -180,7 +180,7 @@ export const messages: Messages<
       finding.deserted
         ? `No client is served until S${finding.sids[0]} steps down after initLimit ticks. Then a new election begins${neededText(finding)}.`
         : `S${finding.sids[0]} steps down, and a new election begins${neededText(finding)}.`,
-    cure: ({ sids, deaf, late, deserted }) =>
+    fix: ({ sids, deaf, late, deserted }) =>
       deserted
         ? "The next election resolves this. To shorten the wait, keep initLimit no larger than a full synchronization needs (usually 10). From 3.6 on, you can also set the system property zookeeper.leader.maxTimeToWaitForEpoch=5000 (in ms)."
         : deaf.length > 0
@@ -196,7 +196,7 @@ export const messages: Messages<
     },
     effect: (finding) =>
       `S${finding.sids[0]} steps down, and no client is served until a new leader is elected${neededText(finding)}.`,
-    cure: ({ late }) =>
+    fix: ({ late }) =>
       late
         ? "The followers did not acknowledge writes within syncLimit ticks. Check their disks and their network."
         : "Check the followers' logs for the reason: a shutdown, long GC pauses, network problems, or too small a syncLimit.",

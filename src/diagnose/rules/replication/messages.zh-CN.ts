@@ -62,7 +62,7 @@ export const messages: Messages<
   "cannot-commit": {
     what: ({ sids }) => `${all(sids)}是 Leader，却不能提交任何写入：它认为配置指定的是另一台服务器。`,
     effect: () => "客户端不能写入，也不能建立会话。",
-    cure: ({ sids }) =>
+    fix: ({ sids }) =>
       `等 ${servers(sids)} 自己的主机名能解析之后，重启 ${servers(sids)}；如果成员从不变化，设置 reconfigEnabled=false。`,
   },
   "cannot-follow": {
@@ -78,7 +78,7 @@ export const messages: Messages<
         : observes
           ? `${servers(sids)} 不提供服务。观察者没有投票权：其余服务器不受影响。`
           : `${servers(sids)} 回到 LOOKING；没有过半的跟随者，Leader 也会回到 LOOKING。`,
-    cure: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
+    fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
       if (elected)
         return `在所有服务器之间开放 ${ports?.length ? list(ports.map(String)) : "quorum 端口（默认 2888）"}，就像选举端口那样（防火墙、安全组、网络策略），并确认每台服务器都在自己 server 行的地址上监听它。`;
       if (elsewhere)
@@ -113,7 +113,7 @@ export const messages: Messages<
   "follower-returns": {
     what: ({ sids, follower, count }) => `S${follower} 跟随 Leader S${sids[0]} 共 ${count} 次，每次又离开。`,
     effect: ({ follower }) => `每次都要等 S${follower} 重新同步，其间少一台服务器。`,
-    cure: ({ sids, follower, reason }) =>
+    fix: ({ sids, follower, reason }) =>
       reason === undefined
         ? `请同时提供 S${follower} 的日志，其中应当有 S${follower} 退出或断开的原因。`
         : `${reason === "" ? `查看 S${follower} 日志中的异常，以及` : `S${follower} 的日志写着：${reason}。查看`} Leader S${sids[0]} 在同一时刻的日志；如果那里没有错误，检查两者之间的代理或防火墙，并比较它们的版本。`,
@@ -128,7 +128,7 @@ export const messages: Messages<
         : `Leader S${sids[0]} 在 syncLimit 个 tick 内没有收到${whom}${late ? "对写入的确认" : "的消息"}。`;
     },
     effect: () => "被断开的跟随者必须重新连接并同步。",
-    cure: ({ sids, followers, hosts, loading, mutual }) => {
+    fix: ({ sids, followers, hosts, loading, mutual }) => {
       const whom = lostFollowers(followers, hosts, "该跟随者");
       if (loading)
         return `在所有服务器的 zoo.cfg 中调大 initLimit，先重启 S${sids[0]}，再逐台重启其他服务器${oneAtATime}：数据很多、网络或磁盘较慢时，同步需要更长时间。`;
@@ -145,7 +145,7 @@ export const messages: Messages<
         ? `${all(sids)}失去 ${leaderName(leader)}，共 ${times} 次，每次都在同一时刻，所以很可能是 Leader 本身出了故障。`
         : `${all(sids)}失去 ${leaderName(leader)}，共 ${times} 次。`,
     effect: () => "每次都要等新的选举结束才有服务。日志中只有警告：此后谁是 Leader，这些日志里没有。",
-    cure: ({ leader, together }) =>
+    fix: ({ leader, together }) =>
       `查明 ${leaderName(leader)} 在那些时刻为什么退出或重新启动；${together ? "请同时提供 Leader 的日志，包括上一个进程的（kubectl logs --previous POD，以及 kubectl describe pod）" : "把日志级别设为 INFO，才能看到选举"}。`,
   },
   "leader-silent": {
@@ -155,7 +155,7 @@ export const messages: Messages<
         : `${servers(sids)} 在 syncLimit 个 tick 内没有收到 ${leaderName(leader)} 的消息。`,
     effect: ({ observed }) =>
       observed ? "重新连上 Leader 之前，观察者不提供服务；其他服务器不受影响。" : "跟随者断开连接，开始新的选举。",
-    cure: ({ leader, ticks }) =>
+    fix: ({ leader, ticks }) =>
       `检查 ${leaderName(leader)} 有没有长时间停顿（GC、进程被暂停）、慢磁盘或网络故障；或调大 syncLimit${ticks === undefined ? "" : `：现在是 ${ticks}，通常为 5，相距较远的机房之间还要更大`}。`,
   },
   "never-synchronised": {
@@ -167,7 +167,7 @@ export const messages: Messages<
       finding.deserted
         ? `经过 initLimit 个 tick，S${finding.sids[0]} 才会退位，选举重新开始；在此之前没有服务${neededText(finding)}。`
         : `S${finding.sids[0]} 退位，选举重新开始${neededText(finding)}。`,
-    cure: ({ sids, deaf, late, deserted }) =>
+    fix: ({ sids, deaf, late, deserted }) =>
       deserted
         ? "下一次选举后会自行恢复。initLimit 不要超过跟随者同步全部数据所需的时间（通常为 10），或使用 3.6 及以后的版本，并设置系统属性 zookeeper.leader.maxTimeToWaitForEpoch=5000（ms）：这样的 Leader 会更早退位。"
         : deaf.length > 0
@@ -179,7 +179,7 @@ export const messages: Messages<
   "quorum-lost": {
     what: ({ sids, synced }) => `Leader S${sids[0]} 失去了过半的跟随者${reasonSuffix(syncedText(synced))}。`,
     effect: (finding) => `S${finding.sids[0]} 不再担任 Leader，在新的选举结束之前没有服务${neededText(finding)}。`,
-    cure: ({ late }) =>
+    fix: ({ late }) =>
       late
         ? "跟随者没有在 syncLimit 个 tick 内确认写入：检查跟随者的磁盘和网络是否太慢。"
         : "在跟随者的日志中查明它们离开的原因：停机、长时间停顿（GC）、网络，或 syncLimit 太小。",

@@ -86,7 +86,7 @@ export const messages: Messages<
         ? `ZooKeeper cannot parse the lines of ${list(keys)}. The first is ${key}=${value}.`
         : `ZooKeeper cannot parse the line ${key}=${value}.`,
     effect: () => "The server does not start.",
-    cure: ({ value, bare }) =>
+    fix: ({ value, bare }) =>
       bare
         ? "Put each IPv6 address in brackets: server.1=[2001:db8::1]:2888:3888."
         : /[,;\s]server\.\d+=/.test(value)
@@ -103,31 +103,31 @@ export const messages: Messages<
       alone
         ? "ZooKeeper uses only the last of these lines. With a single server in the list, each server runs standalone and keeps its own data."
         : `ZooKeeper uses only the last of these lines, so the other ${times === 2 ? "server is" : "servers are"} not in the ensemble.`,
-    cure: ({ id, times, free, alone }) => {
-      const fix =
+    fix: ({ id, times, free, alone }) => {
+      const correction =
         free !== undefined
           ? `On all servers, change the ${free > id ? "second" : "first"} of these lines to server.${free}. Write ${free} into the myid file of the server in that line.`
           : `Give each server its own id (server.1, server.2${times > 2 ? ", server.3" : ""}, …), and use the same lines on all servers. Write each server's id into its myid file.`;
-      return alone ? joinIfUsed(fix) : fix;
+      return alone ? joinIfUsed(correction) : correction;
     },
   },
   "line-ends": {
     what: () => "zoo.cfg has Windows line endings (CRLF).",
     effect: () =>
       "The server reads the file correctly, but on Linux, zkServer.sh status fails although the server is running. Up to version 3.5.2, zkServer.sh stop fails too.",
-    cure: () => "Convert the line endings (sed -i 's/\\r$//' zoo.cfg), and run zkServer.sh status again.",
+    fix: () => "Convert the line endings (sed -i 's/\\r$//' zoo.cfg), and run zkServer.sh status again.",
   },
   "long-limit": {
     what: ({ key, ticks, ms, keys }) =>
       `${list(keys)} ${pluralForm(keys, "is", "are")} measured in ticks, not in milliseconds: ${key}=${ticks} is ${duration(ms)}.`,
     effect: () => "If a server hangs or stops responding, the other servers can wait that long before they react.",
-    cure: ({ keys }) =>
+    fix: ({ keys }) =>
       `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))} on all servers. A large data set may need a higher initLimit.`,
   },
   "misplaced-line": {
     what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} in the same file as dynamicConfigFile.`,
     effect: () => "The server does not start. With dynamicConfigFile, only the dynamic file may list members.",
-    cure: ({ keys }) => `Move ${list(keys)} to the dynamic file, or remove dynamicConfigFile.`,
+    fix: ({ keys }) => `Move ${list(keys)} to the dynamic file, or remove dynamicConfigFile.`,
   },
   "misread-key": {
     what: ({ key, keys, read }) =>
@@ -138,7 +138,7 @@ export const messages: Messages<
       keys.every((key) => /^server\./.test(key))
         ? `The server ignores ${list(keys)}, so it calculates the quorum from an incomplete member list.`
         : `The server behaves as if ${list(keys)} were not set.`,
-    cure: ({ key, keys, read }) =>
+    fix: ({ key, keys, read }) =>
       /^[\x21-\x7e]+$/.test(read)
         ? `Write ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? ". Keys are case-sensitive" : ""}.`
         : `Retype the ${pluralForm(keys, "line", "lines")} of ${list(keys)} to remove the invisible characters. Save the file as UTF-8 without a byte-order mark (BOM).`,
@@ -164,7 +164,7 @@ export const messages: Messages<
             : want === "port"
               ? "From ZooKeeper 3.5, the whitespace is read as part of the port, and the server does not start."
               : "The server does not start.",
-    cure: ({ want, comment, read }) =>
+    fix: ({ want, comment, read }) =>
       comment
         ? "Move each comment to its own line. zoo.cfg does not allow a comment after a value."
         : want === "switch"
@@ -180,7 +180,7 @@ export const messages: Messages<
   "refused-setting": {
     what: (finding) => describeRefusal(finding)[0],
     effect: (finding) => describeRefusal(finding)[2] ?? "The server does not start.",
-    cure: (finding) => describeRefusal(finding)[1],
+    fix: (finding) => describeRefusal(finding)[1],
   },
   "ticks-differ": {
     what: ({ sids, tickMs, otherTickMs }) =>
@@ -189,16 +189,16 @@ export const messages: Messages<
       severity === "error"
         ? `A follower with the shorter tick waits only ${timeoutMs} ms for the leader. A leader with the longer tick pings every ${otherTickMs / 2} ms, so that follower keeps disconnecting.`
         : "Timeouts differ between servers, and the default limits for session timeouts do too.",
-    cure: ({ otherTickMs }) => `Use one value on all servers, such as tickTime=${otherTickMs}.`,
+    fix: ({ otherTickMs }) => `Use one value on all servers, such as tickTime=${otherTickMs}.`,
   },
   "setting-missing": {
     what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} not set.`,
     effect: () => "The server does not start, because a member of an ensemble needs both initLimit and syncLimit.",
-    cure: ({ keys }) => `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))}.`,
+    fix: ({ keys }) => `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))}.`,
   },
   "short-ticks": {
     what: ({ tickMs }) => `tickTime is only ${tickMs} ms. The unit is milliseconds, not seconds.`,
     effect: ({ ms }) => `The leader and its followers disconnect after only ${ms} ms without a message.`,
-    cure: () => "Set tickTime=2000 on all servers.",
+    fix: () => "Set tickTime=2000 on all servers.",
   },
 };

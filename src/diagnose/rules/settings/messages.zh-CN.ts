@@ -86,7 +86,7 @@ export const messages: Messages<
         ? `ZooKeeper 无法解析 ${list(keys)} 这几行：${key}=${value}。`
         : `ZooKeeper 无法解析 ${key}=${value} 这一行。`,
     effect: () => "服务器无法启动。",
-    cure: ({ value, bare }) =>
+    fix: ({ value, bare }) =>
       bare
         ? "IPv6 地址要放在方括号里：server.1=[2001:db8::1]:2888:3888。"
         : /[,;\s]server\.\d+=/.test(value)
@@ -103,30 +103,30 @@ export const messages: Messages<
       alone
         ? "只有最后一行生效。列表中只剩一台服务器，因此各服务器都以单机模式运行，数据互不同步。"
         : "只有最后一行生效，其余几行中的服务器不在集群中。",
-    cure: ({ id, free, alone }) => {
-      const fix =
+    fix: ({ id, free, alone }) => {
+      const correction =
         free !== undefined
           ? `把其中${free > id ? "第二" : "第一"}行改为 server.${free}，各台的配置保持一致，并在那台服务器的 myid 文件中写 ${free}。`
           : "每台服务器用自己的 ID（server.1、server.2……），各台的配置保持一致，并把这个数字写进该服务器的 myid 文件。";
-      return alone ? joinIfUsed(fix) : fix;
+      return alone ? joinIfUsed(correction) : correction;
     },
   },
   "line-ends": {
     what: () => "zoo.cfg 使用了 Windows 的换行符（CRLF）。",
     effect: () =>
       "服务器能正确读取该文件，但在 Linux 上，即使服务器在运行，zkServer.sh status 也会失败。在 3.5.2 及更早的版本中，zkServer.sh stop 同样会失败。",
-    cure: () => "转换换行符（sed -i 's/\\r$//' zoo.cfg），然后重新运行 zkServer.sh status。",
+    fix: () => "转换换行符（sed -i 's/\\r$//' zoo.cfg），然后重新运行 zkServer.sh status。",
   },
   "long-limit": {
     what: ({ key, ticks, ms, keys }) => `${list(keys)} 的单位是 tick，不是毫秒：${key}=${ticks} 就是 ${duration(ms)}。`,
     effect: () => "如果某台服务器卡住或不再响应，其他服务器可能要等这么久才会处理。",
-    cure: ({ keys }) =>
+    fix: ({ keys }) =>
       `在所有服务器上设置 ${list(keys.map((key) => `${key}=${usualValues[key]}`))}；数据量很大时，可能需要更大的 initLimit。`,
   },
   "misplaced-line": {
     what: ({ keys }) => `${list(keys)} 与 dynamicConfigFile 写在了同一个文件中。`,
     effect: () => "服务器无法启动：成员只能写在动态文件里。",
-    cure: ({ keys }) => `把 ${list(keys)} 移到动态文件中，或去掉 dynamicConfigFile。`,
+    fix: ({ keys }) => `把 ${list(keys)} 移到动态文件中，或去掉 dynamicConfigFile。`,
   },
   "misread-key": {
     what: ({ key, keys, read }) =>
@@ -137,7 +137,7 @@ export const messages: Messages<
       keys.every((key) => /^server\./.test(key))
         ? `服务器会忽略 ${list(keys)}，按不完整的成员列表计算过半。`
         : `相当于没有设置 ${list(keys)}。`,
-    cure: ({ key, keys, read }) =>
+    fix: ({ key, keys, read }) =>
       /^[\x21-\x7e]+$/.test(read)
         ? `写成 ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? "，注意大小写" : ""}。`
         : `重新输入 ${list(keys)} ${keys.length > 1 ? "这几行" : "那一行"}：其中有看不见的字符。文件要存为不带 BOM 的 UTF-8。`,
@@ -162,7 +162,7 @@ export const messages: Messages<
             : want === "port"
               ? "从 3.5 起，服务器把空格当成端口的一部分，无法启动。"
               : "服务器无法启动。",
-    cure: ({ want, comment, read }) =>
+    fix: ({ want, comment, read }) =>
       comment
         ? "把注释移到单独的一行。zoo.cfg 不支持在值的后面写注释。"
         : want === "switch"
@@ -178,7 +178,7 @@ export const messages: Messages<
   "refused-setting": {
     what: (finding) => describeRefusal(finding)[0],
     effect: (finding) => describeRefusal(finding)[2] ?? "服务器无法启动。",
-    cure: (finding) => describeRefusal(finding)[1],
+    fix: (finding) => describeRefusal(finding)[1],
   },
   "ticks-differ": {
     what: ({ sids, tickMs, otherTickMs }) =>
@@ -187,16 +187,16 @@ export const messages: Messages<
       severity === "error"
         ? `tick 较短的跟随者只等待 Leader ${timeoutMs} 毫秒，而 tick 较长的 Leader 每 ${otherTickMs / 2} 毫秒才发送一次心跳，因此该跟随者会反复断开连接。`
         : "各服务器的超时时间不同，会话超时的默认上下限也不同。",
-    cure: ({ otherTickMs }) => `在所有服务器上使用相同的值，例如 tickTime=${otherTickMs}。`,
+    fix: ({ otherTickMs }) => `在所有服务器上使用相同的值，例如 tickTime=${otherTickMs}。`,
   },
   "setting-missing": {
     what: ({ keys }) => `没有设置 ${list(keys)}。`,
     effect: () => "服务器无法启动：集群成员必须同时设置 initLimit 和 syncLimit。",
-    cure: ({ keys }) => `设置 ${list(keys.map((key) => `${key}=${usualValues[key]}`))}。`,
+    fix: ({ keys }) => `设置 ${list(keys.map((key) => `${key}=${usualValues[key]}`))}。`,
   },
   "short-ticks": {
     what: ({ tickMs }) => `tickTime 只有 ${tickMs} 毫秒。该配置项的单位是毫秒，不是秒。`,
     effect: ({ ms }) => `Leader 和跟随者只要 ${ms} 毫秒收不到对方的消息，就会断开连接。`,
-    cure: () => "在所有服务器上设置 tickTime=2000。",
+    fix: () => "在所有服务器上设置 tickTime=2000。",
   },
 };

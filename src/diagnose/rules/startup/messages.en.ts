@@ -56,7 +56,7 @@ const standAlone: Messages["stand-alone"] = {
       ? "The servers are not an ensemble, so each has its own separate data."
       : "The server is not part of the ensemble, and has its own separate data.";
   },
-  cure: (finding) => {
+  fix: (finding) => {
     const { meant, sids, hosts } = finding;
     if (!meant) return "None needed if you want a single server.";
     const change = describeChange(finding);
@@ -146,7 +146,7 @@ const cannotBind: Messages["cannot-bind"] = {
     if (port !== "quorum") return doesNotStart;
     return `${subject(sids)} cannot lead if elected: no follower can connect, so another election starts.`;
   },
-  cure: (finding) => {
+  fix: (finding) => {
     const { sids, port, address, why, loner, swapped, serves, unset, services, apart } = finding;
     const name = nameServers(sids);
     if (loner) return replaceStandalone(sids, loner);
@@ -211,7 +211,7 @@ export const messages: Messages<
   aborted: {
     what: ({ sids, reason }) => `${first(sids)} failed to start: ${reason}.`,
     effect: () => "The server is not running.",
-    cure: ({ sids, problem, program, reason, unfit }) => {
+    fix: ({ sids, problem, program, reason, unfit }) => {
       if (unfit) return imageMismatchFix(unfit);
       if (!program) return abortFixes[problem];
       return `Process ${/\d+/.exec(reason)?.[0]} is ${program}, not ZooKeeper, so leave that process running.${numberSteps(
@@ -223,18 +223,18 @@ export const messages: Messages<
   "empty-dynamic": {
     what: ({ sids, file }) => `${first(sids)} reads its server lines from ${file}, which is empty.`,
     effect: () => "The server has no member list, and does not start.",
-    cure: ({ sids }) => `Copy the dynamic file from a server that is serving, then start ${nameServers(sids)} again.`,
+    fix: ({ sids }) => `Copy the dynamic file from a server that is serving, then start ${nameServers(sids)} again.`,
   },
   "invalid-config": {
     what: ({ sids, reason, problem }) =>
       `${first(sids)} does not accept its configuration: ${problem === "port" ? `a port is not a number (${reason})` : problem === "number" ? `"${extractInvalidNumber(reason)}" is not a number` : reason}.`,
     effect: () => doesNotStart,
-    cure: ({ problem }) => settingFixes[problem],
+    fix: ({ problem }) => settingFixes[problem],
   },
   "key-store": {
     what: ({ sids, reason }) => `${first(sids)} cannot use its key store or trust store: ${reason}.`,
     effect: () => "The server cannot open TLS connections, so it fails to start or cannot talk to the other servers.",
-    cure: ({ reason }) =>
+    fix: ({ reason }) =>
       /trustAnchors/.test(reason)
         ? `The trust store has no certificate that Java trusts. This happens with a store from openssl pkcs12 -nokeys.${numberSteps(
             [
@@ -250,7 +250,7 @@ export const messages: Messages<
         ? "No client port is configured."
         : `${servers(sids)} ${pluralForm(sids, "has", "have")} no client port.`,
     effect: () => "The server runs, but clients cannot connect.",
-    cure: () =>
+    fix: () =>
       "Set clientPort=2181 in zoo.cfg, or add ;2181 to the end of every server line (in Docker, to each entry of ZOO_SERVERS).",
   },
   "not-started": {
@@ -261,7 +261,7 @@ export const messages: Messages<
         unknown: `No server was started: the shell cannot find ${script}.`,
       })[why],
     effect: () => "That command started no process, so there is no server log from it.",
-    cure: ({ why, script, call }) =>
+    fix: ({ why, script, call }) =>
       why === "path"
         ? "Check the output of echo %JAVA_HOME%. It must be the path of a JDK, without quotes, a trailing space or \\bin. Open a new terminal window after you change JAVA_HOME."
         : why === "unknown"
@@ -273,7 +273,7 @@ export const messages: Messages<
     what: ({ sids, since }) =>
       `${first(sids)} probably did not finish starting: its log shows a start at ${timeOf(since)} but no election, while the other logs continue.`,
     effect: () => "The server cannot vote until it has started.",
-    cure: ({ sids }) =>
+    fix: ({ sids }) =>
       `Check whether the process of ${nameServers(sids)} is running. If not, look for the reason in the console output (zookeeper.out, docker logs or journalctl). If so, the server may still be loading its data, or waiting for a disk or DNS (jstack PID).`,
   },
 };

@@ -49,7 +49,7 @@ const standAlone: Messages["stand-alone"] = {
       ? "这些服务器没有组成集群，数据各自独立。"
       : "该服务器不在集群中，数据也与集群无关。";
   },
-  cure: (finding) => {
+  fix: (finding) => {
     const { meant, sids, hosts } = finding;
     if (!meant) return "如果本来就是单机，不必处理。";
     const change = describeChange(finding);
@@ -102,7 +102,7 @@ export const messages: Messages<
   aborted: {
     what: ({ sids, reason }) => `${of(sids)}启动失败：${reason}。`,
     effect: () => "该服务器没有运行。",
-    cure: ({ problem, program, reason, unfit }) =>
+    fix: ({ problem, program, reason, unfit }) =>
       unfit
         ? imageMismatchFix(unfit)
         : program
@@ -135,7 +135,7 @@ export const messages: Messages<
       if (port === "election") return `${subject(sids)}不能参加选举，还可能退出。`;
       return port === "quorum" ? `${subject(sids)}即使当选，跟随者也连不上，选举又会重新开始。` : "该服务器无法启动。";
     },
-    cure: ({ sids, port, address, why, loner, swapped, serves, unset, services, apart }) => {
+    fix: ({ sids, port, address, why, loner, swapped, serves, unset, services, apart }) => {
       if (loner) return replaceStandalone(sids, loner);
       if (services)
         return `在 ${services.list} 中写服务的名字，同一文件中的容器用它们互相访问：${listFor(services.id, services.names)}。宿主机的地址不属于任何一个容器。`;
@@ -180,18 +180,18 @@ export const messages: Messages<
   "empty-dynamic": {
     what: ({ sids, file }) => `${file} 是空的，而${padAfterChinese(of(sids))}的 server 行要从那里读取。`,
     effect: () => "服务器不知道有哪些成员，无法启动。",
-    cure: ({ sids }) => `从正在提供服务的服务器复制动态配置文件，再启动${nameServers(sids).trimEnd()}。`,
+    fix: ({ sids }) => `从正在提供服务的服务器复制动态配置文件，再启动${nameServers(sids).trimEnd()}。`,
   },
   "invalid-config": {
     what: ({ sids, reason, problem }) =>
       `${of(sids)}的配置有误：${problem === "port" ? `其中有一个端口不是数字（${reason}）` : problem === "number" ? `应该写数字的地方写着 "${extractInvalidNumber(reason)}"` : reason}。`,
     effect: () => "该服务器无法启动。",
-    cure: ({ problem }) => settingFixes[problem],
+    fix: ({ problem }) => settingFixes[problem],
   },
   "key-store": {
     what: ({ sids, reason }) => `${of(sids)}无法使用自己的密钥库或信任库：${reason}。`,
     effect: () => "该服务器无法建立 TLS 连接，因而无法启动，或无法与其他服务器通信。",
-    cure: ({ reason }) =>
+    fix: ({ reason }) =>
       /trustAnchors/.test(reason)
         ? `信任库中没有 Java 信任的证书，用 openssl pkcs12 -nokeys 生成的信任库就是这样。${numberSteps(["在每台服务器上导入 CA 证书：keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE。", `逐台重启服务器${oneAtATime}。`])}`
         : "检查 ssl.quorum.keyStore 和 ssl.quorum.trustStore（客户端用 ssl.keyStore）的路径、密码和类型，以及运行 ZooKeeper 的用户能否读取这些文件。",
@@ -199,7 +199,7 @@ export const messages: Messages<
   "no-client-port": {
     what: ({ sids }) => `${sids.length === 0 ? "" : all(sids)}没有设置客户端端口。`,
     effect: () => "服务器在运行，但客户端都连不上。",
-    cure: () =>
+    fix: () =>
       "在 zoo.cfg 中设置 clientPort=2181，或在每个 server 行末尾写上 ;2181（Docker 中是 ZOO_SERVERS 里的每台服务器）。",
   },
   "not-started": {
@@ -210,7 +210,7 @@ export const messages: Messages<
         unknown: `没有启动任何服务器：shell 找不到 ${script}。`,
       })[why],
     effect: () => "这条命令没有启动进程，所以也没有服务器日志。",
-    cure: ({ why, script, call }) =>
+    fix: ({ why, script, call }) =>
       why === "path"
         ? "用 echo %JAVA_HOME% 查看：它必须是 JDK 的路径本身，不带引号，末尾没有空格，也不含 \\bin。修改之后要打开新的命令行窗口。"
         : why === "unknown"
@@ -222,7 +222,7 @@ export const messages: Messages<
     what: ({ sids, since }) =>
       `${all(sids)}很可能没有完成启动：日志显示在 ${timeOf(since)} 启动，但没有开始选举，而其他日志还在继续。`,
     effect: () => "启动完成之前，该服务器不能投票。",
-    cure: ({ sids }) =>
+    fix: ({ sids }) =>
       `检查${nameServers(sids)}的进程是否还在。如果不在，到控制台输出中查找原因（zookeeper.out、docker logs、journalctl）。如果还在，服务器可能仍在加载数据，或在等待磁盘、DNS（jstack PID）。`,
   },
 };

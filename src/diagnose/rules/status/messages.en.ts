@@ -49,7 +49,7 @@ export const messages: Messages<
       return `According to the status output, ${parts.join("; ")}.`;
     },
     effect: () => "This describes only the moment of the query.",
-    cure: () => "To see what happened earlier, provide the logs of all servers.",
+    fix: () => "To see what happened earlier, provide the logs of all servers.",
   },
   "command-blocked": {
     what: ({ sids, commands }) =>
@@ -58,7 +58,7 @@ export const messages: Messages<
       probed
         ? "A liveness probe that uses such a command fails even on a healthy server, so the server is restarted repeatedly."
         : "Monitoring that uses such a command gets no result, and may report a healthy server as down.",
-    cure: ({ commands, variable }) =>
+    fix: ({ commands, variable }) =>
       variable
         ? `Set ${commandsFor(variable, commands)} ${variable === chartValue ? "in the chart's values, and run helm upgrade" : "in the environment of each server. Then recreate the containers one at a time, keeping their data volumes (docker compose up -d SERVICE, kubectl apply)"}.`
         : `Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and restart the servers ${oneAtATime}. Or use ${commands.includes("srvr") ? "" : "srvr, which is always allowed, or "}the AdminServer.`,
@@ -68,7 +68,7 @@ export const messages: Messages<
       `4lw.commands.whitelist ${allowed.length === 0 ? "is empty" : `lists only ${list(allowed)}`}, so mntr is not allowed.`,
     effect: () =>
       "Monitoring that uses mntr gets no metrics. The srvr command is always allowed, and shows the leader.",
-    cure: () => "If you need the metrics, add mntr to 4lw.commands.whitelist, or use the AdminServer.",
+    fix: () => "If you need the metrics, add mntr to 4lw.commands.whitelist, or use the AdminServer.",
   },
   "followers-missing": {
     what: ({ sids, host, synced, voters }) => {
@@ -81,7 +81,7 @@ export const messages: Messages<
         ? `The ensemble can tolerate ${plural(spare, "more failure")}.`
         : "The next failure stops the ensemble.";
     },
-    cure: () =>
+    fix: () =>
       "Check each of the other servers with echo srvr | nc HOST 2181. Read the log of any server that is not a follower.",
   },
   "no-answer": {
@@ -91,7 +91,7 @@ export const messages: Messages<
       left
         ? `There is no leader, so ${servers(left.sids)} cannot serve clients.`
         : `Either the ${sids.length > 1 ? "servers are" : "server is"} not running, or the port is wrong or blocked.`,
-    cure: ({ sids, blocked, left }) =>
+    fix: ({ sids, blocked, left }) =>
       blocked && sids.length > 0
         ? noRouteHint(sids)
         : left
@@ -105,7 +105,7 @@ export const messages: Messages<
       return `${hosts.length > 0 ? list(all) : Servers(sids)} ${run} not ready.`;
     },
     effect: () => "Clients are not routed to a server that is not ready.",
-    cure: () =>
+    fix: () =>
       "The usual cause is that the server has no leader. To find out, provide the logs of all servers: kubectl logs --tail=-1 POD, or docker logs CONTAINER.",
   },
   "not-serving": {
@@ -118,7 +118,7 @@ export const messages: Messages<
         : `${who} ${isOne ? "is" : "are"} not serving, or not running: zkServer.sh gets no status.`;
     },
     effect: () => "Clients cannot use a server that is not serving.",
-    cure: ({ isUp, sids, first, restartedAt }) =>
+    fix: ({ isUp, sids, first, restartedAt }) =>
       first
         ? notServingFix(nameServers(sids), restartedAt)
         : isUp
@@ -138,7 +138,7 @@ export const messages: Messages<
       ports.includes("client")
         ? "Such a connection hangs, so a health check on that port fails until there is a leader."
         : `Each connection logs an exception. Elections and clients are not affected.${ports.includes("quorum") ? ` Only a leader listens on the quorum port, so ${servers(sids)} led at that time.` : ""}`,
-    cure: ({ ports }) =>
+    fix: ({ ports }) =>
       ports.includes("client")
         ? "This is probably ZOOKEEPER-3988, a bug of the Netty server in 3.6.0 to 3.6.3 and 3.7.0. Upgrade to 3.6.4, 3.7.1 or later. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory."
         : "None needed. To keep the logs quiet, point the load balancer only at the client port, not at 2888 or 3888. From 3.5, a health check can use the AdminServer: http://HOST:8080/commands/ruok.",

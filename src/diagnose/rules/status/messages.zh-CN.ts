@@ -41,7 +41,7 @@ export const messages: Messages<
       return `状态输出显示：${parts.join("；")}。`;
     },
     effect: () => "这只是查询那一刻的情况。",
-    cure: () => "想知道此前发生过什么，请提供所有服务器的日志。",
+    fix: () => "想知道此前发生过什么，请提供所有服务器的日志。",
   },
   "command-blocked": {
     what: ({ sids, commands }) =>
@@ -50,7 +50,7 @@ export const messages: Messages<
       probed
         ? "使用该命令的存活探针总是失败，健康的服务器也会一再被重新启动。"
         : "使用该命令的监控得不到结果，可能把健康的服务器当作宕机。",
-    cure: ({ commands, variable }) =>
+    fix: ({ commands, variable }) =>
       variable
         ? `在${variable === chartValue ? " chart 的 values " : "每台服务器的环境变量"}中设置 ${commandsFor(variable, commands)}，再${variable === chartValue ? "执行 helm upgrade" : "逐个重建容器并保留数据卷（docker compose up -d SERVICE、kubectl apply）"}。`
         : `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist 并逐台重启${oneAtATime}，或改用${commands.includes("srvr") ? " " : "始终可用的 srvr 或 "}AdminServer。`,
@@ -59,7 +59,7 @@ export const messages: Messages<
     what: ({ allowed }) =>
       `4lw.commands.whitelist ${allowed.length === 0 ? "是空的" : `只列出了 ${list(allowed)}`}，所以不能使用 mntr。`,
     effect: () => "使用 mntr 的监控得不到指标。srvr 始终可用，可以用来查看谁是 Leader。",
-    cure: () => "如果需要这些指标，把 mntr 加入 4lw.commands.whitelist，或改用 AdminServer。",
+    fix: () => "如果需要这些指标，把 mntr 加入 4lw.commands.whitelist，或改用 AdminServer。",
   },
   "followers-missing": {
     what: ({ sids, host, synced, voters }) =>
@@ -68,14 +68,14 @@ export const messages: Messages<
       const spare = synced + 1 - (Math.floor(voters / 2) + 1);
       return spare > 0 ? `集群还能再容忍 ${spare} 台故障。` : "再有一台故障，整个集群就会停止服务。";
     },
-    cure: () => "逐台查看其他服务器的状态（echo srvr | nc HOST 2181），并查看不是跟随者的服务器的日志。",
+    fix: () => "逐台查看其他服务器的状态（echo srvr | nc HOST 2181），并查看不是跟随者的服务器的日志。",
   },
   "no-answer": {
     what: ({ sids, hosts, ports, left }) =>
       `${left ? `没有过半：${left.of} 台服务器中只有 ${left.sids.length} 台在运行，需要 ${left.need} 台。` : ""}${sids.length > 0 ? `${servers(sids)} ` : hosts.length > 0 ? `${list(hosts)} ` : "某台服务器"}的${ports.length === 0 ? "客户端端口" : `端口 ${list(ports.map(String))} `}没有应答。`,
     effect: ({ left }) =>
       left ? `没有 Leader，${servers(left.sids)} 无法提供服务。` : "可能是进程没有运行，也可能是端口不对或被阻断。",
-    cure: ({ sids, blocked, left }) =>
+    fix: ({ sids, blocked, left }) =>
       blocked && sids.length > 0
         ? noRouteHint(sids)
         : left
@@ -86,7 +86,7 @@ export const messages: Messages<
     what: ({ sids, hosts }) =>
       `${hosts.length > 0 ? `${list([...sids.map((sid) => `S${sid}`), ...hosts])} ` : all(sids)}在运行，但没有就绪。`,
     effect: () => "客户端请求不会转发到未就绪的服务器。",
-    cure: () =>
+    fix: () =>
       "通常是因为该服务器没有 Leader。请提供所有服务器的日志：kubectl logs --tail=-1 POD，或 docker logs CONTAINER。",
   },
   "not-serving": {
@@ -95,7 +95,7 @@ export const messages: Messages<
       return isUp ? `${who}报告自己没有在提供服务。` : `${who}不提供服务，也可能没有运行：zkServer.sh 得不到应答。`;
     },
     effect: () => "客户端无法使用不提供服务的服务器。",
-    cure: ({ isUp, sids, first, restartedAt }) =>
+    fix: ({ isUp, sids, first, restartedAt }) =>
       first
         ? notServingFix(nameServers(sids), restartedAt)
         : isUp
@@ -115,7 +115,7 @@ export const messages: Messages<
       ports.includes("client")
         ? "这样的连接会挂起：选出 Leader 之前，该端口上的健康检查都会失败。"
         : `每次都会留下一个异常；选举和客户端不受影响。${ports.includes("quorum") ? `只有 Leader 才监听 quorum 端口：当时 ${servers(sids)} 是 Leader。` : ""}`,
-    cure: ({ ports }) =>
+    fix: ({ ports }) =>
       ports.includes("client")
         ? "这很可能是 ZOOKEEPER-3988：3.6.0 到 3.6.3 以及 3.7.0 中 Netty 服务端的缺陷。请升级到 3.6.4、3.7.1 或更高版本；如果客户端不使用 TLS，也可以设置 serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory。"
         : "无需处理。想减少这类日志，负载均衡器只开放客户端端口，不要开放 2888 和 3888；健康检查可以改用 AdminServer（3.5 起）：http://HOST:8080/commands/ruok。",

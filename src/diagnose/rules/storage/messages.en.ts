@@ -104,7 +104,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         problem === "epoch-large"
           ? "The server starts, but the next epoch does not fit into a zxid, so a leader that is elected with this server cannot be followed."
           : "The server does not start.",
-      cure: ({ sids, problem, leader, empty, alone }) => {
+      fix: ({ sids, problem, leader, empty, alone }) => {
         const name = nameServers(sids);
         if (empty) return removeEmptyLogs(sids, empty);
         if (problem === "too-long")
@@ -132,26 +132,26 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
           : severity === "warning"
             ? servedAfterRestart
             : "The server does not serve, and does not count towards a quorum.",
-      cure: diskFix,
+      fix: diskFix,
     },
     "disk-full": {
       what: ({ sids, hosts, mounts }) =>
         `The ${pluralForm(mounts, "disk", "disks")} ${list(mounts)} of ${serversAndHosts(sids, hosts)} ${pluralForm(mounts, "is", "are")} full.`,
       effect: () => "A server that writes its data to a full disk exits, and cannot start again.",
-      cure: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
+      fix: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
     },
     "no-database": {
       what: ({ sids }) =>
         `${Servers(sids)} cannot vote: ${pluralForm(sids, "its database is", "their databases are")} empty, and db.autocreate=false does not allow that.`,
       effect: () => "Without these votes no leader is elected, although the servers can reach each other.",
-      cure: () =>
+      fix: () =>
         `If the servers should have data, do not initialize anything. Check that dataDir is the right folder, and that its disk is mounted. Only for a new ensemble:${initializeEnsemble()}`,
     },
     "slow-disk": {
       what: ({ sids, longestMs, count, lost }) =>
         `The ${pluralForm(sids, "disk", "disks")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} slow: writing the transaction log took ${pluralForm(count, "", "up to ")}${duration(longestMs)}${lost ? `, and leader S${lost.leader} lost its followers at ${timeOf(lost.at)}` : ""}.`,
       effect: () => "Writes are slow. If one takes longer than syncLimit, followers disconnect.",
-      cure: () => "Put dataLogDir on a dedicated disk, and check which other processes write to the current disk.",
+      fix: () => "Put dataLogDir on a dedicated disk, and check which other processes write to the current disk.",
     },
     standstill: {
       what: ({ sids, ms, dataMs, left }) => {
@@ -164,7 +164,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         left
           ? "The server neither voted nor served during that time. If the other servers needed its vote, they had no quorum."
           : "The server may be unavailable for that long after each restart or leader change.",
-      cure: ({ sids }) =>
+      fix: ({ sids }) =>
         `Check the disk (iostat -x), memory, swap and GC pauses of ${nameServers(sids)} at that time. To shorten loading, lower snapCount, and keep fewer or smaller znodes (see zk_znode_count and zk_approximate_data_size in mntr).`,
     },
   };

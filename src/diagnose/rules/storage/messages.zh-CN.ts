@@ -69,7 +69,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         problem === "epoch-large"
           ? "该服务器能启动，但下一个纪元超出了 zxid 的范围，所以由它参与选出的 Leader 无法被跟随。"
           : "该服务器无法启动。",
-      cure: ({ sids, problem, leader, empty, alone }) => {
+      fix: ({ sids, problem, leader, empty, alone }) => {
         const name = nameServers(sids);
         if (empty) return removeEmptyLogs(sids, empty);
         if (problem === "too-long")
@@ -96,7 +96,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
           : severity === "warning"
             ? servedAfterRestart
             : "该服务器不提供服务，也不计入过半。",
-      cure: ({ sids, problem, reason }) =>
+      fix: ({ sids, problem, reason }) =>
         ({
           full: freeDiskSpace(sids),
           "read-only": numberSteps([
@@ -121,19 +121,19 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
     "disk-full": {
       what: ({ sids, hosts, mounts }) => `${serversAndHosts(sids, hosts)}的磁盘 ${list(mounts)} 已满。`,
       effect: () => "向已满的磁盘写数据的服务器会退出，而且无法再启动。",
-      cure: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
+      fix: ({ sids, hosts }) => freeDiskSpace(sids, hosts),
     },
     "no-database": {
       what: ({ sids }) => `${all(sids)}不能投票：数据库是空的，而 db.autocreate=false 不允许空数据库。`,
       effect: () => "缺少这些选票就选不出 Leader，尽管各台服务器之间可以通信。",
-      cure: () =>
+      fix: () =>
         `如果本来有数据，不要初始化：先确认 dataDir 是正确的目录，磁盘已经挂载。只有全新的集群才执行下面的步骤：${initializeEnsemble()}`,
     },
     "slow-disk": {
       what: ({ sids, longestMs, count, lost }) =>
         `${servers(sids)} 的磁盘慢：写事务日志${count === 1 ? "用了" : "最长用了"} ${duration(longestMs)}${lost ? `，Leader S${lost.leader} 在 ${timeOf(lost.at)} 失去了跟随者` : ""}。`,
       effect: () => "写入变慢。如果一次写入的耗时超过 syncLimit，跟随者就会断开连接。",
-      cure: () => "让 dataLogDir 独占一块磁盘，并查明还有哪些进程在写这块磁盘。",
+      fix: () => "让 dataLogDir 独占一块磁盘，并查明还有哪些进程在写这块磁盘。",
     },
     standstill: {
       what: ({ sids, ms, dataMs, left }) => {
@@ -145,7 +145,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
         left
           ? "这段时间该服务器既不投票，也不提供服务。如果其他服务器需要这一票，就无法过半。"
           : "每次启动或更换 Leader，该服务器都可能有这么长时间不可用。",
-      cure: ({ sids }) =>
+      fix: ({ sids }) =>
         `查看${nameServers(sids)}在那段时间的磁盘（iostat -x）、内存和 swap，以及停顿（GC）。减少要读的数据：调小 snapCount，减少或缩小 znode（mntr 中的 zk_znode_count、zk_approximate_data_size）。`,
     },
   };

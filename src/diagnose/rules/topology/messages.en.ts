@@ -25,7 +25,7 @@ export const messages: Messages<
     what: ({ participants }) => `The ensemble has an even number of voting servers (${participants}).`,
     effect: ({ participants: n }) =>
       `A quorum needs ${n / 2 + 1} servers, so only ${n / 2 - 1} may fail. An ensemble of ${n - 1} tolerates as many failures.`,
-    cure: ({ participants: n }) => `Use ${n - 1} or ${n + 1} voting servers, or make one server an observer.`,
+    fix: ({ participants: n }) => `Use ${n - 1} or ${n + 1} voting servers, or make one server an observer.`,
   },
   groupless: {
     what: ({ ids, weightsOnly }) =>
@@ -34,7 +34,7 @@ export const messages: Messages<
         : `The configuration has groups, but ${servers(ids)} ${pluralForm(ids, "is", "are")} in none of them.`,
     effect: () =>
       "The server does not start. With groups or weights, every voting server must be in exactly one group.",
-    cure: ({ ids, weightsOnly }) =>
+    fix: ({ ids, weightsOnly }) =>
       weightsOnly
         ? `Add group.1=${ids.join(":")} on all servers, or remove the weight lines.`
         : `Add ${servers(ids)} to a group.N line on all servers.`,
@@ -42,12 +42,12 @@ export const messages: Messages<
   "observer-untold": {
     what: ({ sids }) => `${first(sids)} is an observer according to its server line, but peerType=observer is not set.`,
     effect: () => "The server still runs as an observer, and logs a warning at each start.",
-    cure: () => "Set peerType=observer in the zoo.cfg of that server.",
+    fix: () => "Set peerType=observer in the zoo.cfg of that server.",
   },
   "observer-votes": {
     what: ({ sids }) => `${first(sids)} has peerType=observer, but its server line lacks :observer.`,
     effect: () => "The server line takes precedence, so the server votes and counts towards the quorum.",
-    cure: () => "On all servers, add :observer after the election port in that server line.",
+    fix: () => "On all servers, add :observer after the election port in that server line.",
   },
   "port-collision": {
     what: ({ host, port, uses: all, lines }) =>
@@ -58,7 +58,7 @@ export const messages: Messages<
       lines
         ? "Depending on its version, the server either does not start or cannot open both ports."
         : "Only one listener can open the port, so a server fails to start or cannot take part in elections.",
-    cure: ({ lines, port }) =>
+    fix: ({ lines, port }) =>
       lines
         ? `Use two different ports:${numberSteps([`On all servers, write ${lines.length > 1 ? "each of these lines" : "the line"} as server.N=HOST:${twoPorts(port)}.`, "Open both ports in the firewalls.", `Restart the servers ${oneAtATime}.`])}`
         : "If the servers are on different hosts, correct the host in the server line. Otherwise, assign a different port to each use.",
@@ -67,7 +67,7 @@ export const messages: Messages<
     what: ({ sids, folder }) =>
       `${sids.length < 2 ? "Several servers" : Servers(sids)} are on the same host and use the same data folder: ${folder}.`,
     effect: () => "The servers share one myid file and overwrite each other's data.",
-    cure: ({ sids, folder }) => separateDataDirs(sids, folder),
+    fix: ({ sids, folder }) => separateDataDirs(sids, folder),
   },
   "tiny-ensemble": {
     what: ({ participants }) => `The ensemble has only ${plural(participants, "voting server")}.`,
@@ -75,11 +75,11 @@ export const messages: Messages<
       participants === 2
         ? "A quorum needs both servers. If either fails, no clients are served."
         : "If that server fails, no clients are served.",
-    cure: () => "Use three voting servers.",
+    fix: () => "Use three voting servers.",
   },
   "weightless-group": {
     what: ({ group, ids }) => `Every server of group ${group} (${servers(ids)}) has weight 0.`,
     effect: () => "The group does not count in elections, and none of its servers can become the leader.",
-    cure: () => "Give at least one server in the group a weight above 0, or make these servers observers.",
+    fix: () => "Give at least one server in the group a weight above 0, or make these servers observers.",
   },
 };

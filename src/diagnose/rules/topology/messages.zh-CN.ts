@@ -25,13 +25,13 @@ export const messages: Messages<
     what: ({ participants }) => `集群有偶数台（${participants}）有投票权的服务器。`,
     effect: ({ participants: n }) =>
       `过半需要 ${n / 2 + 1} 台，所以只能有 ${n / 2 - 1} 台出故障：并不比 ${n - 1} 台时多。`,
-    cure: ({ participants: n }) => `改用 ${n - 1} 台或 ${n + 1} 台，或把其中一台改为观察者。`,
+    fix: ({ participants: n }) => `改用 ${n - 1} 台或 ${n + 1} 台，或把其中一台改为观察者。`,
   },
   groupless: {
     what: ({ ids, weightsOnly }) =>
       weightsOnly ? "配置中有权重，但没有分组。" : `配置中有分组，但 ${servers(ids)} 不属于任何组。`,
     effect: () => "服务器无法启动。使用分组或权重时，每台参与投票的服务器都必须恰好属于一个组。",
-    cure: ({ ids, weightsOnly }) =>
+    fix: ({ ids, weightsOnly }) =>
       weightsOnly
         ? `在所有服务器上添加 group.1=${ids.join(":")}，或删除 weight 行。`
         : `在所有服务器上，把 ${servers(ids)} 加入某个 group.N 行。`,
@@ -39,12 +39,12 @@ export const messages: Messages<
   "observer-untold": {
     what: ({ sids }) => `按 server 行，${of(sids)}是观察者；但没有设置 peerType=observer。`,
     effect: () => "该服务器仍以观察者身份运行，只是每次启动时会记录一条警告。",
-    cure: () => "在该服务器的 zoo.cfg 中设置 peerType=observer。",
+    fix: () => "在该服务器的 zoo.cfg 中设置 peerType=observer。",
   },
   "observer-votes": {
     what: ({ sids }) => `${of(sids)}设置了 peerType=observer，但对应的 server 行没有写 :observer。`,
     effect: () => "以服务器列表为准：该服务器会参与投票，也计入过半。",
-    cure: () => "在所有服务器上，给该 server 行的选举端口后面加上 :observer。",
+    fix: () => "在所有服务器上，给该 server 行的选举端口后面加上 :observer。",
   },
   "port-collision": {
     what: ({ host, port, uses: all, lines }) =>
@@ -55,7 +55,7 @@ export const messages: Messages<
       lines
         ? "视版本而定，服务器要么无法启动，要么无法同时监听这两个端口。"
         : "该端口只能被监听一次，因此会有服务器无法启动或无法参加选举。",
-    cure: ({ lines, port }) =>
+    fix: ({ lines, port }) =>
       lines
         ? `使用两个不同的端口：${numberSteps([`在所有服务器上写成 server.N=HOST:${twoPorts(port)}。`, "在防火墙中放行这两个端口。", `逐台重启服务器${oneAtATime}。`])}`
         : "如果这些服务器在不同的主机上，改正 server 行中的主机；否则为每种用途分配不同的端口。",
@@ -64,7 +64,7 @@ export const messages: Messages<
     what: ({ sids, folder }) =>
       `${sids.length < 2 ? "几台服务器" : `${servers(sids)} `}在同一台主机上，数据却放在同一个目录：${folder}。`,
     effect: () => "这些服务器共用一个 myid 文件，还会互相覆盖数据。",
-    cure: ({ sids, folder }) => separateDataDirs(sids, folder),
+    fix: ({ sids, folder }) => separateDataDirs(sids, folder),
   },
   "tiny-ensemble": {
     what: ({ participants }) => `集群只有 ${participants} 台有投票权的服务器。`,
@@ -72,11 +72,11 @@ export const messages: Messages<
       participants === 2
         ? "过半需要两台都在线，任何一台出故障，集群都无法提供服务。"
         : "这台服务器出故障时，集群无法提供服务。",
-    cure: () => "使用 3 台参与投票的服务器。",
+    fix: () => "使用 3 台参与投票的服务器。",
   },
   "weightless-group": {
     what: ({ group, ids }) => `组 ${group} 的服务器（${servers(ids)}）权重都是 0。`,
     effect: () => "这一组在选举中不计票，其中的服务器也都不能当选。",
-    cure: () => "至少给组内一台服务器设置大于 0 的权重，或把这些服务器改为观察者。",
+    fix: () => "至少给组内一台服务器设置大于 0 的权重，或把这些服务器改为观察者。",
   },
 };

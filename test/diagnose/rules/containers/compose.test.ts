@@ -262,9 +262,9 @@ test("a missing myid is blamed on the id variable only outside the image's data 
       `Caused by: java.lang.IllegalArgumentException: ${path}/myid file is missing`,
     ]);
   const start = "$ docker run -d -e ZOO_MY_ID=1 -v /etc/zoo.cfg:/conf/zoo.cfg zookeeper:3.8\n";
-  const cure = async (path: string) => (await run(["diagnose", "a"], { files: { a: start + missing(path) } })).out;
-  expect(await cure("/srv/zk")).toContain("from ZOO_MY_ID");
-  expect(await cure("/data")).not.toContain("from ZOO_MY_ID");
+  const fix = async (path: string) => (await run(["diagnose", "a"], { files: { a: start + missing(path) } })).out;
+  expect(await fix("/srv/zk")).toContain("from ZOO_MY_ID");
+  expect(await fix("/data")).not.toContain("from ZOO_MY_ID");
 });
 
 test("a shell in a container does not count as a second server", async () => {

@@ -1,4 +1,4 @@
-/** What keeps a process from its start is told with a cure of its own, whoever says it: Java, a script, Docker, systemd. */
+/** What keeps a process from its start is told with a fix of its own, whoever says it: Java, a script, Docker, systemd. */
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../../src/diagnose/model/finding.ts";
 import { run } from "../../../cli/fake-io.ts";
@@ -357,10 +357,10 @@ test("the fix names the program that now has the process id from the pid file", 
     java: "[root@zk1 ~]# jps\n812 Kafka\n990 Jps\n",
     own: "[root@zk1 ~]# jps\n812 QuorumPeerMain\n990 Jps\n",
   };
-  const cure = async (text: string) => (await run(["diagnose", "a"], { files: { a: start + text } })).out;
-  expect(await cure(rows.ps)).toContain("Process 812 is tuned, not ZooKeeper");
-  expect(await cure(rows.java)).toContain("Process 812 is Kafka");
-  expect(await cure(rows.own)).not.toContain("not ZooKeeper");
+  const fix = async (text: string) => (await run(["diagnose", "a"], { files: { a: start + text } })).out;
+  expect(await fix(rows.ps)).toContain("Process 812 is tuned, not ZooKeeper");
+  expect(await fix(rows.java)).toContain("Process 812 is Kafka");
+  expect(await fix(rows.own)).not.toContain("not ZooKeeper");
 });
 
 test("a path that is parsed as a port means that there are too many arguments", async () => {
