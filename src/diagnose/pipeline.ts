@@ -1,6 +1,6 @@
 /**
- * The stages that turn facts into findings. Their order matters: each one sees the severities that the previous ones
- * left.
+ * Runs the stages that turn facts into findings. The order matters, because a stage can change the severities that
+ * later stages see.
  */
 
 import { classifyStackTraces } from "./analysis/process-exits.ts";
@@ -27,7 +27,7 @@ import type { Finding } from "./model/finding.ts";
 import { errorsInLogsWithoutElections } from "./rules/general/unknown-error.ts";
 import { rules } from "./rules/index.ts";
 
-/** Runs the rules, and returns the findings to report and those that follow from them, both unsorted. */
+/** Runs all rules. Returns the findings to report and their hidden symptoms, both unsorted. */
 export function runRules(facts: Facts): LinkedFindings {
   let findings = runChecks(facts);
   findings = mergeFindings(findings, facts);
@@ -45,7 +45,10 @@ export function runRules(facts: Facts): LinkedFindings {
   return { causes: reported, explained };
 }
 
-/** Returns the only findings that are safe if the logs are from several ensembles and cannot be separated. */
+/**
+ * Reports only unknown errors, for logs of several ensembles that cannot be separated. Other rules could give false
+ * results.
+ */
 export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
   const causes = determineLeadership(facts).isSeen ? [] : errorsInLogsWithoutElections(facts.logsWithoutElections);
   return { causes, explained: [] };
@@ -83,14 +86,17 @@ function mergeFindings(findings: readonly Finding[], facts: Facts): Finding[] {
   return mergeByRule(mergeServerTraits(merged, rules), facts, rules);
 }
 
-/** A stack trace without a log says little, so it only counts if there is no leader and no rule has found a cause. */
+/**
+ * Returns findings for stack traces that were pasted without a log, but only if no leader is shown and no rule has
+ * found a cause.
+ */
 function fallBackOnStackTraces(findings: readonly Finding[], facts: Facts): Finding[] {
   const isSymptom = (finding: Finding) =>
     finding.severity === "note" || finding.kind === "killed" || rules.hasTag(finding, "symptom-only");
   return findings.every(isSymptom) && !determineLeadership(facts).isSeen ? classifyStackTraces(facts) : [];
 }
 
-/** If a log has gaps, a missing line proves nothing. */
+/** Drops the findings that rely on the absence of log lines, if a log has gaps. */
 function dropUnprovable(findings: readonly Finding[], { isExcerpt }: Facts): Finding[] {
   return findings.filter((finding) => !isExcerpt || !rules.needsWholeLog(finding));
 }
@@ -103,7 +109,7 @@ function absorb(causes: readonly Finding[], explained: readonly Finding[], facts
   return causes.map((finding) => rules.of(finding).absorb?.(finding, explained, facts) ?? finding);
 }
 
-/** Runs the late rules one after another, so that each sees what the previous ones added. */
+/** Runs the rules of the stage "late" in order, each with the findings so far, and then drops redundant findings. */
 function runLateChecks(causes: readonly Finding[], all: readonly Finding[], facts: Facts): Finding[] {
   const reported = [...causes];
   for (const rule of rules.all) {

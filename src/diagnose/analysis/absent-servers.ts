@@ -1,4 +1,4 @@
-/** Keeps the rules about silent logs from repeating what another finding says. */
+/** Finds the servers that are already reported as absent, so that a second rule does not report them again. */
 
 import type { EarlierFindings } from "../engine/rule.ts";
 import type { Finding } from "../model/finding.ts";
@@ -10,7 +10,7 @@ export function findServersReportedAbsent({ all, absent }: EarlierFindings): Set
   return new Set([...elections, ...others.filter((finding) => !isFromSnapshot(finding))].flatMap(absent));
 }
 
-/** Returns whether a finding rests on host output, status output or a manifest, which may be from another time than the logs. */
+/** Returns whether a finding is based on command output or a manifest, which may be older or newer than the logs. */
 function isFromSnapshot(finding: Finding): boolean {
   if (finding.kind === "stand-alone") return finding.first === null;
   if (finding.kind === "not-in-list") return finding.pods !== undefined;

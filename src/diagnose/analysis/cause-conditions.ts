@@ -1,16 +1,19 @@
-/** Conditions on findings that several rules use in their causes. */
+/** Predicates that relate two findings. Rules use them to decide whether one finding causes another. */
 
 import { graceMs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import type { FollowCause } from "../model/findings/replication.ts";
 
-/** What followers see when their leader gives up or takes too long. */
+/** The errors that followers see when their leader steps down or responds too slowly. */
 export const leaderGaveUp: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);
 
 type WildcardFinding = FindingOf<"wildcard-address">;
 
-/** Returns whether peers do not connect back to a server, and its own address is not known to be the reason. */
+/**
+ * Returns whether a finding shows peers that never connect back to a server, without proof that 0.0.0.0 in its server
+ * line is the cause.
+ */
 export function isNotCalledBack(one: Finding): one is WildcardFinding {
   return one.kind === "wildcard-address" && one.peer !== null && !one.proven;
 }
@@ -28,8 +31,8 @@ export function isBlockedByRefusedReconfig(sids: readonly number[], other: Findi
 }
 
 /**
- * Returns whether these servers' configurations have different addresses for the peers than the rest, or the peers'
- * own do.
+ * Returns whether `other` shows that the servers in `sids` use the wrong address for `peers`, or that `peers` listen at
+ * another address than everyone else uses.
  */
 export function hasOtherAddress(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
@@ -37,7 +40,10 @@ export function hasOtherAddress(sids: readonly number[], peers: readonly number[
   return isOfAll || listenAtOtherAddress(peers, other);
 }
 
-/** Returns whether these servers' own configurations give them a different address than the others use. */
+/**
+ * Returns whether `other` shows that each of these servers has another address in its own zoo.cfg than in its peers'
+ * files.
+ */
 export function listenAtOtherAddress(sids: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address") return false;
   return sids.length > 0 && sids.every((sid) => other.ids.includes(sid) && other.sids.includes(sid));
@@ -56,12 +62,15 @@ export function occurredOnce({ count }: Finding): boolean {
   return count === 1;
 }
 
-/** Returns whether the second finding began when the first ended. */
+/** Returns whether the second finding's first line is within `graceMs` of the first finding's last line. */
 export function isSoonAfter({ last }: Finding, { first }: Finding): boolean {
   return Math.abs((first?.ms ?? 0) - (last?.ms ?? 0)) < graceMs;
 }
 
-/** Returns whether the silent peer is the leader that the server cannot join. `left-out` says more in that case. */
+/**
+ * Returns whether a `one-way` finding is about the same server and leader as a `left-out` finding, which is more
+ * specific.
+ */
 export function isLeftOut(silence: Finding, other: Finding): boolean {
   return (
     silence.kind === "one-way" &&
@@ -73,7 +82,7 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
   );
 }
 
-/** Returns whether the failed election already names the server that is not heard. */
+/** Returns whether a `no-quorum` finding already lists the silent peers of a `one-way` finding as not heard. */
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
   const unheard = election.missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
@@ -86,7 +95,7 @@ export function isSameServer(one: Finding, other: Finding): boolean {
   return one.first !== null && one.first.file === other.first?.file;
 }
 
-/** Returns whether one of two simultaneous leaders has a different server list, which makes a second ensemble. */
+/** Returns whether `other` reports two leaders, and one of them uses the differing server list of this finding. */
 export function hasSecondMemberList({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
   return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));

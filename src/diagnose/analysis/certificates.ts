@@ -16,10 +16,12 @@ export function isCertificateProblem(problem: TlsProblem): boolean {
 /** One server's rejection of another's certificate. */
 export interface Refusal {
   readonly problem: TlsProblem;
-  /** The owner of the certificate and the server that rejects it; null if unknown. */
+  /** The server that owns the rejected certificate, or null if unknown. `by` is the server that rejects it. */
   readonly of: number | null;
   readonly by: number | null;
-  /** The server that logged it, and the peer that it connected to; null for an incoming connection. */
+  /**
+   * The server that logged the rejection. `to` is the peer that it connected to, or null for an incoming connection.
+   */
   readonly teller: number;
   readonly to: number | null;
   readonly address: string;
@@ -32,7 +34,7 @@ export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
   return tls.all.flatMap(({ peer, address, said, seen, reason }): Refusal[] => {
     const problem = classifyTlsError(said);
     if (isKeyStoreError(said) || !isCertificateProblem(problem)) return [];
-    // An alert comes from the peer, and is about the certificate that the peer received.
+    // A TLS "fatal alert" is sent by the peer, so it is this server's own certificate that was rejected.
     const [of, by] = /fatal alert/i.test(said) ? [sid, peer] : [peer, sid];
     const to = address === "" ? null : peer;
     const reasons = reason ? [singleOccurrence(reason)] : [];
@@ -41,8 +43,8 @@ export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
 }
 
 /**
- * Returns why a server cannot load its own certificates, or null if that is not the error. `cause` is the first
- * exception; the last one has the reason.
+ * Returns why a server cannot load its own key store or trust store, or null if `cause` is another error. `cause` is
+ * the outermost exception; the reason is taken from the "Caused by" lines of the same log.
  */
 export function describeKeyStoreError(cause: string, stream: number, { tallies }: Facts): string | null {
   if (!isKeyStoreError(cause)) return null;

@@ -21,7 +21,7 @@ export function checkEachConfig<F>(
 export function findPeerTypeMismatches(facts: Facts): Finding[] {
   const logged = facts.tallies.of("peer-type").flatMap((tally): Finding[] => {
     const votes = tally.args["listed"] === "PARTICIPANT";
-    // A reconfiguration may have given the server a vote since.
+    // The server was listed as an observer then, but a later reconfiguration has made it a voter.
     if (!votes && facts.lists.roleOf(tally.sid) === "participant") return [];
     return [
       findingFromLogs(votes ? "error" : "note", [tally.sid], [tally], {
@@ -45,7 +45,7 @@ export function checkEnsembleSize(config: ConfigFile, sids: readonly number[]): 
   const participants = pods ? Number(pods.value) : voters.length;
   const evidence = pods ? [pods.evidence] : voters.map((voter) => voter.evidence);
   if (participants === 0 || config.groups.length > 0) return [];
-  // An oracle lets one of two servers continue alone (QuorumOracleMaj).
+  // With `oraclePath`, one of two servers can continue alone (QuorumOracleMaj), so two servers are a valid setup.
   if (participants === 2 && config.settings.has("oraclePath")) return [];
   if (participants < 3 && (pods ? participants : config.servers.size) > 1) {
     return [findingFromFiles("warning", sids, evidence, { kind: "tiny-ensemble", participants })];
@@ -55,7 +55,10 @@ export function checkEnsembleSize(config: ConfigFile, sids: readonly number[]): 
     : [];
 }
 
-/** If `peerType` and the server list disagree, the list wins (QuorumPeerConfig.setupPeerType). */
+/**
+ * Reports a `peerType` setting that contradicts the server's own `server.N` line. ZooKeeper then uses the role in that
+ * line (QuorumPeerConfig.setupPeerType).
+ */
 function checkPeerType({ settings, servers, isPartial }: ConfigFile, owner: number | undefined): Finding[] {
   const setting = settings.get("peerType");
   const isObserver = setting?.value.toLowerCase() === "observer";
@@ -83,14 +86,14 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const owner = findConfigOwner(config, myids, configs);
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
-    // `localhost` is a different host for each machine.
+    // Skip `localhost` if the ensemble spans several hosts, because it then means a different machine in each file.
     const isOwn = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
     if (host === undefined || isWildcard(host) || isOwn || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];
   });
 }
 
-/** Returns the host that all servers share, if any. Then it does not matter which server reads the file. */
+/** Returns the host name if all server lines have the same one, or else undefined. */
 function onlyHost({ servers }: ConfigFile): string | undefined {
   const hosts = new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host)));
   return servers.size > 1 && hosts.size === 1 ? [...hosts][0] : undefined;
@@ -114,7 +117,7 @@ export function isReleaseBefore(version: string, { image, file, settings }: Conf
   return versions.length > 0 && versions.every((one) => rank(one) < rank(version));
 }
 
-/** Returns the last version that the end of each log shows. */
+/** Returns the ZooKeeper version, such as "3.8", that each log last printed in its startup lines. */
 function findLoggedVersions({ logTails, logsWithoutElections }: Facts): string[] {
   return [...logTails, ...logsWithoutElections].flatMap(
     ({ tail }) => [...tail.text.matchAll(/Server environment:zookeeper\.version=(\d+\.\d+)/g)].at(-1)?.[1] ?? [],

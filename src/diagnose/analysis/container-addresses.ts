@@ -1,4 +1,4 @@
-/** Finds containers that are told to listen on their host's address, which they do not have. */
+/** Finds containers that are configured to listen on their host's address, which they do not have. */
 
 import { type ConfigFile, findConfigOwner } from "../evidence/config/zoo-cfg.ts";
 import type { Facts } from "../facts/facts.ts";
@@ -8,12 +8,15 @@ import { isRemoteHost } from "../parse/local-addresses.ts";
 /** A container whose own server line has the address of its host. */
 export interface HostAddressBinding {
   readonly sid: number;
-  /** "192.0.2.7:3888" */
+  /** The host's address with the election port, such as "192.0.2.7:3888". */
   readonly address: string;
   readonly evidence: Evidence;
 }
 
-/** Considers only containers that have their own network, with host ports forwarded to them. */
+/**
+ * Finds containers whose own server line has the address of their host. Checks only containers that have their own
+ * network and forwarded ports.
+ */
 export function findHostAddressBindings({ configs, myids }: Pick<Facts, "configs" | "myids">): HostAddressBinding[] {
   return configs.flatMap((config) => {
     const sid = findConfigOwner(config, myids, configs);

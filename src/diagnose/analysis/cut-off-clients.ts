@@ -1,4 +1,4 @@
-/** Finds clients that cannot reach servers which are running. Neither log shows that on its own. */
+/** Finds clients that cannot reach running servers, by comparing client logs with server logs. */
 
 import { findTimestamps } from "../../logs/time/timestamp.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
@@ -13,7 +13,7 @@ export function isCutOffFromHealthyServers(
   facts: Facts,
   reported: readonly Finding[],
 ): boolean {
-  // A server accepts connections with or without a leader.
+  // A server accepts TCP connections even without a leader, so a wrong port or a timeout counts in either case.
   const shouldConnect =
     findUnusedPorts(client, loggedClientPorts(facts)).length > 0 || client.trouble === "unreached" || isServed(facts);
   return areAllNotes(reported) && neverConnected(client, facts) && shouldConnect;
@@ -35,7 +35,10 @@ function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { t
   return bound.length > 0 && bound.every((one) => isAfter(line, one));
 }
 
-/** Returns the servers' ports if the client is refused at a different one. A silent port may still have a listener. */
+/**
+ * Returns the ports on which the servers listen, if the client's connections were refused at other ports. Otherwise
+ * returns an empty list.
+ */
 export function findUnusedPorts({ servers, trouble }: ClientLogFinding, listens: readonly number[]): readonly number[] {
   const called = servers.flatMap((one) => portOf(one) ?? []);
   const isOther = trouble === "refused" && called.length > 0 && !called.some((port) => listens.includes(Number(port)));
@@ -46,12 +49,18 @@ function isServed(facts: Facts): boolean {
   return determineLeadership(facts).isSeen || facts.tallies.of("stand-alone").length > 0;
 }
 
-/** Compares line numbers within one file, and timestamps across files if both lines have one. */
+/**
+ * Returns whether `line` was logged after `bound`, or true if that is unknown. Compares line numbers within one file,
+ * and timestamps across files.
+ */
 function isAfter(line: Evidence, bound: Evidence): boolean {
   if (line.file === bound.file) return line.line > bound.line;
   const [one, other] = [line.at, bound.at].map((at) => findTimestamps(at ?? "")[0]?.stamp);
   return !one || !other || one.yearless !== other.yearless || one.local >= other.local;
 }
 
-/** A follower lags only briefly. Clients that are rejected for longer have seen data that is gone or is elsewhere. */
+/**
+ * The longest time, in ms, that a healthy follower may lag behind its leader. Clients that are rejected for longer have
+ * seen data that the server will never get.
+ */
 export const maxLagMs = 60_000;

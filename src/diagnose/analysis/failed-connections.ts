@@ -25,7 +25,10 @@ export function connectionFindings(facts: Facts): Finding[] {
   return groupByCause(findLastingFailures(facts), facts).map((group) => toConnectionFinding(group, facts));
 }
 
-/** Returns the failed connections that are worth reporting. `no-quorum` reports servers that are simply missing from an election. */
+/**
+ * Returns the failed election connections that lasted long enough to report. Leaves out peers that the `no-quorum`
+ * finding already lists as missing.
+ */
 export function findLastingFailures(facts: Facts): FailedConnection[] {
   const missing = new Set(
     findingsOf("no-quorum", findStalledElections, facts).flatMap((election) => election.missing.map(({ sid }) => sid)),
@@ -62,7 +65,10 @@ export function firewallHints(
   };
 }
 
-/** Returns the port on which a peer listens, and its log line, if others use a different port on the same host. */
+/**
+ * Returns the port on which a peer really listens, with the log line that shows it, if `called` has another port on the
+ * same host.
+ */
 function findMismatchedPort(
   peer: number,
   called: string,
@@ -71,7 +77,7 @@ function findMismatchedPort(
   const seen = lastListenLine(peer, facts);
   const [, name, address, port] = resolvedAddress.exec(seen?.args["address"] ?? "") ?? [];
   const [, calledName, calledAddress, calledPort] = resolvedAddress.exec(called) ?? [];
-  // If the address is the same, nothing in between maps the ports.
+  // Compare ports only if the name and IP address match. Otherwise a proxy or NAT may be mapping the ports.
   const isThere = name !== undefined && name === calledName && address === calledAddress;
   return seen && isThere && port !== calledPort ? { port: Number(port), seen } : undefined;
 }
@@ -82,13 +88,13 @@ function findListenLine(peer: number, called: string, facts: Pick<Facts, "tallie
   return resolvedAddress.test(called) && seen?.args["address"] === called ? seen : undefined;
 }
 
-/** How long a peer may be away while the others serve before it is reported, in ms. */
+/** How long a peer must be unreachable before that is reported even without repeated failures, in ms. */
 const minAbsenceMs = 60_000;
 
-/** A LOOKING server contacts all others at least this often, in ms. A server with a leader contacts none. */
+/** The longest time between two connection attempts of a LOOKING server, in ms. Other servers do not retry. */
 const maxRetryMs = defaultTiming.maxNotificationInterval;
 
-/** QuorumCnxManager.cnxTO, in ms. */
+/** ZooKeeper's timeout for opening an election connection (QuorumCnxManager.cnxTO), in ms. */
 const connectTimeoutMs = 5000;
 
 interface FailedConnection extends Unreachable {
@@ -102,11 +108,12 @@ function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
 }
 
 /**
- * Groups peers that the same servers cannot reach, or servers that cannot reach each other, whichever gives fewer
- * groups.
+ * Groups failed connections so that each group becomes one finding. It tries two groupings and uses the one with fewer
+ * groups: by the servers that try to connect, and by all servers involved.
  */
 function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
-  // A TLS failure shows that the peer is running, with or without its log.
+  // Builds a key for the kind of failure. It ignores whether the peer runs for TLS failures, because only a running
+  // peer causes them.
   const how = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
   const whoTries = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
@@ -115,17 +122,20 @@ function groupByCause(failed: readonly FailedConnection[], facts: Facts): [Faile
   return byAll.length < byTrying.length ? byAll : byTrying;
 }
 
-/** Failures of the network or of DNS, whether or not a server runs there. */
+/** Connection failures that are caused by the network or DNS, not by a stopped server. */
 const networkCauses: ReadonlySet<string> = new Set(["no-route", "timeout", "unresolved"]);
 
-/** Returns whether the failure lasted longer than a server takes to start, and continued to the end. */
+/**
+ * Returns whether a failed connection should be reported: it lasted longer than a normal start, or the user pasted only
+ * these lines.
+ */
 function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, missing: ReadonlySet<number>): boolean {
-  // The peer was removed.
+  // Skip a peer that was removed from the ensemble.
   if (facts.lists.lacks(peer) && !facts.members.has(peer)) return false;
-  // The peer had not started yet.
+  // The peer answers status commands now, so it only refused connections because it had not started yet.
   if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
-  // An unidentified server was heard later, and may be this peer.
+  // A later vote whose sender is cut off in the log may have come from this peer.
   const isUnsure = log.heardUnknownMs > (seen.last.ms ?? 0);
   const away = isUnsure ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
@@ -137,21 +147,21 @@ function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, m
   // If the peer has a log too, the failure counts only if that log is a fragment that cannot reach this server either.
   const isCut =
     isSelected && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
-  // If the peer is missing from an election, report the name that does not resolve.
+  // Report an unresolved name if it is in a fragment, occurs three times, or keeps the peer out of a failed election.
   if (cause === "unresolved") return isCut || seen.count >= 3 || missing.has(peer);
   const runs = isPeerRunning(log, peer, facts);
-  // `no-quorum` reports once for all peers that are not running.
+  // The `no-quorum` finding already lists the missing peers that are not running.
   if (missing.has(peer) && !runs) return false;
   if (runs && lasted < graceMs) return false;
-  // The line in which the peer is heard again may be missing, but the peer's own log shows that it is back.
+  // Skip a peer that later logs show to be running again, even if this log has no further vote from it.
   if (!runs && !isCut && isBack(peer, seen.last.ms ?? 0, facts)) return false;
   if (!log.isFull && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
-  // A user who cuts a log at this line means this line. Refusals do not count, because they are normal during a start.
+  // A short log that ends with "no route to host" was probably cut there on purpose, to show that error.
   const isLastWord = cause === "no-route" && log.last.line === seen.last.line && log.length !== undefined;
   return isCut || isLastWord || lasted >= graceMs || away >= minAbsenceMs;
 }
 
-/** Returns whether a server logged anything, or was heard, after a time in ms since 1970. */
+/** Returns whether a server logged a line, or another server received its vote, after `ms` (ms since 1970). */
 function isBack(sid: number, ms: number, { logs }: Facts): boolean {
   return logs.some((log) => (log.sid === sid ? !log.exit && log.until > ms : (log.heard.get(sid)?.last ?? ms) > ms));
 }
@@ -173,7 +183,7 @@ function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): 
   });
 }
 
-/** glibc's text for EAI_AGAIN. A name that does not exist is "not known" instead. */
+/** Matches glibc's message for a DNS server that does not answer (EAI_AGAIN), as opposed to an unknown name. */
 const dnsTimeout = /Temporary failure in name resolution/;
 
 function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnection[]], facts: Facts): Finding {
@@ -184,7 +194,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
-    // Docker and Kubernetes give the same error for a container that is not running.
+    // Blame the DNS server only for qualified names outside Kubernetes. Container networks give this error for any
+    // stopped container.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
@@ -235,8 +246,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
 }
 
 /**
- * Finds the separate line that 3.4 to 3.6 log for an unresolved name. One such line is enough in an excerpt or at the
- * end of a log.
+ * Reports host names that do not resolve, from the separate warning that ZooKeeper 3.4 to 3.6 logs for them. It takes
+ * three warnings, or one in a fragment or at the end of a log.
  */
 export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConnection[]): FindingOf<"unresolved">[] {
   const { tallies, members, logs } = facts;
@@ -252,7 +263,7 @@ export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConne
     .of("unresolved")
     .filter((one) => !known.has(String(one.args["host"])) && (one.count >= 3 || isMeant(one)));
   const byHost = groupBy(own, ({ args }) => String(args["host"]));
-  // Names that the same servers cannot resolve have one cause.
+  // Report several host names in one finding if the same servers fail to resolve them.
   return groupBy(byHost, (group) => String(sidsOf(group))).map((groups) => {
     const hosts = groups.map(([{ args }]) => String(args["host"]));
     const listed = hosts.map((host) => serversListedOnHost(host, facts));
@@ -269,7 +280,7 @@ export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConne
   });
 }
 
-/** Returns when the final leader got its quorum. Before that, its followers may have been down. */
+/** Returns when the current leader got its quorum, in ms since 1970, or -Infinity if the logs do not show it. */
 function quorumSinceMs(facts: Facts): number {
   const { leader } = determineLeadership(facts);
   const term = lastLogs(facts.logs)

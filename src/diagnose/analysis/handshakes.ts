@@ -6,7 +6,10 @@ import { type Facts, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import { detectProtocol } from "../parse/foreign-protocol.ts";
 
-/** Other connection failures are logged with the same message. */
+/**
+ * Returns whether a failed connection was caused by SASL authentication. Only the exception tells it from other
+ * failures.
+ */
 export function isSaslError({ cause }: { readonly cause: string }): boolean {
   return /Sasl|GSS|authenticat|LoginException/i.test(cause);
 }
@@ -16,7 +19,10 @@ export function kerberosReason(cause: string): string | null {
   return /Mechanism level: ([^()]+\b)/.exec(cause)?.[1] ?? null;
 }
 
-/** If the four bytes of a length are letters, they are the start of another protocol, such as HTTP or TLS. */
+/**
+ * Turns errors about a packet's length into findings: `other-protocol` if the four length bytes are really the start of
+ * HTTP, TLS or other text, and otherwise `too-long`.
+ */
 export function classifyPacketLengths({ tallies }: Facts): Finding[] {
   const all = tallies.of("too-long", "len-error").map((tally) => {
     const length = tally.args["length"] ?? "";
@@ -31,7 +37,8 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
     ...groupBy(foreign, ({ speaks, tally }) => `${speaks} ${tally.signature}`).map((group) => {
       const tallies = group.map(({ tally }) => tally);
       const clients = [...new Set(tallies.flatMap(({ args }) => args["client"] ?? []))];
-      // The rest of a packet may arrive when client connections are closed after the leader is lost.
+      // A single piece of text is only a note. It may be the rest of a client packet, cut off when the server lost its
+      // leader.
       const isStray = group[0].speaks === "text" && tallies.every(({ count }) => count === 1) && tallies.length === 1;
       return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
         kind: "other-protocol",

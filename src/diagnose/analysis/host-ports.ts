@@ -23,7 +23,7 @@ export function checkListeningPorts(facts: Facts): Finding[] {
     const { host, listeners, shows, evidence } = listing;
     const sids = serversOnHost(host, facts);
     const hosts = unidentifiedHosts([{ host, sids }]);
-    // The host is not in the server list, so whatever runs there is not ours.
+    // Skip a host whose server works, and a host that is not in the server list.
     if (
       isHostServing(host, sids, facts) ||
       (sids.length === 0 && facts.configs.some(({ servers }) => servers.size > 0))
@@ -86,12 +86,15 @@ function findExternalAddresses(
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
-  // The host may have moved since.
+  // Report only if the host still has the addresses that its peers tried, because it may have moved since.
   const isOwn = called.every((address) => outer.includes(address));
   return isOwn && !called.some((address) => places.includes(address)) ? [...new Set(called)] : [];
 }
 
-/** Returns whether more servers listen for elections on the host, on ports such as 3889, 3890 or 13888. */
+/**
+ * Returns whether the host runs further servers, judging by loopback listeners on similar election ports such as 3889
+ * or 13888.
+ */
 function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
   const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
   return listeners.some(({ port, address }) => isNear(port) && loopbackListener.test(address));
@@ -101,7 +104,10 @@ function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[
   return listeners.filter(({ port }) => ports.includes(port)).map(({ evidence }) => evidence);
 }
 
-/** Returns the only host with an open quorum port, since only a leader listens there. */
+/**
+ * Returns the leader's host, which is the only one that listens on the quorum port. Returns null unless exactly one of
+ * several hosts does.
+ */
 export function findLeaderByOpenPort(facts: Facts): string | null {
   const { listings } = facts.machines;
   const open = listings.filter(({ host, listeners }) => {

@@ -9,13 +9,16 @@ import type { Occurrence } from "../model/repeated-log-message.ts";
 import { isKnownSid } from "../model/server-id.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
 
-/** Returns the number of servers in a quorum, or 0 if unknown weights decide that. */
+/** Returns the number of servers in a quorum, or 0 if the ensemble uses weights whose values are unknown. */
 export function quorumSize({ members }: Facts): number {
   const { need, guessed } = members.supportOf([]);
   return guessed === "weights" ? 0 : need;
 }
 
-/** Returns `partition` if each side kept some servers, or else `leader-silent` and `quorum-lost`. */
+/**
+ * Reports leaders and followers that lost contact: as `partition` if the leader kept some followers and lost others,
+ * and otherwise as `leader-silent` and `quorum-lost`.
+ */
 export function findLeaderLosses(facts: Facts): Finding[] {
   const need = quorumSize(facts);
   const { logs, members } = facts;
@@ -27,7 +30,7 @@ export function findLeaderLosses(facts: Facts): Finding[] {
     const kept = parseSyncedSids(one.reason) ?? [];
     const left = silent.filter(({ leader }) => leader === one.sid);
     const isNear = left.every(({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs);
-    // A paused leader loses all its followers, which is not a partition.
+    // It is a partition only if the leader kept a follower. A leader that loses all of them may just have been paused.
     const isParted = isKnownSid(one.sid) && kept.some((sid) => sid !== one.sid) && left.length > 0 && isNear;
     return isParted && left.every(({ sid }) => !kept.includes(sid)) ? [{ one, kept, left }] : [];
   });
@@ -73,7 +76,7 @@ function isNear({ last }: Occurrence, other: Occurrence): boolean {
   return Math.abs((last.ms ?? 0) - (other.last.ms ?? 0)) < partitionWindowMs;
 }
 
-/** If a follower's log does not name its leader, uses the server that lost its quorum at that time. */
+/** Fills in the leader of a follower whose log does not name it, if exactly one server lost its quorum at that time. */
 function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLeader {
   const [only, ...others] = lost.filter(
     (other) => isKnownSid(other.sid) && other.sid !== one.sid && isNear(one, other),
@@ -81,7 +84,7 @@ function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLead
   return one.leader === null && only && others.length === 0 ? { ...one, leader: only.sid } : one;
 }
 
-/** With a `syncLimit` this low, running servers get dropped. */
+/** A `syncLimit` of at most this many ticks is so short that healthy followers time out. */
 const shortSyncLimit = 2;
 
 function toLeaderSilentFinding(
@@ -103,7 +106,7 @@ function toLeaderSilentFinding(
     ...(isAlone && { alone: true as const }),
     ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
   });
-  // All followers report the same losses.
+  // Every follower logs each loss of the leader, so use the highest count instead of the sum.
   return [isAlone ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
 }
 

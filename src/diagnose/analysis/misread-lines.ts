@@ -23,7 +23,10 @@ export function findMisreadLines(facts: Facts): Finding[] {
   });
 }
 
-/** Up to 3.6, any value other than `true` means false, except for two settings (ZOOKEEPER-3721). */
+/**
+ * Returns whether the server reads an invalid boolean as false instead of rejecting it. Versions up to 3.6 do, except
+ * for `standaloneEnabled` and `reconfigEnabled` (ZOOKEEPER-3721).
+ */
 function isReadAsFalse(finding: Finding, config: ConfigFile, facts: Facts): finding is FindingOf<"misread-value"> {
   if (finding.kind !== "misread-value" || finding.want !== "switch") return false;
   const isStrict = finding.keys.some(
@@ -80,7 +83,7 @@ function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
 /** Returns a key that is equal for lines with the same mistake. */
 function mistakeType(what: Mistake["what"]): string {
   if (what.kind === "misread-value") return what.comment ? "comment" : /^["'“]/.test(what.read) ? "quotes" : what.want;
-  // A visible misspelling is a separate mistake from an invisible character.
+  // Report keys with the wrong case separately from keys with invisible characters.
   return what.kind === "misread-key" ? (/^[\x21-\x7e]+$/.test(what.read) ? "case" : "unseen") : "";
 }
 
@@ -89,7 +92,7 @@ function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | unde
   const evidence = { ...line.evidence, text: raw };
   const meant = findIntendedKey(key) ?? misspeltServer(key, value);
   if (meant !== undefined) return { key: meant, evidence, what: { kind: "misread-key", read: decodeAsLatin1(key) } };
-  // Visible characters are clearer as they were typed.
+  // Show invisible characters as the Latin-1 letters that Java reads. Keep any other value as the user typed it.
   const read = invisibleCharacters.test(value) ? decodeAsLatin1(value) : value;
   const comment = hasTrailingComment(value);
   const misread = (want: ExpectedValue): Mistake => ({
@@ -98,12 +101,12 @@ function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | unde
     what: { kind: "misread-value", read, want, comment },
   });
   if (numberKeys.includes(key) && !isJavaInt(value)) return misread("number");
-  // With an oracle, groups and weights are not read.
+  // ZooKeeper ignores `group.N` and `weight.N` if `oraclePath` is set.
   const readsGroups = !comment && !settings.has("oraclePath");
   if (/^weight\.\d+$/.test(key) && readsGroups && !/^[+-]?\d+$/.test(value)) return misread("number");
   if (/^group\.\d+$/.test(key) && readsGroups && !/^\d+(?::\d+)*:*$/.test(value)) return misread("text");
   if (booleanKeys.includes(key) && !/^(?:true|false)$/i.test(value)) return misread("switch");
-  // Quotes, or backslashes that Java removes.
+  // A path is misread if it has a comment or quotes, or is a Windows path whose backslashes Java has removed.
   if (pathKeys.includes(key) && (comment || /^["'“]/.test(value) || /^[A-Za-z]:[^\\/]/.test(value)))
     return misread("path");
   const isOfServer = /^(?:server|group|weight)\./.test(key);
@@ -115,12 +118,12 @@ function isJavaInt(value: string): boolean {
   return /^[+-]?\d+$/.test(value) && Number(value) >= -(2 ** 31) && Number(value) < 2 ** 31;
 }
 
-/** `:3888 `, `:3888 ;2181`, `; 2181` */
+/** Matches whitespace next to a port in a server line, as in `:3888 `, `:3888 ;2181` and `; 2181`. */
 const spaceNextToPort = /\d[ \t\f]+(?:[;|]|$)|[;|][ \t\f]+\w/;
 
 /**
- * Since 3.5, whitespace next to a port is part of the port, because QuorumMaj and QuorumHierarchical do not trim the
- * value.
+ * Finds whitespace next to a port in a server line. Since 3.5, ZooKeeper does not trim it and fails to parse the port
+ * (QuorumMaj, QuorumHierarchical).
  */
 function findSpaceNextToPort(
   { key, value, raw, evidence }: ConfigLine,
@@ -132,8 +135,8 @@ function findSpaceNextToPort(
 }
 
 /**
- * Returns whether such whitespace is probably harmless: 3.4 accepts it, and a terminal may have added it. A server's
- * complaint overrides this.
+ * Returns whether whitespace next to a port is probably harmless: the server is 3.4, the file was copied from a
+ * terminal, or servers have run. Returns false if a log shows a server rejecting an address.
  */
 function toleratesWhitespace({ file, settings, shown }: ConfigFile, { tallies, logs }: Facts): boolean {
   if (tallies.of("invalid-config").some(({ first, cause }) => /Address unresolved: /.test(`${first.text} ${cause}`)))
@@ -142,7 +145,7 @@ function toleratesWhitespace({ file, settings, shown }: ConfigFile, { tallies, l
   return isOld || shown !== undefined || logs.length > 0;
 }
 
-/** Recognizes `sever.2=zk2:2888:3888`. Only server lines have such a value and a number. */
+/** Returns the intended key of a misspelled server line, such as `server.2` for `sever.2=zk2:2888:3888`. */
 function misspeltServer(key: string, value: string): string | undefined {
   const id = /^(?!group|weight)[a-z]+\.?(\d{1,3})$/i.exec(key)?.[1];
   return id !== undefined && key !== `server.${id}` && parseServerAddress(value) ? `server.${id}` : undefined;

@@ -51,10 +51,10 @@ export function checkStatefulSets({ objects, configs }: Facts): Finding[] {
   );
 }
 
-/** Limits the work for an absurd replica count. */
+/** Maximum number of pods that are checked, in case a manifest has a huge replica count. */
 const maxPods = 100;
 
-/** Finds pods whose script gives them ids that no server line has. */
+/** Finds pods whose start script gives them a server id that is not in the server list. */
 function findUnlistedPodIds(
   { name, pods, numbered }: StatefulSet,
   servers: readonly ConfigServer[],
@@ -86,7 +86,7 @@ function findUnlistedPodIds(
   return [findingFromFiles("error", ids, lines, detail)];
 }
 
-/** @param servers the servers whose host names do not exist */
+/** Builds a `pods-unnamed` finding for servers whose pods get no DNS name. */
 function toUnnamedFinding(
   { name, service }: StatefulSet,
   servers: readonly ConfigServer[],
@@ -110,7 +110,8 @@ function findLabelLine(of: ManifestFile, key: string, from: number): Evidence {
 }
 
 /**
- * Returns the files with a StatefulSet whose Service was given too. Skips files that already count as configurations.
+ * Returns the manifest files that have a StatefulSet whose Service is in the input too. Leaves out files that are
+ * already counted as configurations.
  */
 export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
   const services = objects.flatMap((one) => one.services);
@@ -123,7 +124,10 @@ function belongsTo({ name, namespace }: Service, set: StatefulSet): boolean {
   return name === set.service && (namespace ?? set.namespace) === (set.namespace ?? namespace);
 }
 
-/** Returns "zk-hs" for "zk-0.zk-hs.infra.svc" if the StatefulSet is named "zk". */
+/**
+ * Returns the Service in the host name of a pod, such as "zk-hs" in "zk-0.zk-hs.infra.svc". Returns undefined if the
+ * pod is not from this StatefulSet.
+ */
 function serviceNameIn({ endpoints }: ConfigServer, { name }: StatefulSet): string | undefined {
   const [pod = "", service] = endpoints[0]?.host.split(".") ?? [];
   return pod.replace(/-\d+$/, "") === name && /-\d+$/.test(pod) ? service : undefined;

@@ -32,14 +32,16 @@ export function classifyStackTraces(facts: Facts): Finding[] {
     .map(({ evidence }) => exitFindingFromException(evidence, evidence.text, facts));
 }
 
-/** Returns the streams of the processes whose startup failure this file explains. */
+/**
+ * Returns the stream numbers of the logs that show a startup failure with its own finding, such as a missing myid file.
+ */
 function streamsWithStartupFinding({ tallies }: Facts): Set<number> {
   const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
   const known = tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen");
   return new Set([...byMain, ...known].map(({ stream }) => stream));
 }
 
-/** A watchdog lets a process run at least this long before it restarts it, in ms. */
+/** The shortest time between restarts, in ms, that suggests a liveness probe or watchdog instead of a crash loop. */
 const minProbeIntervalMs = 20_000;
 
 export const minExits = 3;
@@ -53,16 +55,16 @@ const bugExceptions =
 /** A script's error for a configuration file that it cannot find. */
 const missingConfig = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
 
-/** Exits that a missing configuration can cause: of the script, or of the server that it starts anyway. */
+/** Signatures of the exits that a missing zoo.cfg can cause, in the start script or in the server. */
 const missingConfigExits: ReadonlySet<string> = new Set(["script-failed", "invalid-config"]);
 
-/** Exits that `startup-failures.ts` always reports. */
+/** Signatures of exits that are skipped here, because other rules always report them. */
 const startupExits: ReadonlySet<string> = new Set(["database", "not-in-list", "listener-left"]);
 
-/** Exits that are skipped if `startup-failures.ts` knows their cause. */
+/** Signatures of exits that give no specific reason. They are skipped if the same log shows a known startup failure. */
 const genericExits: ReadonlySet<string> = new Set(["invalid-config", "aborted", ""]);
 
-/** Exits for which only the exception below the message gives a reason. */
+/** Signatures of exit messages that do not contain the reason. Only the exception below the message does. */
 const exitsWithoutReason: ReadonlySet<string> = new Set(["cannot-go-on", "aborted"]);
 
 export function classifyExits(facts: Facts): Finding[] {
@@ -80,17 +82,17 @@ function toExitFinding(lives: ProcessTracker, end: ProcessEnd, facts: Facts): Fi
   const finding = { ...classifyExit(lives, end, facts), count: end.seen.count };
   if (end.isSurvived && finding.kind === "ended" && end.seen.count < minExits)
     return { ...finding, thread: true, severity: "note", past: true };
-  // An exit that happened once or twice and is over is less severe.
+  // Downgrade to a warning if the exit happened only once or twice and the server has recovered.
   return end.isHealed && end.seen.count < minExits ? { ...finding, severity: "warning" } : finding;
 }
 
-/** Classifies an exit of which only an exception and its cause are known. */
+/** Builds the finding for an exception that was pasted without its log, treating it as a failed start. */
 function exitFindingFromException(said: Evidence, reason: string, facts: Facts): Finding {
   const end = { seen: singleOccurrence(said), signature: "aborted", said, reason, code: null, isHealed: false };
   return classifyExit({ sid: unknownSid, stream: unknownSid }, end, facts);
 }
 
-/** The thread that starts the server. If it dies, the server never runs. */
+/** Matches the error about the death of Java's main thread, which means that the server never started. */
 const mainThread = /^Thread Thread\[(?:#\d+,)?main,/;
 
 function classifyExit(lives: Pick<ProcessTracker, "sid" | "stream">, end: ProcessEnd, facts: Facts): Finding {
@@ -148,7 +150,7 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
       problem: classifySettingError(text),
     });
   }
-  // A standalone server logs no separate line for this (ZooKeeperServer.loadData).
+  // A standalone server that cannot load its data logs only the exception (ZooKeeperServer.loadData).
   const isOfStart = end.signature === "aborted" || end.signature === "packet-error";
   if (isOfStart && isDataError(`${said} ${reason}`))
     return toDatabaseFinding(lives, seen, { said: `${said} ${reason}`, reason }, facts);
@@ -193,10 +195,10 @@ function classifyFlaw(reason: string): ExitCause | null {
   );
 }
 
-/** Threads end one after another, so a process must continue this long to count as surviving, in ms. */
+/** How long a server must keep logging after a failure to count as still running, in ms. */
 const minSurvivalMs = 3000;
 
-/** Returns whether the process continues without the thread that died. It then follows, but writes nothing. */
+/** Returns whether the server process kept running after one of its threads died. */
 function survivesThread({ stream }: Pick<ProcessTracker, "stream">, { seen }: ProcessEnd, { logs }: Facts): boolean {
   const endMs = seen.last.ms ?? 0;
   return logs.some(
@@ -220,7 +222,7 @@ function bindDetail(port: "admin" | "metrics" | "client", reason: string) {
   const address =
     adminPort ?? /(?:Failed to bind to|address|Bind for|listen tcp) (\/?[\w.:[\]-]*:\d+)/.exec(reason)?.[1] ?? "";
   const why = classifyBindError(reason);
-  // A port that Docker may not publish is not a setting of the server.
+  // If Docker may not publish the port, leave out the address, because no ZooKeeper setting is at fault.
   if (why === "denied" && /listen tcp/.test(reason))
     return { kind: "cannot-bind", port, address: "", inUse: false, why } as const;
   return { kind: "cannot-bind", port, address, inUse: why === "in-use", why } as const;
@@ -230,7 +232,7 @@ function isOutOfMemory(reason: string): boolean {
   return /OutOfMemoryError|insufficient memory|Could not reserve enough space|pthread_create failed/.test(reason);
 }
 
-/** Returns the error that led to the end of a log, if no known message says why it ended. */
+/** Returns the first error of the last burst of errors in a log, as the likely reason for an unexplained exit. */
 function lastErrorOf(
   { stream }: Pick<ProcessTracker, "stream">,
   { logs }: Facts,

@@ -11,7 +11,7 @@ export function sharesServer(effect: Finding, cause: Finding, { involves }: Caus
   return involves(cause, effect.sids);
 }
 
-/** Returns whether a finding falls within a series of elections that is itself reported. */
+/** Returns whether a finding occurred during a `repeated-elections` finding that is itself shown in the report. */
 export function isPartOfRepeatedElections(effect: Finding, elections: Finding, { isExplained }: CauseContext): boolean {
   const isWithin =
     (effect.first?.ms ?? 0) >= (elections.first?.ms ?? 0) - graceMs &&
@@ -19,7 +19,10 @@ export function isPartOfRepeatedElections(effect: Finding, elections: Finding, {
   return isWithin && !isExplained(elections);
 }
 
-/** Returns whether a server continues without a thread that sends, receives or accepts votes. */
+/**
+ * Returns whether a finding is about the death of a thread that sends or receives votes, or accepts election
+ * connections.
+ */
 export function hasLostVoteThread({ thread, said }: FindingOf<"ended">): boolean {
   return thread && voteThreads.test(`${said}`);
 }
@@ -70,5 +73,8 @@ export const ensembleSizeCauses: readonly Cause<Finding>[] = [
   },
 ];
 
-/** Up to 3.5, the listener thread is named only by its address (QuorumCnxManager.Listener.run). */
+/**
+ * Matches the names of the election threads. Up to 3.5, the listener thread is named after its address
+ * (QuorumCnxManager.Listener.run).
+ */
 const voteThreads = /Worker(?:Receiver|Sender)|Listener|Thread\[(?:[\w.-]*\w)?\/[\w.:]+:\d+,/;

@@ -19,10 +19,16 @@ import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/finding-helpers.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 
-/** A server only drops this many connections to a larger sid without a reply if that peer cannot connect back. */
+/**
+ * The number of dropped election connections that shows a fault. A server drops its connection to a peer with a higher
+ * id, and expects that peer to connect back.
+ */
 export const minDropped = 3;
 
-/** Two dropped connections are enough if they are further apart than connecting back takes. */
+/**
+ * Returns whether a server dropped enough connections to show that the peer never connects back: three, or two that are
+ * at least `graceMs` apart.
+ */
 function isOften(dropped: Occurrence | undefined): dropped is Occurrence {
   if (!dropped) return false;
   const apartMs = (dropped.last.ms ?? 0) - (dropped.first.ms ?? 0);
@@ -36,7 +42,7 @@ export function findSilentPeers(facts: Facts): Finding[] {
   return [...findPartition(pairs, facts), ...each];
 }
 
-/** Finds two sides whose servers hear each other, but none of the other side. */
+/** Reports a partition if the servers form two groups that receive votes only from within their own group. */
 function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
   const mutual = pairs.filter((one) => one.kind === "one-way" && one.mutual);
   const isSilent = (a: number, b: number) => mutual.some(({ sids }) => sids.includes(a) && sids.includes(b));
@@ -70,7 +76,7 @@ function findSilentPairs(facts: Facts): Silence[] {
   const pairs = facts.logs.flatMap((log) => {
     const looking = longerPeriod(log.longest, log.looking);
     if (!looking || looking.hearsUnknown || lookingDurationMs(looking) < graceMs) return [];
-    // Observers send no votes, so their messages are not logged.
+    // Check only voting members, because a log never shows votes from observers.
     return facts.members.participants.flatMap((peer) => {
       const silence = findSilence(peer, log, looking, facts);
       return silence ? [{ log, looking, peer, silence }] : [];
@@ -105,36 +111,37 @@ function findSilentPairs(facts: Facts): Silence[] {
       isHeard: isHeardBy(peer, log.sid, silence, facts),
       longestWaitMs: looking.longestWaitMs,
     } as const;
-    // The last wait is the longest.
+    // Quote the last notification timeout, because it is the longest.
     return [{ ...findingFromLogs("error", sids, [seen], detail), evidence: [seen.last] }];
   });
 }
 
 /**
- * Returns the period in which a peer was running but not heard, although no connection was refused. Returns undefined
- * if that is normal.
+ * Returns the period in which a running peer sent no vote to a LOOKING server. Returns undefined if normal waits
+ * explain the silence, or the peer may have been down.
  */
 function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
   const silence = longestSilence(looking, peer);
   const { from, to } = silence;
-  // A connection can only be dropped after it was opened, so the peer is there.
+  // A dropped connection was opened first, which proves that the peer is running.
   const isDropped = isOften(looking.dropped.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
-  // A LOOKING peer that was heard before sends nothing new until its own wait is over.
+  // If the peer has not voted before, any long silence counts. After a vote, it waits for its own timeout before it
+  // sends again.
   const isFirst = (looking.heard.get(peer) ?? to) >= to;
-  // A peer that has a leader sends nothing until it is asked.
+  // A peer that has a leader only replies to votes, so this server's own waits count too.
   const waitMs = Math.max(longestRetryMs(peer, facts), looking.answered.has(peer) ? looking.longestWaitMs : 0);
   return isFirst || to - from > waitMs + graceMs / 10 ? silence : undefined;
 }
 
 /**
- * Returns how long a server may wait between two attempts, according to its log. Without a log, returns ZooKeeper's
- * maximum.
+ * Returns the longest time that a server may wait before it sends its vote again, in ms. Returns ZooKeeper's maximum if
+ * the server has no log.
  */
 function longestRetryMs(sid: number, { logs }: Facts): number {
   const own = logs.filter((log) => log.sid === sid);
-  // Each wait is twice the previous one. If no wait is logged, the next is longer than all earlier ones together.
+  // The notification timeout doubles each time. If no timeout is logged, use the length of the whole LOOKING period.
   const waits = own.flatMap(({ longest, looking }) =>
     [longest, looking].map((one) =>
       one ? Math.max(longestSendGapMs(one), one.timeouts ? 2 * one.longestWaitMs : lookingDurationMs(one)) : 0,
@@ -164,13 +171,13 @@ function wasRunningDuring({ from, to }: TimeSpan, peer: number, log: ServerLog, 
   });
 }
 
-/** A server that serves with a quorum until the end may have nothing to log. */
+/** Returns whether a server leads or follows with a quorum when the logs end. */
 export function isServing(sid: number, facts: Facts): boolean {
   const { leader, following, isSeen } = determineLeadership(facts);
   return isSeen && (sid === leader || following.includes(sid)) && !isServerGone(sid, facts);
 }
 
-/** Returns whether the silent peer heard the server during that time. */
+/** Returns whether `peer` received votes from the server `sid` during a time span. */
 function isHeardBy(peer: number, sid: number, { from, to }: TimeSpan, { logs }: Facts): boolean {
   return logs.some((log) => {
     const heard = log.sid === peer ? log.heard.get(sid) : undefined;
@@ -178,7 +185,7 @@ function isHeardBy(peer: number, sid: number, { from, to }: TimeSpan, { logs }: 
   });
 }
 
-/** Returns whether the silent peer itself logs that it cannot open a connection. */
+/** Returns whether the log of `peer` shows that it cannot connect to the server `sid`. */
 function isKnownBlocked(peer: number, sid: number, { logs }: Facts): boolean {
   return logs.some((log) => log.sid === peer && log.unreachable.has(sid));
 }

@@ -24,7 +24,7 @@ import { isKnownSid } from "../model/server-id.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { loopbackPattern } from "../parse/local-addresses.ts";
 
-/** Returns why a server cannot be reached, according to the servers that tried. */
+/** Returns why the LOOKING servers cannot connect to a peer, or undefined if none of them logs a failure. */
 function findUnreachableCause(
   peer: number,
   looking: readonly ServerLog[],
@@ -48,7 +48,7 @@ export function findStalledElections(facts: Facts): Finding[] {
   const [waiting, ...others] = findServersStalledByPeer(current, facts);
   if (waiting) return [toNoQuorumFinding([waiting, ...others], current, facts)];
   const searching = current.filter((log) => log.looking && !log.exit && reachesEnd(log, endMs));
-  // If there is a leader, a looking server may find it at any moment. Without one, no client is served.
+  // Returns how long a server has been LOOKING at the end of its log, in ms.
   const forMs = ({ looking: own }: ServerLog) => (own ? lookingDurationMs(own) : 0);
   const looking = searching.filter((log) => forMs(log) >= graceMs);
   const voters = searching
@@ -56,7 +56,7 @@ export function findStalledElections(facts: Facts): Finding[] {
       (log) => forMs(log) >= (isNewlyStarted(log) ? startupElectionMs : electionMs) || reportsNotServing(log, facts),
     )
     .filter(({ sid }) => members.participants.includes(sid) || !isKnownSid(sid));
-  // A removed server may still be following one that is now LOOKING, because nobody contacts it any more.
+  // Ignore servers that were removed from the ensemble. They can stay FOLLOWING after their leader has stepped down.
   const serving = current.filter(
     ({ sid, state }) => state !== "LOOKING" && !isServerGone(sid, facts) && !facts.lists.lacks(sid),
   );
@@ -77,7 +77,7 @@ export function findStalledElections(facts: Facts): Finding[] {
   const strangers = looking.filter(({ sid }) => isVoteless(sid, facts));
   const [first, ...rest] = [voters, observers, strangers].find(({ length }) => length > 0) ?? [];
   const found = first && toNoQuorumFinding([first, ...rest], current, facts);
-  // A quorum that has only just formed may still elect a leader.
+  // If enough servers for a quorum have only just come up, they may still elect a leader, so report nothing yet.
   const isNew = found && hasQuorum(found) && quorumPresentMs(searching, found.looking, facts) < startupElectionMs;
   return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
 }
@@ -90,12 +90,12 @@ function hasQuorum({ support }: NoQuorum): boolean {
 
 /** Returns whether a log ends so soon after the server's start that the other servers may not be up yet. */
 function isNewlyStarted({ start, until, round, heard, length = Number.POSITIVE_INFINITY }: ServerLog): boolean {
-  // If the start is cut off, the round still shows that this is the first election of the process.
+  // If the log lacks the start of the process, election round 1 shows that this is its first election.
   if (!start) return (round ?? Math.max(...Array.from(heard.values(), (peer) => peer.round))) === 1;
   return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
 }
 
-/** Returns whether servers that have only just started would complete the quorum. */
+/** Returns whether the LOOKING servers would be a quorum together with servers that have only just started. */
 function isCompletedByNewcomers(
   { looking }: NoQuorum,
   current: readonly ServerLog[],
@@ -107,7 +107,7 @@ function isCompletedByNewcomers(
   return have >= need && current.some((log) => isNew(log) && !looking.includes(log.sid));
 }
 
-/** Returns how long these servers have been enough for a quorum, in ms. */
+/** Returns how long enough of these servers for a quorum have been in the election, in ms. */
 function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
   const cameAt = (sid: number) =>
     searching.find((log) => log.sid === sid)?.looking?.since.ms ??
@@ -121,7 +121,9 @@ function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[
   return until - (full ?? until);
 }
 
-/** Returns whether the server was also queried and did not serve. Then even a log that ends early shows why. */
+/**
+ * Returns whether a server cannot reach a peer, and also answers a status command with "not serving" or is not ready.
+ */
 function reportsNotServing({ sid, unreachable }: ServerLog, { answers, logs }: Facts): boolean {
   const isOwn = (asked: number | undefined) => asked === sid || (asked === undefined && logs.length === 1);
   const isIdle = ({ mode }: StatusResponse) => mode === "not-serving" || mode === "unready";
@@ -138,13 +140,14 @@ function toNoQuorumFinding(
   const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
-    // If one of them was heard at that address, it runs on the same host or behind a local proxy.
+    // Blame a loopback address only if the server is alone. If it hears any peer, the servers may share a host or use a
+    // local proxy.
     .map((sid) => ({
       sid,
       why: sids.length === 1 && isLocal(sid, voters) ? "local" : whyMissing(sid, voters, current),
     }));
   const support = members.supportOf(sids);
-  // A leader without a quorum has not found the others either.
+  // Quote the start of each server's LOOKING period. For a leader without a quorum, use its longest earlier period.
   const seen = voters.flatMap(({ looking, longest }) => {
     const own = looking ?? longest;
     return own ? [singleOccurrence(own.since)] : [];
@@ -163,13 +166,13 @@ function toNoQuorumFinding(
   const voteless = strangers.length === 0 ? {} : { voteless: { sids: strangers, isStatic } };
   const detail = { kind: "no-quorum", looking, missing, support, ms, perhaps, ...voteless } as const;
   const finding = findingFromLogs("error", looking, [...refused, ...waits, ...seen], detail);
-  // One line is enough for all removed servers. It was logged long before.
+  // Quote only one line about the removed servers.
   const said = unlisted.slice(0, 1).map(({ record }) => evidenceOf(record));
   const evidence = [...finding.evidence.slice(0, 2), ...said, ...finding.evidence.slice(2)].slice(0, 4);
   return { ...finding, evidence, count: refused.reduce((sum, { count }) => sum + count, 0) || finding.count };
 }
 
-/** Returns whether a running server is not a member, according to its leader or a dynamic configuration. */
+/** Returns whether a server is not a voter, because its leader or a dynamic configuration file does not list it. */
 function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
   if (!isKnownSid(sid) || members.has(sid)) return false;
   return (
@@ -183,7 +186,10 @@ function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
   return endMs - until <= 2 * (looking?.longestWaitMs ?? 0) + quietMs;
 }
 
-/** Returns the failed or unanswered connections to the missing servers: first one per looking server, then the rest. */
+/**
+ * Returns the log lines about failed or dropped connections to the missing servers. The first line of each LOOKING
+ * server comes first.
+ */
 function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["missing"]): Occurrence[] {
   const all = voters.map(({ unreachable, looking }) =>
     missing.flatMap(
@@ -193,7 +199,7 @@ function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["mi
   return [...all.flatMap((seen) => seen.slice(0, 1)), ...all.flatMap((seen) => seen.slice(1))];
 }
 
-/** Returns the looking servers and the voters that they hear, whose logs may be missing. */
+/** Returns the voters that take part in the election: the LOOKING servers, and the peers whose votes they receive. */
 function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): number[] {
   const heard = looking.flatMap((log) =>
     [...(log.looking ?? log).heard.keys()].filter((peer) => !log.unreachable.has(peer)),
@@ -202,15 +208,15 @@ function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): n
   return members.participants.filter((sid) => present.has(sid));
 }
 
-/** Returns the leader that the looking servers hear about, unless it is gone or LOOKING itself. */
+/** Returns the leader that peers report to the LOOKING servers, unless that leader is down or LOOKING itself. */
 function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): number | undefined {
   const leads = (sid: number) => !isServerGone(sid, facts) && !looking.some((log) => log.sid === sid);
   return looking.flatMap(({ toldLeader }) => toldLeader ?? []).find(leads);
 }
 
-/** Returns whether the server is contacted on the looking servers' own host, and the connection is refused. */
+/** Returns whether the LOOKING servers try to reach a peer at a loopback address, and are refused there. */
 function isLocal(sid: number, looking: readonly ServerLog[]): boolean {
-  // If it was heard at that address before, no proxy is missing.
+  // A peer that has sent votes before is reachable at that address, so the address is not the problem.
   if (looking.some(({ heard }) => heard.has(sid))) return false;
   const calls = looking.flatMap(({ unreachable }) => unreachable.get(sid) ?? []);
   return calls.length > 0 && calls.every(({ cause, address }) => mayBeRefused(cause) && loopbackPattern.test(address));
@@ -225,7 +231,9 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
   );
 }
 
-/** Returns whether the server heard a looking one, which then waited without getting a reply. */
+/**
+ * Returns whether the server `sid` received a vote from a LOOKING server, which then waited a long time for a reply.
+ */
 function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);
   return looking.some((log) => {
@@ -253,7 +261,7 @@ function toLeftOutFinding(log: ServerLog, leader: number | null, facts: Facts): 
 /** Returns whether a server was elected and has had no quorum since, while another leader has one. */
 function leadsWithoutQuorum({ sid, service, foundMs, until, last }: ServerLog, facts: Facts): boolean {
   const { leader, isSeen } = determineLeadership(facts);
-  // If the other leader's log starts later, only its followers show that it led all along.
+  // It counts only if another leader is shown to have a quorum, and the log shows when this server was elected.
   if (service.isDone || !isSeen || leader === sid || !Number.isFinite(foundMs)) return false;
   const terms = facts.logs.flatMap((log) => (log.sid === leader ? (log.service.terms.at(-1)?.from.ms ?? []) : []));
   const isOfSame = (log: ServerLog) => log.until === facts.endMs && log.last.file === last.file;
@@ -270,8 +278,8 @@ function toIdleLeaderFinding({ sid, last, foundMs }: ServerLog, leader: number |
 }
 
 /**
- * Explains why a server cannot join a leader that it hears: the supporters report different rounds, or they are too
- * few and others are LOOKING too.
+ * Explains from the received votes why a server cannot join the leader. Either the leader's supporters report different
+ * rounds, or they are fewer than a quorum. Returns undefined in other cases.
  */
 function explainByVotes(
   { sid: own, looking }: ServerLog,
@@ -290,7 +298,10 @@ function explainByVotes(
   return { is: "few", followers: sids.filter((sid) => sid !== leader), unheard };
 }
 
-/** Detects that the server last asked its peers before this leader was elected, and is still waiting. */
+/**
+ * Returns the cause "waits" if the server last sent its vote before the leader was elected, and its next attempt is not
+ * due yet.
+ */
 function explainByWait(
   { looking }: ServerLog,
   leader: number | null,
@@ -304,12 +315,12 @@ function explainByWait(
   return isWaiting ? { is: "waits", asksInMs: askedMs + waitMs - endMs } : undefined;
 }
 
-/** The silent server must have timed out at least this often. */
+/** The number of connection timeouts after which a peer counts as not answering. */
 const minTimeouts = 2;
 
 /**
- * Returns the servers that would be a quorum, but find no stable leader because they wait for one that does not
- * answer. Up to 3.5.7 and in 3.6.0, a server sends no votes while it connects (ZOOKEEPER-2164).
+ * Returns the running servers if they are a quorum, but elect no stable leader because connections to another peer time
+ * out. Up to 3.5.7 and in 3.6.0, a server sends no votes while it connects (ZOOKEEPER-2164).
  */
 function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): ServerLog[] {
   const { members } = facts;

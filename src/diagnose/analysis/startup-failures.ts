@@ -14,8 +14,8 @@ import { decodeAsLatin1 } from "../parse/java-properties-quirks.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
 /**
- * Finds processes with the same id whose logs were concatenated. The second finds the port in use, or each hears no
- * other server. A clock that was set back looks the same, but only briefly.
+ * Finds logs that contain two overlapping processes with the same server id. To rule out a clock that was set back, one
+ * process must find its port in use, or the overlap must be long and without any vote from a peer.
  */
 export function findTwinsInOneLog({ lives, tallies, logs }: Facts): ProcessTracker[] {
   const taken = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
@@ -28,7 +28,7 @@ export function findTwinsInOneLog({ lives, tallies, logs }: Facts): ProcessTrack
 
 export const notInPeerList = /My id (-?\d+) not in the peer list/;
 
-/** Returns the variables from which these servers get their ids, if they are containers. */
+/** Returns the container variables that configure these servers, as `{ setup }`, or `{}` if there are none. */
 export function containerSetup(facts: Facts, sids: readonly number[]): { readonly setup?: Setup } {
   const setup = findCommonSetup(facts, sids);
   return setup ? { setup } : {};
@@ -41,9 +41,7 @@ export function fullTextOf({ first, cause }: FailureCount): string {
 /** Matches a Windows path whose backslashes Java has removed, such as "C: oolszk-data\myid" for C:\tools\zk-data. */
 const pathWithoutBackslashes = /(?:^|[\s"])[A-Z]:(?![\\/]).*myid file is missing/i;
 
-/**
- * Finds ids that cannot be read. `process-exits.ts` covers the other reasons for which QuorumPeerMain.main gives up.
- */
+/** Reports myid files that are missing or do not contain a number, from logs, files and manifests. */
 export function checkMyids(facts: Facts): Finding[] {
   const { tallies, myids, configs } = facts;
   const bad = myids.filter(({ id, text }) => id === undefined && !showsMissingMyid(text));
@@ -90,12 +88,14 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
     return findingFromLogs("error", [sid], [tally], {
       ...{ kind: "myid-missing", cut: pathWithoutBackslashes.test(fullTextOf(tally)) },
       ...(/^(?:\/var)?\/tmp\//.test(args["path"] ?? "") && { swept: true }),
-      // If the path is unknown or is the image's own, the variable is not the problem.
+      // Name the container's id variable only if the server looks for myid outside the folder in which the image writes
+      // it.
       ...(args["path"] && !imageDataDirs.test(args["path"]) && idVariableOf(sid, facts)),
     });
-  // Java reads "null" from an empty file.
+  // For an empty myid file, the logged id is the string "null".
   const said = String(args["id"]);
-  // Plain digits would be a valid id, so an invisible byte-order mark was lost when the log was copied.
+  // If the rejected id looks like a valid number, the file must begin with a byte order mark that is invisible in the
+  // log.
   const id = /^\ufeff?\d{1,18}$/.test(said) ? decodeAsLatin1(`\ufeff${said.replace("\ufeff", "")}`) : said;
   return findingFromLogs("error", [sid], [tally], {
     ...{ kind: "myid-not-number", found: id === "null" ? "" : id, ...idVariableOf(sid, facts) },
@@ -104,14 +104,14 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
 
 export function findLoadFailures(facts: Facts): Finding[] {
   const { tallies } = facts;
-  // If only errors were logged or copied, the exception is missing.
+  // Report a gap in the transaction log on its own only if the log has no exception about the failed load.
   const reported = new Set(tallies.of("database", "aborted", "cannot-go-on").map(({ stream }) => stream));
   const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
   return [...tallies.of("database"), ...gaps].map((tally) => {
     const { sid } = tally;
-    // Up to 3.4, a separate line says what is wrong with a file.
+    // Up to 3.4, the server logs the damaged file in a separate line, before the load fails.
     const damaged = facts.tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
-    // A user who retypes the line may put the exception after it.
+    // In a retyped log, the exception may be on the same line as the message.
     const behind = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];
     const cause = tally.cause || (behind ?? findDetachedDiskError(tally, facts) ?? damaged[0]?.first.text ?? "");
     if (tally.signature === "log-gap") {

@@ -7,14 +7,17 @@ import type { DiskProblem } from "../model/findings/replication.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import { classifyDatabaseError, exceptionMessageOf } from "../parse/java-errors.ts";
 
-/** `said` is the text of all exceptions, because the outer one may say more than its cause. */
+/**
+ * Builds a `database` finding for data that cannot be loaded. `said` is the text of all exceptions, which decides the
+ * kind of problem. `reason` is the exception to show.
+ */
 export function toDatabaseFinding(
   { sid, stream }: { readonly sid: number; readonly stream: number },
   seen: readonly Occurrence[],
   { said, reason }: { readonly said: string; readonly reason: string },
   { tallies }: Facts,
 ): Finding {
-  // No other server has a copy of a standalone server's data.
+  // The fix differs for a standalone server, because no other server has a copy of its data.
   const isAlone = tallies.of("stand-alone").some((one) => one.stream === stream);
   return findingFromLogs("error", [sid], seen, {
     kind: "database",
@@ -24,7 +27,11 @@ export function toDatabaseFinding(
   });
 }
 
-/** @param runs whether the server keeps running and retries */
+/**
+ * Builds a `disk-failed` finding.
+ *
+ * @param runs whether the server keeps running and retries
+ */
 export function toDiskFinding(
   sids: readonly number[],
   seen: readonly Occurrence[],
@@ -36,7 +43,10 @@ export function toDiskFinding(
   return findingFromLogs("error", sids, seen, { kind: "disk-failed", ...detail });
 }
 
-/** If the lines were sorted, the disk error is somewhere else in the log. */
+/**
+ * Returns the first disk error anywhere in the same file, or null. In a sorted log, an exception is no longer below its
+ * message.
+ */
 export function findDetachedDiskError({ first: { file } }: Occurrence, { tallies }: Facts): string | null {
   return tallies.of("disk-error").find(({ first }) => first.file === file)?.first.text ?? null;
 }

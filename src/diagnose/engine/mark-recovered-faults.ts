@@ -1,4 +1,4 @@
-/** Marks faults that are over when the input ends. There is one function for each `Recovery`. */
+/** Turns findings into notes if the input shows that the fault is over. Each function checks one kind of `Recovery`. */
 
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import type { Facts } from "../facts/facts.ts";
@@ -22,7 +22,7 @@ export function markRestarted(findings: readonly Finding[], facts: Facts, rules:
 const servingMode = /^(?:leader|follower|observer|standalone)$/;
 
 export function markByLaterStatus(findings: readonly Finding[], { answers }: Facts, rules: RuleSet): Finding[] {
-  // Without a host name, only a standalone server is certain to be the same one.
+  // A status response without a host name may be from another server, so it counts only if it says "standalone".
   const serving = answers.filter(({ mode, host }) => servingMode.test(mode) && (host !== "" || mode === "standalone"));
   return findings.map((finding) => {
     if (finding.severity === "note" || !rules.recoversBy(finding, "later-status")) return finding;
@@ -47,7 +47,9 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
   });
 }
 
-/** If a finding names no server, this many responses are taken to be the whole ensemble. */
+/**
+ * For a finding that names no server, this many healthy status responses show that the whole ensemble has recovered.
+ */
 const smallestEnsemble = 3;
 
 export function markByClosingStatus(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {

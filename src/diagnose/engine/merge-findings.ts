@@ -7,7 +7,10 @@ import type { Evidence, Finding } from "../model/finding.ts";
 import { ofKind } from "../model/finding-helpers.ts";
 import type { RuleSet } from "./rule-set.ts";
 
-/** Merges a finding from a log with those from files that show the same fault. If the log says that it is over, the file may be wrong again. */
+/**
+ * Merges a finding from a log with findings from files that show the same fault. A fault that is over in the log stays
+ * separate, because the file may have been changed since.
+ */
 export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const inFiles = findings.filter(({ first, severity }) => first === null && severity === "error");
   const absorbed = new Set<Finding>();
@@ -21,14 +24,14 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
     for (const one of same) absorbed.add(one);
     const sids = sortUnique(new Set([logged, ...same].flatMap((one) => one.sids)));
     const evidence = [...same.flatMap((one) => one.evidence).slice(0, 3), ...logged.evidence].slice(0, 4);
-    // A file may show more than the log: which transaction logs are empty, or where a wrong id comes from.
+    // Keep the fields that only the file's finding has, such as the names of empty transaction logs.
     const parts: readonly object[] = [...same, logged, { sids, evidence }];
     return Object.assign({}, ...parts) as Finding;
   });
   return all.filter((one) => !absorbed.has(one));
 }
 
-/** Reports each "server-trait" once for the same servers, with the lines of all sources that show it. */
+/** Merges findings tagged "server-trait" that have the same kind, severity and servers, and joins their evidence. */
 export function mergeServerTraits(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const keyed = findings.map((finding, index) => {
     const { kind, severity, sids } = finding;
@@ -45,7 +48,7 @@ export function mergeServerTraits(findings: readonly Finding[], rules: RuleSet):
   });
 }
 
-/** Applies each rule's own `merge`. */
+/** Lets each rule combine its own findings, by calling its `merge` function if it has one. */
 export function mergeByRule(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   return findings.flatMap((finding) => {
     const { merge } = rules.of(finding);
@@ -70,7 +73,10 @@ export function mergeRepeats(findings: readonly Finding[], rules: RuleSet): Find
   });
 }
 
-/** Returns a key made of what a finding says, without where. Findings from logs stay separate unless they are "ensemble-wide". */
+/**
+ * Returns a key that is equal for findings that should be reported as one. Findings from logs get distinct keys unless
+ * their rule is tagged "ensemble-wide".
+ */
 function repeatKey(finding: Finding, rules: RuleSet): string {
   const { sids, evidence, count, first, last, ...detail } = finding;
   if (first !== null && !rules.hasTag(finding, "ensemble-wide"))
@@ -79,7 +85,10 @@ function repeatKey(finding: Finding, rules: RuleSet): string {
   return JSON.stringify({ ...detail, ...Object.fromEntries(perFileFields.map((field) => [field, ""])) });
 }
 
-/** If exactly one configuration line is wrong, adds the log line in which a server complains about its configuration. */
+/**
+ * If exactly one finding is about a wrong zoo.cfg line, adds the server's startup error to the evidence of that
+ * finding.
+ */
 export function quoteStartupComplaint(
   findings: readonly Finding[],
   explained: readonly Finding[],
@@ -97,7 +106,7 @@ function mayBeSameServer(one: Finding, other: Finding): boolean {
   return one.sids.length === 0 || other.sids.length === 0 || one.sids.some((sid) => other.sids.includes(sid));
 }
 
-/** Returns each finding's first line that no earlier one has. One file may show what the logs of several starts say. */
+/** Returns one evidence line per finding: its first line that has not been chosen for an earlier finding. */
 function firstNewLines(group: readonly Finding[]): Evidence[] {
   const lines: Evidence[] = [];
   const isNew = ({ file, line }: Evidence) => !lines.some((one) => one.file === file && one.line === line);

@@ -5,7 +5,10 @@ import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/l
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./rule-set.ts";
 
-/** Gives every finding the same view of the remaining ensemble: a server counts as absent whichever finding reports it. */
+/**
+ * Updates the quorum state (`standing`) of each finding, so that it counts the absent servers of all findings, not only
+ * its own.
+ */
 export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { leader, isSeen, following } = determineLeadership(facts);
   const { participants } = facts.members;
@@ -22,7 +25,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
   const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
   const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
-  // If a server cannot reach those that serve, it is the one that is missing.
+  // If a server cannot reach peers that lead or follow, the ensemble lacks that server and not those peers.
   const isIsolated = (finding: Finding) =>
     !reachesNoQuorum && finding.kind === "unreachable" && finding.peers.every(serves) && !finding.sids.some(serves);
   return findings.map((finding) => {
@@ -30,7 +33,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
       return { ...finding, severity: "warning", serves: true };
     if (finding.kind === "database" && isSeen && leader !== null && !finding.sids.some(serves))
       return { ...finding, leader };
-    // A server without a pod is not running, so it cannot belong to another quorum.
+    // The missing servers have no pods, so they cannot be forming a quorum elsewhere.
     if (finding.kind === "scaled-down") return { ...finding, standing: { ...withoutAbsent, elsewhere: [] } };
     if (!("standing" in finding) || finding.standing.without.length === 0) return finding;
     return {

@@ -1,12 +1,16 @@
 /** Chooses the findings to report, so that every hidden finding has a chain of causes that ends in a reported one. */
 
-/** Returns whether a finding follows from the candidates. It may need several of them, and must ignore itself among them. */
+/**
+ * Returns whether a finding is a symptom of one or more of the candidates. The list may contain the finding itself,
+ * which must be ignored.
+ */
 type FollowsFrom<T> = (finding: T, candidates: readonly T[]) => boolean;
 
 /**
- * Returns the findings that nothing else explains, and one finding of each cycle that nothing outside the cycle explains.
+ * Returns the findings that are not symptoms of others. If findings explain each other in a cycle, it returns one of
+ * them.
  *
- * @param compare the report order; the first finding of a cycle in this order is chosen
+ * @param compare the order of the report, which decides which finding of a cycle is chosen
  */
 export function findRootCauses<T>(
   findings: readonly T[],
@@ -31,7 +35,8 @@ export function findRootCauses<T>(
     roots.add(one);
     covered = withConsequences([...covered, one]);
   }
-  // A consequence of a cycle can sort before the cycle. It was added above, but the cycle's own root now explains it.
+  // The loop above may have added a symptom of a cycle before the cycle itself. Remove each added root that is not
+  // needed.
   for (const one of added.slice(0, -1)) {
     roots.delete(one);
     if (withConsequences(roots).size < covered.size) roots.add(one);

@@ -1,4 +1,4 @@
-/** Looks up what the rules say about a finding. */
+/** Finds the rule of a finding, and reads the rule's properties with their defaults. */
 
 import type { Basis, Finding } from "../model/finding.ts";
 import type { Kind } from "../model/finding-helpers.ts";
@@ -8,7 +8,7 @@ import type { Rank, Recovery, Rule, Tag } from "./rule.ts";
 export type AnyRule = Rule<Kind, Finding>;
 
 export class RuleSet {
-  /** In the order of the registry, which breaks ties in the report. */
+  /** All rules, in the order of `rules/index.ts`. That order breaks ties in the report. */
   readonly all: readonly AnyRule[];
   readonly #byKind: Readonly<Record<Kind, AnyRule>>;
 
@@ -50,14 +50,14 @@ export class RuleSet {
 
   /** Returns the servers that a finding says are gone or unreachable. */
   readonly absent = (finding: Finding): readonly number[] => {
-    // `server-down` is the only note about a server that is still gone.
+    // A note does not make a server absent, except `server-down`, which reports a server that is still down.
     if (finding.severity === "note" && finding.kind !== "server-down") return [];
-    // If it is only a warning, the server has served again since.
+    // A "process-down" finding is only a warning if the server has recovered.
     if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
     return this.of(finding).servers?.absent?.(finding) ?? [];
   };
 
-  /** Returns the servers that a finding says are absent, or running but not heard. */
+  /** Returns the servers that a finding says are down, unreachable, or running without their votes arriving. */
   cutOff(finding: Finding): readonly number[] {
     return this.of(finding).servers?.cutOff?.(finding) ?? this.absent(finding);
   }

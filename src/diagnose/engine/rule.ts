@@ -15,83 +15,103 @@ export type Source =
   | "host output"
   | "containers";
 
-/** Groups of kinds that other rules and the engine refer to. */
+/** A label for a group of rules, so that other rules and the engine can refer to the whole group. */
 export type Tag =
-  /** The server is not running, or not under an id that the others know. */
+  /** The finding shows that a server is not running, or runs with an id that its peers do not know. */
   | "process-down"
-  /** Other servers cannot reach or hear the server. */
+  /** The finding shows that other servers cannot connect to a server, or do not receive its votes. */
   | "link-broken"
-  /** Keeps a leader and its followers apart. */
+  /** The fault prevents a leader and its followers from staying connected. */
   | "blocks-leading"
-  /** Shows that servers are gone, but not why. */
+  /** The finding shows that servers are missing or have no leader, but not why. */
   | "symptom-only"
-  /** The state of a server as its host or a client sees it, whatever the reason. */
+  /** The finding comes from a host command or a client, and shows the state of a server without the reason. */
   | "seen-from-outside"
-  /** A zoo.cfg line with which no server starts. */
+  /** The finding is a zoo.cfg error that prevents the server from starting. */
   | "config-error"
-  /** A wrong zoo.cfg line. If it is the only one, a hidden `startup-complaint` is quoted with it. */
+  /**
+   * The finding is about one wrong zoo.cfg line. If it is the only such finding, the server's startup error is quoted
+   * with it.
+   */
   | "config-line"
-  /** What a server logs when it rejects its configuration. */
+  /** The finding is the error that a server logs when it rejects its configuration at startup. */
   | "startup-complaint"
-  /** A property of a server that several sources can show. It is reported once, with the lines of all. */
+  /**
+   * Logs, files and command output can all show this fault. It is reported once per server, with the evidence from all
+   * of them.
+   */
   | "server-trait"
-  /** Often affects all servers alike (one image, one chart). Equal findings from several logs are reported once. */
+  /**
+   * The fault often affects all servers, which share an image or a chart. Equal findings from several logs are reported
+   * once.
+   */
   | "ensemble-wide"
-  /** The message names only the first server, and the report adds the others. `ensemble-wide` implies this. */
+  /**
+   * The heading names only the first affected server, and the report lists the others below it. "ensemble-wide" implies
+   * this.
+   */
   | "names-first-server";
 
-/** What shows that a fault is over. The finding then becomes a note in the past tense. */
+/** A kind of evidence that a fault is over. The finding then becomes a note in the past tense. */
 export type Recovery =
-  /** The servers started again later, and serve. */
+  /** The affected servers were restarted after the fault, and now lead or follow. */
   | "restarted"
-  /** Further down in the same terminal output, the server serves. */
+  /** Later in the same terminal session, a status command shows that the server works. */
   | "later-status"
   /** The input ends with status output of healthy servers. */
   | "closing-status"
-  /** The servers serve when the logs end. */
+  /** The affected servers lead or follow when the logs end. */
   | "serving-at-end";
 
-/** Position in the report. Errors ranked "first" or "urgent" lead it, because fixing anything else first can lose data. */
+/**
+ * Decides the position of a finding in the report, from causes to symptoms. Errors ranked "first" or "urgent" come
+ * before all others, because fixing anything else first can lose data.
+ */
 export type Rank = "first" | "urgent" | "host" | "server" | "link" | "symptom";
 
 type PerFinding<F, T> = T | ((finding: F) => T);
 
 /** The results of the stages that ran before a "dependent" or "late" rule. */
 export interface EarlierFindings {
-  /** All findings, including those that follow from others. */
+  /** All findings so far, including those that are hidden as symptoms of others. */
   readonly all: readonly Finding[];
-  /** The findings that will be reported, so far. */
+  /** The findings so far that the report will show. */
   readonly reported: readonly Finding[];
   /** Returns the servers that a finding says are gone or unreachable. */
   readonly absent: (finding: Finding) => readonly number[];
 }
 
-/** What the condition of a cause may use besides the two findings. */
+/** Extra information for the callbacks that decide whether one finding causes another. */
 export interface CauseContext {
-  /** All candidate causes. Notes are never candidates. */
+  /** All other errors and warnings, each of which may be a cause. Notes are never causes. */
   readonly others: readonly Finding[];
   /** The leader at the end of the logs. */
   readonly leader: number | null;
-  /** Servers that the errors among the candidates, except `no-quorum`, say are gone or not heard. */
+  /** The servers that other errors report as down, unreachable or silent. `no-quorum` errors are not counted. */
   readonly cutOff: ReadonlySet<number>;
   readonly hasTag: (finding: Finding, tag: Tag) => boolean;
   /** Returns whether a finding is about any of these servers. */
   readonly involves: (finding: Finding, sids: readonly number[]) => boolean;
   readonly absent: (finding: Finding) => readonly number[];
-  /** Returns whether a candidate follows from the remaining ones. */
+  /** Returns whether a possible cause is itself only a symptom of other findings. */
   readonly isExplained: (other: Finding) => boolean;
 }
 
 export interface CauseCondition<Effect, By> {
-  /** Why one leads to the other. Shown in docs/findings.md. */
+  /** A sentence that explains how the cause leads to the symptom. Shown in docs/findings.md. */
   readonly because: string;
-  /** Warnings do not count as candidates. */
+  /** If set, only an error can be the cause, not a warning. */
   readonly errorsOnly?: true;
-  /** Returns whether a candidate counts. Default: all do. */
+  /**
+   * Returns whether the finding `cause` explains the finding `effect`. By default, any finding of the right kind does.
+   */
   readonly when?: (effect: Effect, cause: By, context: CauseContext) => boolean;
-  /** Servers that the candidates must account for between them. Default: one candidate is enough. */
+  /**
+   * Returns servers that must each be covered by a matching cause before `effect` is hidden. By default, one matching
+   * cause is enough.
+   */
   readonly forAll?: (effect: Effect) => readonly number[];
-  /** Servers that one candidate accounts for. Default: its `sids`. */
+  /** Returns the servers that one matching cause covers, for the `forAll` check. Default: the `sids` of the cause. */
   readonly covers?: (effect: Effect, cause: By, context: CauseContext) => readonly number[];
 }
 
@@ -100,7 +120,10 @@ export type Cause<Effect> =
   | { [K in Kind]: { readonly kind: K } & CauseCondition<Effect, FindingOf<K>> }[Kind]
   | ({ readonly kind?: undefined; readonly anyOf: readonly (Kind | Tag)[] | "all" } & CauseCondition<Effect, Finding>);
 
-/** The reverse of a cause, for one fault with many symptoms. */
+/**
+ * Kinds of finding that are symptoms of a rule's own finding. It saves listing one cause in the `causedBy` of many
+ * rules.
+ */
 export interface Consequence<By> {
   readonly kinds: readonly Kind[];
   readonly because: string;
@@ -108,25 +131,34 @@ export interface Consequence<By> {
 }
 
 export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
-  /** The `kind` in JSON, the value for `--ignore`, and the name of the file. */
+  /** The name of the finding: its `kind` in JSON, its value for `--ignore`, and the name of the rule's file. */
   readonly kind: K;
-  /** What the finding means. Shown in docs/findings.md. */
+  /** A description of the finding. Shown in docs/findings.md. */
   readonly summary: string;
-  /** The severities it can have while the fault lasts. */
+  /** The severities that the finding can have while the fault lasts. */
   readonly severities: readonly Severity[];
   /** The inputs in which the fault can show. Shown in docs/findings.md. */
   readonly needs: readonly Source[];
-  /** An inferred finding must be worded as one, and is listed after the observed causes for the same servers. */
+  /**
+   * Whether the finding is observed or inferred. An inferred finding must be worded with "probably" or "check whether",
+   * and is listed after observed causes.
+   */
   readonly basis: PerFinding<F, Basis>;
-  /** Whether a line that was left out of a log could disprove the finding. If so, it is dropped for logs with gaps. */
+  /** Whether the finding relies on the absence of log lines. If so, it is dropped when a log has gaps. */
   readonly needsWholeLog?: PerFinding<F, boolean>;
-  /** "dependent" rules see the other rules' findings. "late" rules run after causes are linked, and explain nothing. */
+  /**
+   * When the rule runs, if it needs the findings of other rules. "dependent": after the ordinary rules. "late": after
+   * symptoms are hidden, so its findings cannot hide others.
+   */
   readonly stage?: "dependent" | "late";
   readonly check: (facts: Facts, earlier: EarlierFindings) => readonly F[];
 
-  /** Default: "server". */
+  /** The position of the finding in the report, from causes to symptoms. Default: "server". */
   readonly rank?: PerFinding<F, Rank>;
-  /** On a tie, the findings of the rules in one group are listed file by file, instead of rule by rule. */
+  /**
+   * Rules with the same value have their findings sorted by configuration file, instead of by rule, when all else is
+   * equal.
+   */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
   readonly recovery?: readonly Recovery[];
@@ -135,9 +167,15 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
     readonly involved?: (finding: F) => readonly number[];
     /** Servers that are gone or unreachable. Default: none, or `sids` for an error tagged "process-down". */
     readonly absent?: (finding: F) => readonly number[];
-    /** Servers that are absent or not heard. Default: the absent ones. */
+    /**
+     * Returns the servers that are down, unreachable, or running without their votes arriving. Default: the result of
+     * `absent`.
+     */
     readonly cutOff?: (finding: F) => readonly number[];
-    /** Servers that must serve for "serving-at-end". Default: `sids`. */
+    /**
+     * Returns the servers that must lead or follow at the end of the logs for the fault to count as over. Default:
+     * `sids`.
+     */
     readonly recovered?: (finding: F, facts: Facts) => readonly number[];
   };
   readonly causedBy?: readonly Cause<F>[];
@@ -147,16 +185,22 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly isSameFault?: (logged: F, inFile: F) => boolean;
   /** Combines findings of this kind. Returns undefined for one that was merged into another. */
   readonly merge?: (finding: F, ofSameKind: readonly F[], facts: Facts) => F | undefined;
-  /** Fields that may differ between configuration files with the same mistake, which is reported once. */
+  /**
+   * Fields to ignore when findings from several configuration files are compared, so that the same mistake is reported
+   * once.
+   */
   readonly perFileFields?: readonly string[];
-  /** Adds detail from other sources. */
+  /** Returns the finding with details added from other input or other findings. It runs before symptoms are hidden. */
   readonly enrich?: (finding: F, facts: Facts, all: readonly Finding[]) => F;
   /** Returns whether another finding must not count as a cause of this one. */
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
-  /** Adds detail from the findings that were hidden. */
+  /** Returns the finding with details added from the findings that were hidden as symptoms. */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
-  /** Returns whether to drop the finding, instead of making it a note, on "serving-at-end". */
+  /**
+   * Returns whether to drop the finding, instead of making it a note, if its servers lead or follow at the end of the
+   * logs.
+   */
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
-  /** Returns whether to drop the finding after the late rules have run. */
+  /** Returns whether to drop the finding because other findings say the same. It is called after all rules have run. */
   readonly isRedundant?: (finding: F, facts: Facts, reported: readonly Finding[]) => boolean;
 }

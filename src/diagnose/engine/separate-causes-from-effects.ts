@@ -1,4 +1,7 @@
-/** Hides findings that only follow from another one, because their fixes would not help. */
+/**
+ * Separates root causes from their symptoms. The report shows only the causes, because a symptom needs no fix of its
+ * own.
+ */
 
 import type { Finding } from "../model/finding.ts";
 import { includesAll, includesAny } from "../model/finding-helpers.ts";
@@ -10,7 +13,7 @@ import { reportOrder } from "./sort-findings.ts";
 export interface LinkedFindings {
   /** The findings to report. */
   readonly causes: readonly Finding[];
-  /** The findings that follow from reported ones. */
+  /** The findings that are only symptoms of the reported ones. */
   readonly explained: readonly Finding[];
 }
 
@@ -58,9 +61,11 @@ function hasCause(effect: Finding, candidates: readonly Finding[], leader: numbe
   return others.some(explainsEffect) || causedBy.some((cause) => causeApplies(cause, effect, context, rules));
 }
 
-/** Returns whether the candidates satisfy a cause. At least one must match, so that no finding is hidden without a cause. */
+/**
+ * Returns whether other findings match one entry of a rule's `causedBy` list, so that `effect` is only their symptom.
+ */
 function causeApplies(cause: Cause<Finding>, effect: Finding, context: CauseContext, rules: RuleSet): boolean {
-  // `isCandidateFor` ensures that the conditions only receive findings of the kind that they expect.
+  // The cast is safe, because `isCandidateFor` passes on only findings of the kind that the callbacks expect.
   const { errorsOnly, when, forAll, covers } = cause as CauseCondition<Finding, Finding>;
   const matches = context.others.filter(
     (other) =>

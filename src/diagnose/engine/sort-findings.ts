@@ -8,7 +8,10 @@ import type { RuleSet } from "./rule-set.ts";
 
 const severityOrder: readonly Severity[] = ["error", "warning", "note"];
 
-/** Distance from the root cause. A host's lack of memory or disk space comes first, because no configuration explains it. */
+/**
+ * The sort position of each rank: the closer to a root cause, the lower. Problems of the host, such as a full disk,
+ * come first.
+ */
 const depths: Readonly<Record<Rank, number>> = { host: 0, first: 1, urgent: 1, server: 1, link: 2, symptom: 3 };
 
 /** Returns the comparator for the report: urgent errors first, then by severity, causes before symptoms, and by time. */
@@ -17,7 +20,7 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
     const rank = finding.severity === "error" ? rules.rank(finding) : undefined;
     return rank === "first" ? 0 : rank === "urgent" ? 1 : 2;
   };
-  // A refused reconfiguration counts as an error if it left a server outside the ensemble.
+  // Sort a refused reconfiguration among the errors if it left a server outside the ensemble.
   const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
   const weight = ({ kind, severity }: Finding) =>
     severityOrder.indexOf(hasOutsider && kind === "reconfig-refused" ? "error" : severity);
@@ -26,10 +29,12 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
   return (a, b) => urgency(a) - urgency(b) || weight(a) - weight(b) || depth(a) - depth(b) || time(a) - time(b);
 }
 
-/** Moves each inferred finding behind the last observed cause for the same servers, and keeps the order otherwise. */
+/**
+ * Moves each inferred finding after the last observed cause that involves the same servers. Keeps the order otherwise.
+ */
 export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSet): Finding[] {
   const isObservedCause = (finding: Finding) =>
-    // A warning about a file is a risk, not the cause of anything that happened.
+    // A warning about a configuration file describes a risk, so it does not count as a cause.
     (finding.severity === "error" || (finding.severity === "warning" && finding.first !== null)) &&
     rules.basis(finding) === "observed" &&
     rules.rank(finding) !== "symptom" &&
@@ -43,7 +48,10 @@ export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSe
   return placed.sort((a, b) => a.position - b.position).map(({ finding }) => finding);
 }
 
-/** Returns the comparator that breaks the ties of `reportOrder`: by position in the registry, or by file within a `fileGroup`. */
+/**
+ * Returns a comparator that sorts findings in the order of their rules in `rules/index.ts`. Rules with the same
+ * `fileGroup` are sorted by configuration file first.
+ */
 export function registryOrder({ configs }: Facts, rules: RuleSet): (a: Finding, b: Finding) => number {
   const position = (finding: Finding) => rules.all.indexOf(rules.of(finding));
   const groupPosition = (finding: Finding) => {

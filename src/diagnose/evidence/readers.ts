@@ -26,7 +26,10 @@ import { readRefusedCommands } from "./status/whitelist-errors.ts";
 import { readWorkloadStatus } from "./status/workload-status.ts";
 
 interface Reader<T = unknown> {
-  /** Should return early after a cheap test of `document.text`, because every reader sees every text. */
+  /**
+   * Returns the observations in a document. It should start with a cheap test of `document.text`, because it runs on
+   * every input.
+   */
   readonly read: (document: Document) => readonly T[];
   /** Whether the reader also sees the lines that servers logged. By default they are blank. */
   readonly seesLogLines?: true;
@@ -35,7 +38,9 @@ interface Reader<T = unknown> {
 type Readers = Readonly<Record<string, Reader>>;
 type Results<R extends Readers> = { readonly [Name in keyof R]: Readonly<ReturnType<R[Name]["read"]>> };
 
-/** A rule finds the results of each reader in `facts`, under the same name. */
+/**
+ * The readers for processes, containers and clients. A rule finds the results of each in `facts`, under the same name.
+ */
 const readers = {
   /** Processes that Kubernetes, Docker, systemd or the kernel ended or could not start. */
   kills: { read: readSystemKills },
@@ -118,7 +123,7 @@ export function mergeObservations(all: readonly Observations[]): Observations {
   };
 }
 
-/** Builds one list per reader. */
+/** Builds an object with the same keys as a table of readers, and the result of `listOf` for each. */
 function collect<R extends Readers>(
   table: R,
   listOf: (reader: Reader, name: keyof R) => readonly unknown[],
@@ -141,7 +146,10 @@ function withHostFromFileName<T extends { readonly host: string }>(read: Reader<
   };
 }
 
-/** Returns the files that the observations come from. Addresses do not count, because they say nothing about a server. */
+/**
+ * Returns the files that contain output of host commands. Files with only IP addresses do not count, because they say
+ * nothing about a server.
+ */
 export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<string> {
   return new Set(
     Object.values(others)
@@ -150,7 +158,9 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
   );
 }
 
-/** Returns whether there is nothing but correct service units, which say nothing about the state of the servers. */
+/**
+ * Returns whether the host output consists only of correct service units, which do not show the state of any server.
+ */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
   return isEmpty(others) && units.every(({ returns }) => !returns);
 }

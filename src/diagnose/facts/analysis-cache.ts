@@ -1,4 +1,4 @@
-/** Runs an analysis that several rules share once per diagnosis. */
+/** Caches the results of analyses that several rules use, so that each runs once per diagnosis. */
 
 import type { Finding } from "../model/finding.ts";
 import { type FindingOf, type Kind, ofKind } from "../model/finding-helpers.ts";
@@ -13,7 +13,7 @@ export function cached<T>(analyze: (facts: Facts) => T, facts: Facts): T {
   return known.get(analyze) as T;
 }
 
-/** Returns one rule's share of an analysis that yields findings of several kinds. */
+/** Runs an analysis, or reuses its cached result, and returns its findings of one kind. */
 export function findingsOf<K extends Kind>(
   kind: K,
   analyze: (facts: Facts) => readonly Finding[],

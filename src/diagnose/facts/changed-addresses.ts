@@ -12,7 +12,10 @@ export function lastListenLine(sid: number, { tallies }: Pick<Facts, "tallies">)
   return own.sort((a, b) => (a.last.ms ?? 0) - (b.last.ms ?? 0)).at(-1);
 }
 
-/** Returns the address on which a peer listens, if others resolve its host name differently, or else null. */
+/**
+ * Returns the address on which a peer listens, if another server resolved the peer's host name to a different IP
+ * address (`called`). Otherwise returns null.
+ */
 export function findChangedAddress(peer: number, called: string, facts: Pick<Facts, "tallies">): string | null {
   const latest = lastListenLine(peer, facts)?.args["address"] ?? "";
   const [, name, address = ""] = resolvedAddress.exec(latest) ?? [];

@@ -11,7 +11,7 @@ const overlapMs = 1000;
 export function findDuplicateServerLogs(logs: readonly ServerLog[]): [ServerLog, ServerLog][] {
   const spans = logs.map((log, at) => ({ log, at, begins: log.first.ms ?? 0, ends: log.last.ms ?? 0 }));
   const pairs: [number, number][] = [];
-  // In the order of their beginnings, a log can only overlap those that have not ended yet.
+  // Sweep through the logs by start time, and compare each one only with the logs that have not ended yet.
   let running: typeof spans = [];
   for (const span of spans.sort((a, b) => a.begins - b.begins)) {
     if (span.ends - span.begins <= overlapMs) continue;
@@ -25,13 +25,13 @@ export function findDuplicateServerLogs(logs: readonly ServerLog[]): [ServerLog,
   return pairs.map(([one, other]) => [logs[one] as ServerLog, logs[other] as ServerLog]);
 }
 
-/** Two processes cannot have this many lines in common with the same milliseconds. */
+/** The number of identical lines, including their timestamps, that shows one log to be a copy of another. */
 const minSharedLines = 5;
 
 /** Finds logs that repeat another log of the same server. The shorter one counts as the copy. */
 export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog; of: ServerLog }[] {
   const kept: ServerLog[] = [];
-  /** By line: the positions in `kept` of the logs that have it. A copy shares a line with its original. */
+  /** Maps each line to the positions in `kept` of the logs that contain it, to find possible originals quickly. */
   const byLine = new Map<string, number[]>();
   const bySize = [...logs].sort((a, b) => b.records - a.records);
   return bySize.flatMap((copy) => {
@@ -54,7 +54,7 @@ export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog
 function isCopy(one: ServerLog, other: ServerLog): boolean {
   if (one.sid !== other.sid) return false;
   if (areInterleaved(one, other)) return false;
-  // With timestamps in whole seconds, servers that start together write the same lines.
+  // If timestamps have only whole seconds, two real servers can share some lines, so all lines must match.
   if (!hasSubsecondPrecision(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
   if (one.first.at === other.first.at && one.first.text === other.first.text) return true;
   let common = 0;

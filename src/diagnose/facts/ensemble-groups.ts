@@ -11,16 +11,16 @@ import { rolledLogStem } from "./rolled-logs.ts";
 type GroupKey = (file: string) => string;
 
 /**
- * Returns the files of each ensemble, if there are several. Signs are sids that occur twice under different names, at
- * the same time or with different addresses, and groups that never name each other. One repeated sid at the same
- * addresses is a wrong myid instead.
+ * Returns the log files of each ensemble, or undefined if there is only one ensemble. Logs are from different ensembles
+ * if several ids occur twice at the same time, if the same ids have other addresses, or if the servers never mention
+ * each other. A single repeated id is treated as a wrong myid.
  */
 export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | undefined {
   if (new Set(logs.map(({ sid }) => sid)).size === logs.length) return findUnconnectedGroups(logs);
   const pairs = findDuplicateServerLogs(logs);
   const splits = candidateGroupKeys(logs.map(({ first }) => first.file)).flatMap((way) => {
     const nameOf = ({ first }: ServerLog) => way(first.file);
-    // Keep the pairs within a set, or between two sets, that involve more than one sid.
+    // Find the groups of files that share more than one server id at the same time. One shared id may be a wrong myid.
     const clashes = groupBy(pairs, (pair) => JSON.stringify(pair.map(nameOf).sort())).filter(
       (group) => new Set(group.map(([{ sid }]) => sid)).size > 1,
     );
@@ -28,14 +28,14 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
     const sets = groupBy(logs, nameOf);
     return clashes.length > 0 || haveOtherMembers(sets) ? [sets] : [];
   });
-  // A name such as prod1 also separates servers, so prefer the split with the fewest sets.
+  // Several ways of grouping the file names may work, so choose the one that gives the fewest ensembles.
   const [fewest] = splits.sort((a, b) => a.length - b.length);
   return fewest?.map((set) => [...new Set(set.map(({ first }) => first.file))]);
 }
 
 /**
- * Finds groups of servers that never name each other, although each has contacted all its peers. Each group needs a
- * leader, because at most one side of a partition has one.
+ * Splits logs into groups of servers that never mention each other. Returns undefined unless each group has its own
+ * leader, which rules out a partition of one ensemble.
  */
 function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefined {
   if (!logs.every(({ callsAll }) => callsAll)) return undefined;
@@ -50,7 +50,7 @@ function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefin
   const isLed = (set: readonly ServerLog[]) => set.some(({ state }) => state === "LEADING" || state === "FOLLOWING");
   if (sets.length < 2 || !sets.every((set) => set.length > 1 && isLed(set))) return undefined;
   const files = sets.map((set) => [...new Set(set.map(({ first }) => first.file))]);
-  // A file with the lines of all servers is not split.
+  // Do not split if one file contains servers of several groups.
   return new Set(files.flat()).size === files.flat().length ? files : undefined;
 }
 
@@ -69,8 +69,8 @@ export function groupRecordsByEnsemble(records: readonly LogRecord[]): string[][
 }
 
 /**
- * Returns what the log names of one ensemble share: everything except numbers and the suffixes of rolling and
- * compression.
+ * Returns the part of a log's name that all logs of one ensemble share: the name without numbers and without rotation
+ * or gzip suffixes.
  */
 export function ensembleKeyOf(file: string): string {
   return rolledLogStem(file)
@@ -78,7 +78,10 @@ export function ensembleKeyOf(file: string): string {
     .replace(/[-_.]+$/, "");
 }
 
-/** Returns the ways to split files: by each path segment that differs, and by the name without its numbers. */
+/**
+ * Returns the possible ways to group files into ensembles: by each part of the path, and by the name without its
+ * numbers.
+ */
 function candidateGroupKeys(files: readonly string[]): GroupKey[] {
   const most = Math.max(...files.map((file) => splitFileName(file).length));
   const byPart = Array.from(
@@ -90,11 +93,11 @@ function candidateGroupKeys(files: readonly string[]): GroupKey[] {
   return [...byPart, ensembleKeyOf];
 }
 
-/** What a set of logs shows about its ensemble. */
+/** The members, addresses and time span that a group of logs shows. */
 interface Summary {
   readonly sids: readonly number[];
   readonly hosts: ReadonlyMap<number, string>;
-  /** The sids of all members; undefined if the logs may not name them all. */
+  /** The sorted ids of all members as a string, or undefined if the logs may not name them all. */
   readonly members: string | undefined;
   readonly beginMs: number;
   readonly endMs: number;
@@ -102,7 +105,7 @@ interface Summary {
 
 function summarize(logs: readonly ServerLog[]): Summary {
   const sids = sortUnique([...new Set(logs.map(({ sid }) => sid))]);
-  // A server that has begun an election has named all members.
+  // A server contacts all members when it begins an election, so its log then names them all.
   const isKnown = sids.length > 1 && logs.some(({ callsAll }) => callsAll);
   return {
     sids,
@@ -113,10 +116,10 @@ function summarize(logs: readonly ServerLog[]): Summary {
   };
 }
 
-/** Returns whether two of the sets share a sid but have other members or other addresses. */
+/** Returns whether any two groups of logs have a server id in common, but different members or addresses. */
 function haveOtherMembers(sets: readonly (readonly ServerLog[])[]): boolean {
   if (sets.length < 2) return false;
-  // Rolled logs may give one set per day. Sets that differ only in time are compared once, by their earliest end and latest beginning.
+  // Merge groups that differ only in time before comparing all pairs, because rolled logs can give one group per day.
   const alike = groupBy(sets.map(summarize), ({ sids, hosts, members }) => JSON.stringify([sids, [...hosts], members]));
   const kinds = alike.map((group) => ({
     ...group[0],
@@ -136,7 +139,7 @@ function areDifferentEnsembles(one: Summary, other: Summary): boolean {
 /** A server may log nothing for this long, in ms. */
 const quietMs = 600_000;
 
-/** Returns whether two sets of logs have no time in common and different members. Each is, or was, an ensemble then. */
+/** Returns whether two groups of logs have different members and do not overlap in time. */
 function areFromSeparatePeriods(one: Summary, other: Summary): boolean {
   if (one.members === undefined || other.members === undefined || one.members === other.members) return false;
   return one.endMs + quietMs < other.beginMs || other.endMs + quietMs < one.beginMs;

@@ -28,33 +28,33 @@ export interface LogTail {
   readonly sid: number | undefined;
 }
 
-/** Everything that rules can read. */
+/** Everything that is known from the input. Each rule receives this, and turns it into findings. */
 export interface Facts extends Observations {
   /** One log per server process, in order of first appearance. */
   readonly logs: readonly ServerLog[];
-  /** One tracker per process, including those that never learn their sid. */
+  /** The starts and exits of the server processes in each log, including logs whose server id is unknown. */
   readonly lives: readonly ProcessTracker[];
   readonly tallies: FailureCounts;
   /** The zxids that each server logged, by sid. */
   readonly data: ReadonlyMap<number, ZxidTracker>;
   /** Logs that repeat another one, with their originals. The copies are not in `logs`. */
   readonly copies: readonly { readonly copy: ServerLog; readonly of: ServerLog }[];
-  /** Ids that several servers' logs share only because of their file names. */
+  /** Server ids that were guessed from file names, and turned out to be the same for different servers. */
   readonly misnamed: ReadonlySet<number>;
-  /** Servers whose id is only guessed from a name. */
+  /** Servers whose id was only guessed from the name of a file, host or container. */
   readonly assumed: readonly Assumed[];
   readonly members: Members;
-  /** What the logs say about each server's membership and role. */
+  /** The membership and role of each server, according to the logs. */
   readonly lists: MemberTracker;
   readonly configs: readonly ConfigFile[];
-  /** Ids in server lists that are no longer in force. */
+  /** Server ids that appear in outdated dynamic configuration files. */
   readonly formerMembers: ReadonlySet<number>;
   readonly myids: readonly MyidFile[];
   readonly containers: readonly Container[];
   /** Kubernetes objects, per file. */
   readonly objects: readonly ManifestFile[];
   readonly elections: readonly ElectionSummary[];
-  /** Status responses, including those in `processes`. */
+  /** Responses to status commands, and the states of running pods, containers and services. */
   readonly answers: readonly StatusResponse[];
   readonly epochs: readonly EpochFile[];
   readonly dataFiles: readonly DataFile[];
@@ -64,11 +64,11 @@ export interface Facts extends Observations {
   /** Whether the logs have Windows line endings. */
   readonly isFromWindows: boolean;
   readonly machines: HostObservations;
-  /** Servers whose logs say nothing about elections. */
+  /** The ids of the servers whose logs have no election messages. */
   readonly quiet: readonly number[];
-  /** The ends of the logs that say nothing about elections. */
+  /** The last lines of each log that has no election messages. */
   readonly logsWithoutElections: readonly LogTail[];
-  /** The ends of all other logs. */
+  /** The last lines of each log that has election messages. */
   readonly logTails: readonly LogTail[];
   /** Whether some log has gaps, so that a missing line proves nothing. */
   readonly isExcerpt: boolean;
@@ -76,7 +76,10 @@ export interface Facts extends Observations {
   readonly endMs: number;
 }
 
-/** Returns whether the input has nothing that a server wrote, answered or reads. */
+/**
+ * Returns whether the input has no logs, status responses, configurations or data files, but at most output of host
+ * commands.
+ */
 export function hasNoServerEvidence({
   logs,
   lives,
@@ -94,11 +97,11 @@ export function hasNoServerEvidence({
 }
 
 /**
- * Both sides notice a partition within `syncLimit` ticks. That setting may be unknown, so this is an upper estimate in
- * ms.
+ * Maximum time, in ms, between the moments at which the two sides of a partition notice it. It is a generous estimate
+ * of `syncLimit` ticks.
  */
 export const partitionWindowMs = 60_000;
-/** How long servers may take to find each other, in ms. Anything that is over by then is not reported. */
+/** How long starting servers may take to find each other, in ms. Connection problems that last less long are normal. */
 export const graceMs = 10_000;
 
 /** Maximum number of lines that a finding quotes. */
@@ -125,7 +128,7 @@ export function findingFromLogs<D extends Detail>(
   return { severity, sids: [...new Set(known)], evidence, first, last, count, ...detail };
 }
 
-/** Removes repeated lines. */
+/** Removes evidence that repeats the same file and line number. */
 function distinct(lines: readonly Evidence[]): Evidence[] {
   return [...new Map(lines.map((line) => [`${line.file}:${line.line}`, line])).values()];
 }
@@ -148,7 +151,7 @@ export function findingFromFiles<D extends Detail>(
   };
 }
 
-/** Wraps one line as an occurrence. */
+/** Returns an `Occurrence` for a line that was seen once. */
 export function singleOccurrence(evidence: Evidence): Occurrence {
   return { first: evidence, last: evidence, count: 1 };
 }

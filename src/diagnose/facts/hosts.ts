@@ -8,7 +8,7 @@ import { portOf, stripPort } from "../parse/socket-address.ts";
 import type { Facts } from "./facts.ts";
 import { determineLeadership } from "./leadership.ts";
 
-/** A larger number in a host name is usually not a server id. */
+/** The largest number in a host name that is taken as a server id without other evidence. */
 const maxSidInName = 9;
 
 /** Returns the servers on a host, from configurations or logs, or else from the host's name. */
@@ -17,7 +17,7 @@ export function serversOnHost(host: string, facts: Facts): number[] {
   const listed = serversListedOnHost(host, facts);
   if (listed.length > 0 || host === "") return listed;
   const named = sidFromName(host, false);
-  // The logs may not name all members, but node102 is not server 102.
+  // Without a server list, accept only a small number as the id: zk3 is server 3, but node102 is not server 102.
   const isLikely = named !== undefined && named <= maxSidInName && configs.every(({ servers }) => servers.size === 0);
   return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
 }
@@ -38,7 +38,10 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
   return endpoints.some((one) => one.host === host);
 }
 
-/** Returns the election ports that logs show for these servers, or for all. Returns none for the default port. */
+/**
+ * Returns the election ports in failed connections to these servers, or to any server if `sids` is empty. Returns an
+ * empty list if the default port 3888 is among them.
+ */
 function calledPorts(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([sid, { address }]) => (sids.length === 0 || sids.includes(sid) ? [address] : [])),
@@ -47,7 +50,10 @@ function calledPorts(sids: readonly number[], { logs }: Facts): number[] {
   return ports.includes(3888) ? [] : sortUnique(new Set(ports));
 }
 
-/** Returns the quorum and election ports of these servers. Logs alone only show the election port. */
+/**
+ * Returns the quorum and election ports of these servers. Without a configuration, returns the election ports in the
+ * logs, or else the defaults.
+ */
 export function peerPorts(sids: readonly number[], facts: Facts): number[] {
   const { configs } = facts;
   const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
@@ -75,7 +81,7 @@ export function clientPorts(sids: readonly number[], { configs }: Facts): number
   return ports.length > 0 ? sortUnique(new Set(ports)) : [2181];
 }
 
-/** Returns whether all members share a host. Then no firewall is between them, and localhost is a valid address. */
+/** Returns whether the configurations put all members on the same host. */
 export function isOneHost({ configs }: Facts): boolean {
   const hosts = configs.map(
     ({ servers }) => new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host))),

@@ -19,7 +19,10 @@ const slackMs = 60_000;
 /** After this many failures to follow a leader, another attempt does not count as following. */
 const manyFailures = 2;
 
-/** Returns each server's last log. If a second process found its port in use, the first one counts. */
+/**
+ * Returns the most recent log of each server. Ignores the log of a duplicate process that exited because its port was
+ * in use.
+ */
 export function lastLogs(logs: readonly ServerLog[]): ServerLog[] {
   return groupBy(logs, ({ sid }) => String(sid)).map((group) => {
     const own = group.filter((log) => !isSecondProcess(log));
@@ -33,10 +36,13 @@ function isSecondProcess({ exit, lastErrors }: ServerLog): boolean {
   return exit !== undefined && lastErrors.some(({ said, reason }) => inUse.test(`${said.text} ${reason}`));
 }
 
-/** Returns whether the others lost the server or can no longer connect to it, or it logged its own exit. */
+/**
+ * Returns whether a server is down at the end of the logs: it logged its exit, or its peers lost it or cannot connect
+ * to it.
+ */
 export function isServerGone(sid: number, facts: Facts): boolean {
   const { logs } = facts;
-  // If no server tries to connect any more, broken connections are the only sign.
+  // If no log has a failed connection to the server, look for connections to it that broke.
   const gone = logs.some(({ unreachable }) => unreachable.has(sid)) ? undefined : findServerAbsence(sid, facts);
   if (gone?.since && !gone.until && (isLostByAll(sid, gone.since.ms ?? 0, facts) || hasLeft(sid, facts))) return true;
   const keeps = logs.filter(
@@ -46,11 +52,11 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   return logs.some((log) => {
     if (log.sid === sid) return log.exit !== undefined && !isSecondProcess(log);
     const refused = log.unreachable.get(sid);
-    // If it were gone, its leader would have lost it too.
+    // The server is not down if its leader is still connected to it after the failed connection.
     if (keeps.some(({ until }) => until >= (refused?.seen.last.ms ?? 0))) return false;
-    // A failure at another address says nothing about this server.
+    // A failed connection proves nothing if the network is cut, or if it went to an old address of the server.
     if (refused && (isCutOff(log, sid, logs) || findChangedAddress(sid, refused.address, facts) !== null)) return false;
-    // If its own log continues after that, only the connection is broken.
+    // The server is down only if its own log does not show it running after the failed connection.
     return (
       refused !== undefined &&
       !logs.some(
@@ -61,36 +67,48 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   });
 }
 
-/** Returns whether a log continues after a line. Without timestamps, compares line numbers in the same file. */
+/**
+ * Returns whether a log continues after a given line. If the times are equal, it compares line numbers in the same
+ * file.
+ */
 function continuesAfter({ until, last }: ServerLog, { ms, file, line }: Evidence): boolean {
   return until > (ms ?? 0) || (until === ms && last.file === file && last.line > line);
 }
 
-/** Returns whether all remaining servers lost their connection to it, not just one that is isolated itself. */
+/** Returns whether every other server that still logs after `sinceMs` has lost its connection to the server `sid`. */
 function isLostByAll(sid: number, sinceMs: number, { logs }: Facts): boolean {
   return logs.every((log) => log.sid === sid || log.until <= sinceMs || log.broken.has(sid));
 }
 
-/** Returns whether its leader lost it and kept leading. The caller knows that its own log has ended by then. */
+/** Returns whether a server that has a log disconnected from a leader that is still leading. */
 function hasLeft(sid: number, { logs }: Facts): boolean {
   const isLogged = logs.some((log) => log.sid === sid);
   return isLogged && logs.some(({ state, service }) => state === "LEADING" && service.departed.has(sid));
 }
 
-/** Returns whether the link between two running servers is broken. */
+/**
+ * Returns whether connections to a peer time out because the network between the two is cut, while the peer keeps
+ * running.
+ */
 function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boolean {
   if (log.unreachable.get(peer)?.cause !== "timeout") return false;
   return logs.some((own) => own.sid === peer && (isMutual(log, own) || wasPartitionedFrom(log, own, logs)));
 }
 
-/** Returns whether the peer, while running, could not reach this server either. */
+/**
+ * Returns whether the peer, whose log is `own`, also had connection timeouts to this server while this server was
+ * running.
+ */
 function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
   const back = own.unreachable.get(sid);
   const ms = back?.seen.last.ms ?? 0;
   return back?.cause === "timeout" && ms >= (first.ms ?? 0) && ms <= until;
 }
 
-/** Returns whether the peer lost a leader that this server kept, which means that the network separated them. */
+/**
+ * Returns whether a partition separated two servers: the second timed out on a leader with which the first was still
+ * synchronized.
+ */
 function wasPartitionedFrom({ sid, looking }: ServerLog, { service }: ServerLog, logs: readonly ServerLog[]): boolean {
   const { leaderSilent: silent } = service;
   const before = logs.find((log) => log.sid === silent?.leader)?.service.quorumLost;
@@ -100,28 +118,28 @@ function wasPartitionedFrom({ sid, looking }: ServerLog, { service }: ServerLog,
 }
 
 /**
- * Returns the status responses below all logs in one text, if they show a healthy ensemble. A report of a solved
- * problem ends this way.
+ * Returns the status responses that follow all log lines in one pasted text, if they show a healthy ensemble. Otherwise
+ * returns an empty list.
  */
 export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answers">): readonly StatusResponse[] {
   const [first] = logs;
   if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
   const line = Math.max(...logs.map(({ last }) => last.line));
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
-  // A leader's response alone only speaks for that server.
+  // Require a follower's response too, unless all the log lines are from the same server as the responses.
   const isOwn = logs.every((log) => below.some(({ since }) => since !== undefined && log.first.line >= since));
   return showOneLeader(below) && (isOwn || below.some(({ mode }) => mode === "follower")) ? below : [];
 }
 
-/** Returns whether one server leads, which takes a quorum, and all others that report a role follow. */
+/** Returns whether exactly one status response says "leader", and all others show a healthy server. */
 function showOneLeader(answers: readonly StatusResponse[]): boolean {
   const leading = answers.filter(({ mode }) => mode === "leader");
   return leading.length === 1 && answers.every(({ mode }) => /^(?:leader|follower|observer|alive|running)$/.test(mode));
 }
 
 /**
- * Returns the status responses, unless a log contradicts them with a server that is gone or keeps LOOKING. Responses
- * that come after all logs always count.
+ * Returns the status responses that describe the current state. Responses are ignored if a log shows a server that is
+ * down or stuck LOOKING, unless they were pasted after the logs.
  */
 export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers } = facts;
@@ -133,8 +151,8 @@ export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "member
 }
 
 /**
- * Returns the responses of other servers that lead or follow, if all logs are from LOOKING servers. Returns none if
- * the logs show that they are outdated.
+ * Returns the status responses of servers that lead or follow, if every log is from another server that is still
+ * LOOKING. Returns an empty list if the logs show that the responses are outdated.
  */
 export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers, members } = facts;
@@ -142,7 +160,7 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
   const isLooking = logs.length > 0 && lastLogs(logs).every(({ looking, exit }) => looking && !exit);
   const leaders = new Set(led.flatMap(({ mode, sid, host }) => (mode === "leader" ? [sid ?? host] : [])));
   if (!isLooking || led.length === 0 || leaders.size > 1 || closingResponses(facts).length > 0) return [];
-  // A response is outdated if it came before the server started LOOKING, or is from a server that has gone since.
+  // A response may be outdated if it is from a server that is now LOOKING, or that now refuses connections.
   const isOld = ({ sid, host, evidence }: StatusResponse) =>
     logs.some((log) => {
       if (log.sid === sid || (host === "" && log.last.file === evidence.file)) return true;
@@ -156,14 +174,17 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
   return led.some(isOld) || (have < need && !guessed) ? [] : led;
 }
 
-/** Returns whether the server has been LOOKING for longer than is normal, or no response shows that it has a leader. */
+/**
+ * Returns whether a server is LOOKING at the end of its log, and either has been for a long time or has no status
+ * response.
+ */
 function isSearching({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
   return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
 }
 
 /**
- * Returns whether peers were present and are gone, or do not answer. The first server to start always fails to reach
- * the others.
+ * Returns whether a server cannot reach a peer that voted before, or that has no status response. Other failed
+ * connections are normal while servers start.
  */
 function hasLostPeers({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
   const gone = [...unreachable.keys()];
@@ -181,8 +202,8 @@ function hasFollowers({ sid, service }: ServerLog, facts: Facts): boolean {
 }
 
 /**
- * Returns the servers that supported the same leader when this one joined. Returns none unless the leader has written
- * since, which takes a quorum.
+ * Returns the peers that already supported this follower's leader when it joined. Returns an empty list unless the
+ * follower has created a client session since, which proves that the leader has a quorum.
  */
 function findFellowFollowers({ sid, service, together, foundMs, servedMs }: ServerLog): number[] {
   if (servedMs <= foundMs || !service.isDone) return [];
@@ -190,8 +211,8 @@ function findFellowFollowers({ sid, service, together, foundMs, servedMs }: Serv
 }
 
 /**
- * Finds the leader that a quorum follows until the end, according to its own log or the logs of at least two
- * followers.
+ * Determines the leader and its followers at the end of the input. The evidence is the leader's own log, the logs of at
+ * least two followers, or status responses.
  */
 export function determineLeadership(facts: Facts): Leadership {
   const leadership = findLeaderAndFollowers(facts);
@@ -214,9 +235,10 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
     .filter((log) => !isDeposed(log, current) && !hasSuccessor(log, current, facts))
     .sort((a, b) => b.until - a.until)[0];
-  // A log that ends before this time is about an earlier leader. Clocks may differ.
+  // Ignore followers whose logs end before this leader's term began, with a margin for clock differences.
   const sinceMs = (leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
-  // If the leader's log shows its quorum, a follower's own claim is enough, unless it has failed to follow before.
+  // A server counts as following once it is synchronized. If the leader's log shows a quorum, FOLLOWING is enough,
+  // unless the server has repeatedly failed to follow.
   const followers = current.filter(
     ({ sid, state, service, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&
@@ -234,7 +256,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const own = followers.filter(
     (log) => log.sid !== led && (leading ? !endsUnderEarlierLeader(log, leading) : log.service.leader === led),
   );
-  // If a follower's log ends earlier, the leader's log shows whether it joined.
+  // A server whose log ends before the leader's term still counts as following if the leader's log shows that it
+  // joined.
   const beginsMs = leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
   const come = current
     .filter(({ sid, until, exit }) => sid !== led && !exit && until < beginsMs && leading?.service.present.has(sid))
@@ -247,17 +270,17 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const named = leading ? connectedFollowersOf(leading) : [];
   const kept = named.filter((sid) => !logged.has(sid) && !isServerGone(sid, facts));
   const following = sortUnique(new Set([...shown, ...kept]));
-  // A server without a vote may follow a leader that has lost its quorum.
+  // Count only members for the quorum, because a removed server may still follow a leader that has lost its quorum.
   const heard = following.filter((sid) => !facts.lists.lacks(sid));
   const isShown = leading !== undefined || (led !== null && heard.length > 1 && hasQuorum(facts, [led, ...heard]));
   const known = new Set([...current.map(({ sid }) => sid), ...answers.flatMap(({ sid }) => sid ?? []), ...quiet]);
-  // A server only answers that it leads once it has a quorum.
+  // A server answers "leader" only while it has a quorum, so a status response can identify the leader too.
   const given = current.length === 0 ? answers : currentResponses(facts);
   const reportedLeader =
     given.find(({ mode }) => mode === "leader")?.sid ?? given.find((one) => one.leader)?.leader ?? null;
-  // Status responses count as newer than a leader's log on its own.
+  // If the leader's log is the only log that shows the quorum, prefer the status responses, which are probably newer.
   const isAlone = isShown && shown.length === 0 && given.length > 0 && !isLosingQuorum(leading, facts);
-  // The host name may not identify the leader.
+  // Use the status responses. The leader may stay null, because a host name does not always show the server id.
   if ((!isShown || isAlone) && (reportedLeader !== null || (current.length > 0 && given.length > 0))) {
     const others = given.flatMap(({ sid, mode }) => (mode === "follower" || mode === "observer" ? (sid ?? []) : []));
     const away = members.sids.filter((sid) => sid !== reportedLeader && !others.includes(sid));
@@ -278,7 +301,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   return {
     leader: isShown ? led : null,
     elected: isShown ? null : findElectedServer(current, facts),
-    // Some logs report a quorum without naming its members.
+    // Require a known follower, unless the leader's log reports a quorum without naming its members.
     isSeen: isShown && (following.length > 0 || named.length === 0) && !isLosingQuorum(leading, facts),
     following,
     missing: isShown ? missing : [],
@@ -319,8 +342,8 @@ function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
 }
 
 /**
- * Returns whether another log would show it if the server had ended. The log that ends last shows that its server did
- * not.
+ * Returns whether the logs would show it if the server had stopped: a peer is connected to it, or its own log ends
+ * last.
  */
 function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean {
   const others = current.filter((log) => log.sid !== sid);
@@ -332,7 +355,10 @@ function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean
   );
 }
 
-/** Returns whether a follower's supposed leader logs that it follows another server, or that it has restarted since. */
+/**
+ * Returns whether the first log is from the follower's supposed leader, and shows that this server follows another one
+ * or has restarted since.
+ */
 function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog, follower: ServerLog): boolean {
   const startedMs = (isStarting ? until : start?.ms) ?? Number.NEGATIVE_INFINITY;
   const hasRestarted = state !== "LEADING" && startedMs > follower.until;
@@ -340,18 +366,22 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
 }
 
 /**
- * Returns whether a leader was replaced by a follower that timed out on it. A leader that was paused or cut off keeps
- * its state until its next tick.
+ * Returns whether a follower timed out on this leader and then became the leader itself. The old leader's log may still
+ * end in LEADING, if it was paused or cut off.
  */
 export function isDeposed({ sid, foundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
   return logs.some(({ service: { leaderSilent, terms }, start }) => {
     const leftMs = (leaderSilent?.leader === sid && leaderSilent.last.ms) || Number.NEGATIVE_INFINITY;
-    // After a restart, the follower may have another server list and lead a second ensemble.
+    // Ignore a follower that restarted after the timeout, because it may now lead a second ensemble with another server
+    // list.
     return leftMs > Math.max(foundMs, start?.ms ?? foundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
   });
 }
 
-/** Returns whether a log starts after the server's last election, and nothing shows that the server has failed. */
+/**
+ * Returns whether a log shows neither a state, a start nor a failure of its server, as when it begins after the last
+ * election.
+ */
 function hasUnknownState(
   { sid, stream, state, start, isStarting, foundMs, longest, service }: ServerLog,
   facts: Facts,
@@ -362,7 +392,10 @@ function hasUnknownState(
   return isUnknown && !start && !isStarting && !longest && !hasFailed;
 }
 
-/** Returns whether the log ends under an earlier leader: the server never joined this one, or this one lost it then. */
+/**
+ * Returns whether a follower's log is too old to show that it follows this leader: it ends under a previous leader, or
+ * before this leader lost the follower.
+ */
 function endsUnderEarlierLeader({ sid, service, until }: ServerLog, leading: ServerLog): boolean {
   const { present, terms, departed } = leading.service;
   if (until <= (departed.get(sid)?.last.ms ?? Number.NEGATIVE_INFINITY)) return true;
@@ -380,7 +413,7 @@ function findMissingSince(missing: readonly number[], facts: Facts): string | nu
 function findElectedServer(current: readonly ServerLog[], facts: Facts): number | null {
   const up = current.filter(({ sid }) => !isServerGone(sid, facts));
   const leaders = up.filter(({ state }) => state === "LEADING").sort((a, b) => b.foundMs - a.foundMs);
-  // A leader whose log had ended by then is the one that the others lost.
+  // Ignore leaders whose logs end before the most recent leader was elected.
   const [leading, ...others] = leaders.filter(({ until }) => until >= (leaders[0]?.foundMs ?? 0));
   return leading && others.length === 0 && !up.some(({ looking }) => looking) ? leading.sid : null;
 }
@@ -391,8 +424,8 @@ function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
 }
 
 /**
- * Returns the servers that may be serving without the others, because they would be a quorum and no log of theirs
- * rules it out.
+ * Returns those of these servers that are not known to be LOOKING or down, if they could form a quorum among
+ * themselves. Otherwise returns an empty list.
  */
 export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
   const silent = sids.filter((sid) => !facts.logs.some((log) => log.sid === sid && (log.looking || log.exit)));

@@ -1,30 +1,39 @@
-/** Finds servers that are gone, from the logs of the others. */
+/** Finds servers that are down, from the logs of their peers. */
 import { minSurvivalMs } from "../../logs/membership/removed-servers.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import type { Facts } from "./facts.ts";
 
-/** Threads log a few ms out of order, and clocks differ. */
+/** A margin for comparing times in different logs, in ms. Threads log slightly out of order, and clocks differ. */
 const slackMs = 1000;
 
 export interface ServerAbsence {
-  /** The first failure to reach the server; undefined if it was never there. */
+  /** The first line that shows the server missing, or undefined if the server never appears in the logs. */
   readonly since: Evidence | undefined;
-  /** The last failure, if the logs would not show its return; undefined if it is gone until the end. */
+  /**
+   * The last line that shows the server missing, if the logs could not show its return. Undefined if it is missing
+   * until the end.
+   */
   readonly until: Evidence | undefined;
   readonly seen: readonly Occurrence[];
 }
 
-/** If a server keeps running this long while unreachable, failed connections do not show that it ended. In ms. */
+/** A server that keeps logging for this long, in ms, while peers cannot reach it, is cut off and not down. */
 const unreachedMs = 10_000;
 
-/** Returns whether the server was LOOKING while it was unreachable. Its next line may then be a minute away. */
+/**
+ * Returns whether a server was still LOOKING well after peers first failed to reach it, which shows that it was
+ * running.
+ */
 export function wasLookingWhileUnreachable({ looking, exit, until }: ServerLog, { first }: Occurrence): boolean {
   return looking !== undefined && !exit && until - (first.ms ?? until) >= unreachedMs;
 }
 
-/** Detects that a server ended or was never there: others can no longer connect, or lost it when its log ends. */
+/**
+ * Returns the evidence that a server stopped or never ran: peers cannot connect to it, or lost their connections when
+ * its log ended. Returns undefined if there is none.
+ */
 export function findServerAbsence(
   sid: number,
   { logs, endMs }: Pick<Facts, "logs" | "endMs">,
@@ -40,13 +49,14 @@ export function findServerAbsence(
     .sort((a, b) => a.last - b.last)
     .at(-1);
   const refused = others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []);
-  // A server that logs only warnings may be silent for hours, even if connections break.
+  // Broken connections count only if the server logs at level INFO. At level WARN, a running server may log nothing for
+  // hours.
   const broken = last?.isFull ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
-  // A server is unreachable until it listens, which happens before it finds a leader.
+  // Ignore failed connections from before this time, when the server was still known to be running.
   const upMs = Math.max(last?.foundMs ?? lastMs, lastMs - slackMs);
   const isOver = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
-  // A reconfiguration closes the election connections until the next election, so only the leader misses the server.
-  // Without the server's own log, that is the only sign.
+  // Also use the leader's lines about departed followers. They are the only evidence after a reconfiguration, which
+  // closes the election connections, or if the server has no log.
   const departed = others.flatMap(({ service, isFull }) =>
     (last?.isFull ?? isFull) ? (service.departed.get(sid) ?? []) : [],
   );
@@ -56,14 +66,15 @@ export function findServerAbsence(
   if (last && refused.some((one) => wasLookingWhileUnreachable(last, one))) return undefined;
   const sinceMs = Math.max(lastMs, heard?.last ?? lastMs);
   const fromMs = Number.isFinite(sinceMs) ? sinceMs : (seen[0]?.first.ms ?? endMs);
-  // A server that was heard after its last connection broke is still there.
+  // The server is not reported if it has only just disappeared, or if it voted after its last connection broke.
   if (endMs - fromMs < minSurvivalMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;
   const inOrder = seen.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
   const missed = latestOf(inOrder);
-  // Servers with a leader contact no one, and logs with only warnings do not show which peers were heard.
+  // If all other logs are at level WARN and the failures stopped before the end, the server may have returned
+  // unnoticed.
   const isUnsure = !others.some(({ isFull }) => isFull) && endMs - (missed?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
-  // The server's own lines may fall between two periods in which it was missing.
+  // If the server logged something after the first failure, it was back in between, so use the last failure.
   const missedFrom = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
   const since = last || heard || isUnsure ? missedFrom : undefined;
   return { since, until: isUnsure ? missed : undefined, seen: inOrder };

@@ -9,7 +9,7 @@ import type { QuorumState } from "../model/findings/quorum-state.ts";
 import type { Member } from "../model/member.ts";
 import { isKnownSid } from "../model/server-id.ts";
 
-/** The ensemble, as far as it is known. */
+/** The members of the ensemble as far as the input shows them, with methods to count quorums. */
 export class Members {
   readonly #all: readonly TraceServer[];
 
@@ -30,42 +30,45 @@ export class Members {
     return this.sids.includes(sid);
   }
 
-  /** Returns how close these servers are to a quorum. */
+  /** Returns how many votes these servers have, and how many a quorum needs. */
   supportOf(sids: Iterable<number>): Support {
     return supportOf({ servers: this.#all }, sids);
   }
 
-  /** Returns what is left of the ensemble without these servers. */
+  /** Returns the remaining voters and their votes if these servers are missing. */
   standing(without: readonly number[]): QuorumState {
     const left = this.participants.filter((sid) => !without.includes(sid));
     return { without, left, support: this.supportOf(left), elsewhere: [], leader: null };
   }
 }
 
-/** What the logs say about the members, for when no configuration lists them. */
+/** The evidence about members in the logs, which is used if no configuration lists them. */
 interface LoggedMembership {
-  /** From the server lines that logs repeat. */
+  /** The members in the `server.N` lines that servers print in their logs, by id. */
   readonly echoed: ReadonlyMap<number, Member>;
   readonly lists: MemberTracker;
   readonly logs: readonly ServerLog[];
-  /** Servers whose logs say nothing about elections. */
+  /** The ids of the servers whose logs have no election messages. */
   readonly quiet: readonly number[];
   readonly isWeighted: boolean;
 }
 
-/** Returns the largest of the member lists with the latest version. */
+/** Returns the configuration with the newest version of the server list. On a tie, the longest list wins. */
 export function findLatestMemberList(configs: readonly ConfigFile[]): ConfigFile | undefined {
   const listed = selectActiveConfigs(configs).filter(({ servers }) => servers.size > 0);
   return listed.sort((a, b) => Number(versionOf(b) - versionOf(a)) || b.servers.size - a.servers.size)[0];
 }
 
-/** Uses a configuration, or else the server lines in logs, or else every server that appears in logs. */
+/**
+ * Determines the members from a configuration, or else from the server lines in logs, or else from every id that
+ * appears in logs.
+ */
 export function determineMembers(
   list: ConfigFile | undefined,
   { echoed, lists, logs, quiet, isWeighted }: LoggedMembership,
 ): Members {
   const { outsiders } = lists;
-  // If members were removed since, the leader has a later list.
+  // Drop the members that a leader reports as missing from a newer version of the server list.
   const without = (members: readonly Member[], version: bigint) =>
     members.filter(({ sid }) => !outsiders.some((one) => one.sid === sid && (one.version ?? 0n) > version));
   if (list) return new Members(without(membersOf(list), versionOf(list)));
@@ -74,9 +77,9 @@ export function determineMembers(
     return new Members(without([...echoed.values()], 0n).map((one) => ({ ...one, inferred: unsaid })));
   const named = new Set([...logs.flatMap(({ sid, named: others }) => [sid, ...others]).filter(isKnownSid), ...quiet]);
   const removed = new Set([...outsiders.map(({ sid }) => sid), ...logs.flatMap(({ uncalled }) => uncalled)]);
-  // No server connects to an observer.
+  // Keep observers even if no server tried to contact them, because servers only contact voters in an election.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
-  // An excerpt names only some of the members, and ensembles of two are rare.
+  // The member list counts as complete only if a log has the start of an election and at least three servers are named.
   const isSure = named.size > 2 && logs.some(({ callsAll }) => callsAll);
   const inferred = isSure || isWeighted ? unsaid : ["role"];
   const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);

@@ -1,4 +1,4 @@
-/** Tells elections that replace a lost leader from those at startup. */
+/** Distinguishes elections after the loss of a leader from elections at startup. */
 
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { StateReason } from "../../trace/format/events.ts";

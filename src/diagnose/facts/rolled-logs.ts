@@ -18,7 +18,9 @@ export function beginsProcess({ entry }: LogRecord): boolean {
   return entry.kind === "start" || isBeforeStart(entry);
 }
 
-/** Returns whether the first record of a file continues the same process in a log. */
+/**
+ * Returns whether a file that begins with `record` is the next rolled file of this log, written by the same process.
+ */
 export function continuesLog({ sid, first, last, until, exit }: ServerLog, record: LogRecord): boolean {
   const { file, ms } = record;
   if (sid !== record.sid || exit || beginsProcess(record)) return false;
@@ -27,8 +29,8 @@ export function continuesLog({ sid, first, last, until, exit }: ServerLog, recor
 }
 
 /**
- * Returns whether a record is only inferred from the votes at the start of a file, and the previous file already has
- * it.
+ * Returns whether a record should be skipped: it was inferred from the votes at the start of a rolled file, and repeats
+ * the state from the previous file.
  */
 export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first }: ServerLog): boolean {
   if (entry.kind === "state") return entry.isInferred === true && entry.state === state;

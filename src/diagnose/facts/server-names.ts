@@ -1,4 +1,7 @@
-/** Finds names for servers whose id is unknown. A number in a name may count from 0, or mean nothing. */
+/**
+ * Finds display names for servers whose id was only guessed. The report then says "zk-1" instead of an id that may be
+ * wrong.
+ */
 
 import { serverLabelFromName, sidFromName } from "../../logs/identity/id-from-name.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
@@ -11,7 +14,8 @@ export function collectServerNames(facts: Facts): ServerName[] {
   const { assumed, logs, kills, answers, myids, quiet } = facts;
   const isAssumed = (file: string, sid: number) => assumed.some((one) => one.file === file && one.sid === sid);
   const sure = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
-  // If the log zk-1 is from S1, then zk-2 is from S2.
+  // Collect the naming patterns of logs with a certain id. If the log zk-1 is from server 1, then zk-2 is from server
+  // 2.
   const counts = new Set(sure.map(({ first, sid }) => numberingOf(first.file, sid)));
   const shown = new Set([...sure.map(({ sid }) => sid), ...[...quiet, ...myids.flatMap(({ id }) => id ?? [])]]);
   const hosts = answers.flatMap(({ host, sid }) =>
@@ -28,26 +32,29 @@ export function collectServerNames(facts: Facts): ServerName[] {
   return groupBy(all, ({ sid }) => String(sid)).map((group) => ({ sid: group[0].sid, name: joinNames(group) }));
 }
 
-/** Returns the offset between the number in a name and the id. A name without a number matches no other. */
+/**
+ * Returns a key for how a name relates to a server id: the name without its number, and the difference between the id
+ * and that number.
+ */
 function numberingOf(name: string, sid: number): string {
   const number = sidFromName(name, false);
   return `${number === undefined ? name : (serverLabelFromName(name) ?? name).replace(String(number), "#")} ${sid - (number ?? 0)}`;
 }
 
-/** Returns whether a configuration gives the host name this id. */
+/** Returns whether a configuration has a server line with this id and this host name. */
 function isListed(name: string, id: number, { configs }: Facts): boolean {
   return configs.some(({ servers }) =>
     servers.get(id)?.endpoints.some(({ host }) => host === name || host.startsWith(`${name}.`)),
   );
 }
 
-/** A name that is part of a longer one is the same server. Other names may be different servers, so all are kept. */
+/** Joins the names that were seen for one server id with "/". Drops a name that is part of a longer one. */
 function joinNames(all: readonly ServerName[]): string {
   const names = [...new Set(all.map(({ name }) => name))];
   return names.filter((name) => !names.some((other) => other !== name && other.includes(name))).join("/");
 }
 
-/** Replaces server ids in a sentence with these names. */
+/** Replaces each server label such as "S2" in a text with the server's name, if it has one. */
 export function replaceIdsWithNames(text: string, names: readonly ServerName[]): string {
   return names.reduce((said, { sid, name }) => said.replace(new RegExp(`\\bS${sid}\\b`, "g"), () => name), text);
 }

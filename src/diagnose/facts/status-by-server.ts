@@ -6,7 +6,7 @@ import { type ConfigFile, membersOf } from "../evidence/config/zoo-cfg.ts";
 import type { HostAddress } from "../evidence/hosts/ip-addr.ts";
 import type { StatusMode, StatusResponse } from "../evidence/status/status-response.ts";
 
-/** Limits the work for a broken input. No real ensemble is queried this often. */
+/** Maximum number of status responses for which host aliases are merged, which limits the work on a huge input. */
 const maxResponses = 1000;
 
 const roles: ReadonlySet<StatusMode> = new Set<StatusMode>([
@@ -27,7 +27,10 @@ function normalizeHost(host: string): string {
   return /^[\d.]+$/.test(host) || host.includes(":") ? host : (host.split(".")[0] ?? host);
 }
 
-/** Two names in the same style are two servers. "here" means no name: the command queried its own host. */
+/**
+ * The ways in which a response can identify its host; "here" means the local host. Different hosts in the same style
+ * are different servers.
+ */
 const namingStyles = ["name", "address", "container", "here"] as const;
 
 function namingStyleOf({ host }: StatusResponse): (typeof namingStyles)[number] {
@@ -37,10 +40,10 @@ function namingStyleOf({ host }: StatusResponse): (typeof namingStyles)[number] 
   return /^(?=.*\d)[\da-f]{12}$/.test(name) ? "container" : "name";
 }
 
-/** The equal responses of one server. */
+/** The status responses of one server that report the same mode. */
 type Server = [StatusResponse, ...StatusResponse[]];
 
-/** Groups responses by host name. Those without one stay separate unless they have the same port. */
+/** Groups status responses by host and mode. Responses without a host are grouped only if they have the same port. */
 function groupByServer(answers: readonly StatusResponse[]): Server[] {
   return groupBy(answers, ({ host, mode, port, evidence }) =>
     host === "" ? `${mode} ${port ?? evidence.line}` : `${normalizeHost(host)} ${mode}`,
@@ -70,7 +73,7 @@ export function mergeHostAliases(
       ? undefined
       : known.some(({ address }) => address === normalizeHost(other.host));
   };
-  /** Maps each response to the one that it is merged into. */
+  /** Maps each duplicate response to the response of the same server that it is merged into. */
   const aliases = new Map<StatusResponse, StatusResponse>();
   for (const [first, ...again] of own) if (first.host !== "") for (const one of again) aliases.set(one, first);
   for (const way of others) {
@@ -80,7 +83,8 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...free].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // An ensemble has one leader, but several followers.
+        // If the hosts cannot be compared, assume one server for two leader responses, or if both sets of responses
+        // have the same modes.
         return isSame(one, answer) ?? (isWhole || answer.mode === "leader");
       });
       if (!twin) continue;
@@ -98,7 +102,7 @@ export function mergeHostAliases(
 /** Fills in the fields that one response lacks from the other. */
 function mergeResponses(answer: StatusResponse, other: StatusResponse, sid: number | undefined): StatusResponse {
   const isLater = other.evidence.file === answer.evidence.file && other.evidence.line > answer.evidence.line;
-  // The later response counts, because an earlier state may be over.
+  // Quote the later response, because the state in the earlier one may be over.
   const { evidence, since } = isLater ? other : answer;
   return {
     ...answer,
@@ -119,14 +123,14 @@ function modesOf(servers: readonly Server[]): string {
     .join();
 }
 
-/** Leaders of different epochs are two servers, or one before and after an election. */
+/** Returns whether two status responses have zxids of the same epoch, or true if either has no zxid. */
 function isSameEpoch({ zxid }: StatusResponse, other: StatusResponse): boolean {
   return zxid === null || other.zxid === null || epochOf(BigInt(zxid)) === epochOf(BigInt(other.zxid));
 }
 
 /**
- * With `leaderServes=no`, a leader answers as if it had no leader. If exactly one server does so and all others
- * follow, it is their leader.
+ * Changes a "not serving" response to "leader" if `leaderServes=no` is set and all other voters respond as followers.
+ * With that setting, a leader responds as if there were no leader.
  */
 export function identifyNonServingLeader(
   answers: readonly StatusResponse[],

@@ -115,7 +115,7 @@ export async function unrelatedFileErrorCode(
   { text, isWhole }: TailBuffer,
   readScenario: (text: string, file: string) => Promise<unknown>,
 ): Promise<ErrorCode> {
-  // The tail of a file that ends with a very long line is empty, too.
+  // An empty tail alone does not mean an empty file, because a file that ends with a very long line also gives one.
   if (text === "" && isWhole) return ["emptyFile"];
   const printed = detectDataDump(text);
   if (printed) return ["isData", printed];

@@ -62,7 +62,7 @@ export class ConfigStore {
    * @param origin distinguishes this file from others in the same text, which may be on other hosts
    */
   addContainers(main: NamedText, servers: readonly ComposeServer[], origin = main.file, override?: NamedText): void {
-    // A Compose file and its override file are each read together with the other.
+    // Skip a Compose file that was already added together with its override file, or the other way round.
     if (override && this.containers.some((one) => one.origin === origin)) return;
     const source = new SourceText(main, override);
     for (const server of servers) {
@@ -74,7 +74,7 @@ export class ConfigStore {
       if (!myid || hasUnusedId(server, servers)) continue;
       const own = { ...readMyidFile(config.file, myid.text), evidence: source.quote(myid.line), setup, scaled };
       this.myids.push(own);
-      // Docker names the second replica NAME.2.
+      // Add the same myid for a second replica, which Docker names NAME.2, so that the duplicate id is reported.
       if (copies > 1 && countServerLines(server) > 1) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
     }
   }
@@ -99,7 +99,10 @@ export class ConfigStore {
     this.dataFiles.push(...other.dataFiles);
   }
 
-  /** What the deployments depend on, but what was not evaluated. A zoo.cfg that was given counts as the mounted one. */
+  /**
+   * The variables, scripts and mounted files that deployments depend on, but that were not evaluated. A mounted zoo.cfg
+   * is left out if the input has a zoo.cfg.
+   */
   get unchecked(): Unevaluated[] {
     const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);
     const all = [...this.containers, ...this.objects.flatMap(({ sets }) => sets)]
@@ -122,7 +125,7 @@ export class ConfigStore {
     return list ? membersOf(list) : [];
   }
 
-  /** The ids in configurations that are no longer active. */
+  /** The server ids in outdated dynamic configuration files. */
   get formerMembers(): Set<number> {
     const current = new Set(selectActiveConfigs(this.configs));
     return new Set(this.configs.flatMap((one) => (current.has(one) ? [] : [...one.servers.keys()])));
@@ -149,7 +152,10 @@ function countServerLines({ settings }: ComposeServer): number {
   return settings.filter(({ key }) => key.startsWith("server.")).length;
 }
 
-/** Returns whether a container runs standalone with an id that another one has too. That does no harm. */
+/**
+ * Returns whether a standalone container has the same id as another container. That is harmless, because it ignores its
+ * id.
+ */
 function hasUnusedId(server: ComposeServer, all: readonly ComposeServer[]): boolean {
   const isStandalone = countServerLines(server) === 0 && !server.isOpen && server.unevaluated.length === 0;
   return isStandalone && all.some((other) => other !== server && other.myid?.text === server.myid?.text);

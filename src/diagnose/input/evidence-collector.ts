@@ -48,13 +48,16 @@ function writersIn({ text }: TailBuffer): Set<number> {
  * servers may be interleaved.
  */
 export class Collector {
-  /** Maps each piece of a rolled log to the stream of its first piece. Any other stream maps to itself. */
+  /**
+   * Maps the stream number of each rolled log file to that of the first file of the same log. Other streams map to
+   * themselves.
+   */
   readonly #streams = new Map<number, number>();
-  /** The server logs by stream. `#lives` and `#clocks` use the same keys. */
+  /** The summary of each server log, by stream number. */
   readonly #logs = new Map<number, ServerLog>();
   /** For each sid, the log that has the server's most recent record. */
   readonly #latest = new Map<number, ServerLog>();
-  /** The logs by the file in which they end; built on demand, and dropped when a record is added. */
+  /** The logs by the file in which they end. It is built on demand, and discarded when a record is added. */
   #byLastFile: Map<string, ServerLog[]> | undefined;
   readonly #lives = new Map<number, ProcessTracker>();
   readonly #clocks = new Map<number, MonotonicClock>();
@@ -90,7 +93,7 @@ export class Collector {
   add(read: LogRecord, isRival = false): void {
     this.#byLastFile = undefined;
     const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, isRival);
-    // An inferred start is not evidence of a restart: the server may have been down before.
+    // A start that was only inferred from votes is used for the server's downtime, but does not count as a restart.
     if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.presence.add(read);
       return;
@@ -115,7 +118,7 @@ export class Collector {
     if (role) this.#echoed.set(entry.sid, { sid: entry.sid, role });
   }
 
-  /** Returns the stream that a new file belongs to: that of the log that it continues, or else its own. */
+  /** Returns the stream number for a new file: that of the rolled log that the file continues, or else its own. */
   #streamOf(first: LogRecord, isRival: boolean): number {
     const before =
       isRival || beginsProcess(first)
@@ -125,7 +128,7 @@ export class Collector {
     return before?.stream ?? first.stream;
   }
 
-  /** Creates the state of a log from its first record. */
+  /** Creates the trackers for a new log from its first record. */
   #begin(record: LogRecord): ServerLog {
     const { stream, sid } = record;
     const log = new ServerLog(record, this.#latest.get(sid));
@@ -136,8 +139,8 @@ export class Collector {
   }
 
   /**
-   * Returns the record's time, corrected if the clock was set back while the server was LOOKING. Any other backward
-   * jump starts a new clock.
+   * Returns the record's time in ms, corrected if the system clock was set back during an election. Any other backward
+   * jump resets the correction.
    */
   #steady(stream: number, { ms, entry }: LogRecord): number {
     const before = this.#clocks.get(stream);
@@ -149,7 +152,6 @@ export class Collector {
     return ms + clock.putBackMs;
   }
 
-  /** Adds the log of a client. */
   addClient(log: ClientLog): void {
     this.#clients.push(log);
   }
@@ -165,7 +167,7 @@ export class Collector {
       this.#foreign.add(`${evidence.file}:${evidence.line}`);
   }
 
-  /** Records that a file was attributed to a server only by a name. */
+  /** Records that the server id of a file was only guessed from a name. */
   assume(assumed: Assumed): void {
     this.#assumed.push(assumed);
   }
@@ -283,7 +285,7 @@ export class Collector {
       ...sourceFilesOf(facts.machines),
     ]);
     const variables = envVariablesBySetting(facts);
-    // Files that show only addresses count as checked input only if there is no other input.
+    // Files with only addresses or startup exceptions count as checked input only if there is no other input.
     const starts = besides.thrown.filter(({ from }) => from === "start");
     const addressed = new Set([...besides.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
@@ -319,7 +321,7 @@ export class Collector {
     return this.#endMs;
   }
 
-  /** The servers that wrote log lines, but no election messages. */
+  /** The ids of the servers that wrote log lines, but no election messages. */
   get #quietOnes(): number[] {
     const known = new Set(sidsOf([...this.#logs.values()]));
     const all = [...this.#quiet.flatMap(({ sid }) => sid ?? []), ...this.#writers];
@@ -327,8 +329,8 @@ export class Collector {
   }
 
   /**
-   * Returns the sids that several servers' logs share only because of their names, for example after a number was
-   * appended to one file name.
+   * Returns the server ids that were guessed from file names for two logs that overlap in time. At least one of those
+   * guesses is wrong.
    */
   #misnamedIn(logs: readonly ServerLog[]): Set<number> {
     const isAssumed = ({ first, sid }: ServerLog) =>
@@ -351,7 +353,7 @@ export class Collector {
 
   #members(): Members {
     const logs = [...this.#logs.values()];
-    // Logs show that there are groups or weights, but not their values.
+    // The logs can show that a hierarchical quorum is used, but not its groups or weights.
     const isWeighted = this.#tallies.of("hierarchical").length > 0;
     const known = { echoed: this.#echoed, lists: this.#lists, logs, quiet: this.#quietOnes, isWeighted };
     return determineMembers(findLatestMemberList(this.given.configs), known);

@@ -11,7 +11,7 @@ export interface FileHead {
   readonly close: () => Promise<unknown>;
 }
 
-/** Minimum size of the head in bytes. A file delivers this much at once, but a pipe may deliver single lines. */
+/** Minimum number of bytes that are read to classify a file. A pipe may need several reads to deliver them. */
 const headBytes = 1 << 16;
 
 /** Reads and decodes the first chunks. The result still yields all bytes of the file. */
@@ -33,7 +33,10 @@ export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<F
   return { head: shortenLongRuns(firstLines(head.slice(0, maxConfig))), rest: concatChunks(first, iterator), close };
 }
 
-/** Maximum number of lines in the head of a file. Dozens of readers look at each line, even if it is empty. */
+/**
+ * Maximum number of lines that are used to classify a file. It limits the work, because dozens of readers scan each
+ * line.
+ */
 export const maxHeadLines = 30_000;
 
 function firstLines(text: string): string {
@@ -50,7 +53,7 @@ async function* concatChunks(
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
 
-/** Maximum length of a configuration. A longer text is something else. */
+/** Maximum length of a configuration, in characters. Reading stops after this. */
 export const maxConfig = 1 << 20;
 
 /** Returns a decoder for the encoding of a file. A byte order mark is kept, because the server reads it too. */

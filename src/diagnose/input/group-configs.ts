@@ -33,7 +33,10 @@ function groupBySharedHosts(configs: readonly ConfigFile[]): ConfigFile[][] {
   return groups.map(({ members }) => configs.filter((config) => members.has(config)));
 }
 
-/** Returns the listed hosts and the name of the container. A container that lists only `localhost` means itself. */
+/**
+ * Returns the host names that link a configuration to its ensemble: the listed hosts, and the name of its container. A
+ * container's single `localhost` line is ignored.
+ */
 function identifyingHosts(config: ConfigFile): string[] {
   const { container, servers } = config;
   const hosts = listedHosts(config).map((host) => (isLoopbackHost(host) ? "localhost" : host));
@@ -41,7 +44,9 @@ function identifyingHosts(config: ConfigFile): string[] {
   return [container.name.toLowerCase(), ...hosts.filter((host) => host !== "localhost" || servers.size > 1)];
 }
 
-/** A short name matches its qualified form: `zk1` and `zk1.example.com`. */
+/**
+ * Returns whether two host names are equal, or one is the short form of the other, as with `zk1` and `zk1.example.com`.
+ */
 function mayBeSameHost(one: string, other: string): boolean {
   return one === other || one.startsWith(`${other}.`) || other.startsWith(`${one}.`);
 }

@@ -36,7 +36,7 @@ export type Input =
       readonly kind: "containers";
       readonly text: string;
       readonly servers: readonly ComposeServer[];
-      /** The file that `text` is from. Default: the file that was read. */
+      /** The file that `text` is from. Default: the file that is being read. */
       readonly file?: string;
       readonly override?: NamedText | undefined;
       /** Distinguishes this deployment from others in the same text. */
@@ -47,7 +47,7 @@ export type Input =
   | { readonly kind: "kubernetes"; readonly text: string; readonly workloads: KubernetesWorkloads }
   | { readonly kind: "status"; readonly document: Document }
   | { readonly kind: "observations"; readonly observations: Observations }
-  // These two are recognized, but contain nothing to diagnose.
+  // Helm values and unrendered templates are recognized, but contain nothing to diagnose.
   | { readonly kind: "helm-values" }
   | { readonly kind: "template"; readonly placeholder: UnrenderedPlaceholder };
 
@@ -68,14 +68,15 @@ export async function readInputs(
   const dataFile = head === "" ? parseDataFileName(file, true) : undefined;
   if (dataFile) return [{ kind: "data-file", dataFile }];
   if (isPlainManifest(head) && !looksLikeConfig(head) && !looksPasted(head)) {
-    // Start scripts and probes quote log messages and status responses, which are not events here.
+    // Ignore status responses in a manifest, because they are only strings in its scripts and probes.
     const inputs = (await findEmbeddedInputs(file, head)).filter(({ kind }) => kind !== "status");
     if (inputs.length > 0 || isServerLog(head)) return inputs;
   }
-  // In a configuration file, a repeated setting is a mistake, not the start of a second configuration.
+  // Leave a pasted text to `findEmbeddedInputs`. A file named like a configuration is never split, because a repeated
+  // setting there is a mistake.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
-  // A terminal session may show more than the status responses.
+  // Read status output as a terminal session, which may also show configurations and other commands.
   if (looksLikeStatusOutput(head)) return findEmbeddedInputs(file, await decodeAllText(rest));
   const merged = await readComposeWithOverride(file, readSibling);
   if (merged) return [merged];

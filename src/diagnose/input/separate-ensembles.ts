@@ -6,17 +6,17 @@ import { findClosestGroup } from "../parse/ensemble-names.ts";
 import { ConfigStore } from "./config-store.ts";
 import { groupConfigsByEnsemble, listedHosts } from "./group-configs.ts";
 
-/** What was given about one ensemble, besides logs. */
+/** The configurations and related files of one ensemble. */
 export interface ConfiguredEnsemble {
-  /** The hosts of its server list. */
+  /** The hosts in the ensemble's server list. */
   readonly hosts: readonly string[];
   readonly files: readonly string[];
   readonly store: ConfigStore;
 }
 
 /**
- * Moves the content of a store into one new store per ensemble. Configurations that fit none stay behind, and myid and data
- * files that fit none are dropped. Changes nothing, and returns an empty list, if there is only one ensemble.
+ * Moves the files in `all` into one new store per ensemble. Configurations that belong to no ensemble stay in `all`;
+ * such myid and data files are dropped. If there is only one ensemble, it changes nothing and returns an empty list.
  */
 export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
   const groups = groupConfigsByEnsemble(all.configs, all.myids);

@@ -27,7 +27,7 @@ export interface Diagnosis {
   readonly unchecked?: readonly Unevaluated[];
   /** The leader and its followers at the end of the logs. */
   readonly service: Leadership;
-  /** Ordered with the cause first, then by severity, then by time. */
+  /** The problems and notes to report: causes first, then by severity, then by time. */
   readonly findings: readonly Finding[];
   /**
    * Findings that are only symptoms of those in `findings`. The text report omits them, because they need no separate
@@ -92,7 +92,7 @@ export type Doubt =
 
 /** The roles of the servers at the end of the logs. */
 export interface Leadership {
-  /** Null if the input shows no leader with a quorum. */
+  /** The id of the leader, or null if the input shows no leader with a quorum. */
   readonly leader: number | null;
   /** If `leader` is null: the server that logged that it was elected, provided that no server is LOOKING. */
   readonly elected: number | null;
@@ -114,9 +114,9 @@ export interface Leadership {
  * elections.
  */
 export interface LeaderChange {
-  /** The number of the last election of this change. */
+  /** The number of the election that ended this leader change. */
   readonly election: number;
-  /** When service was lost. */
+  /** The timestamp at which the ensemble stopped serving. */
   readonly at: string;
   readonly leader: number;
   /** The previous leader, or null if there was none. */
@@ -131,7 +131,7 @@ export interface ServerName {
   readonly name: string;
 }
 
-/** A file whose lines were attributed to a server only by a name. `name` is "" if the name was just a number. */
+/** A file whose server id was only guessed from a name. `name` is "" if that name was just a number. */
 export interface Assumed extends ServerName {
   readonly file: string;
 }

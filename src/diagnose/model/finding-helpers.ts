@@ -14,7 +14,7 @@ export function areAllNotes(findings: readonly Finding[]): boolean {
   return findings.every(({ severity }) => severity === "note");
 }
 
-/** Returns the time from a finding's first line to its last. */
+/** Returns the time from a finding's first log line to its last, in ms. */
 export function durationMs({ first, last }: Finding): number {
   return (last?.ms ?? 0) - (first?.ms ?? 0);
 }

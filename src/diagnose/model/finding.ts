@@ -23,7 +23,6 @@ export interface Evidence {
    */
   readonly at: string | null;
   readonly ms: number | null;
-  /** The text of the line. */
   readonly text: string;
 }
 
@@ -41,11 +40,11 @@ export type Basis = "observed" | "inferred";
 
 export interface Common {
   readonly severity: Severity;
-  /** How the finding is known. Every reported finding has it, except in documents from earlier releases. */
+  /** Whether the finding is observed or inferred. It is missing only in documents from earlier releases. */
   readonly basis?: Basis;
   /** The servers on which the finding was seen, earliest first. Empty if the input does not identify the server. */
   readonly sids: readonly number[];
-  /** The lines to quote: the first of each server, and one of each kind. */
+  /** The input lines that the report quotes for this finding. */
   readonly evidence: readonly Evidence[];
   /**
    * The first matching log line; `last` is the last one, and `count` their number. Null if the finding is not from a
@@ -54,7 +53,7 @@ export interface Common {
   readonly first: Evidence | null;
   readonly last: Evidence | null;
   readonly count: number;
-  /** Present if the fault is over, and the servers serve when the logs end. Such a finding is a note. */
+  /** Present if the fault is over, and the servers work again at the end of the input. Such a finding is a note. */
   readonly past?: true;
 }
 

@@ -19,7 +19,6 @@ export function countOccurrence(sighting: Occurrence | undefined, evidence: Evid
   return sighting;
 }
 
-/** Converts a log record to evidence. */
 export function evidenceOf(record: LogRecord): Evidence {
   const { file, line, at, ms, cause } = record;
   const text = textOf(record.entry, record.sid);

@@ -9,13 +9,12 @@ export function splitFileName(file: string): string[] {
 
 /** Matches a date with an optional time, as in the name of a rotated log. */
 const date = /\d{4}[-_.]?\d\d[-_.]?\d\d(?:[-_.T]?\d\d){0,3}/g;
-/** A number after one of these words counts log files, not ensembles. */
+/** Matches words after which a number in a file name counts rotated files, not ensembles. */
 const rotationWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
 
 /**
- * Returns whether two log names of one server differ in the number of the ensemble. That number is part of a word
- * ("prod1-zk1", "prod2-zk1") or comes before the server id ("zk-1-3", "zk-2-3"). A number after the id counts rotated
- * files.
+ * Returns whether two log names with the same server id belong to differently numbered ensembles, such as "prod1-zk1"
+ * and "prod2-zk1", or "zk-1-3" and "zk-2-3". A number after the server id only counts rotated files.
  */
 export function differInEnsemble(one: string, other: string, sid: number): boolean {
   const [here, there] = [one, other].map((file) => splitFileName(file.replace(date, ""))) as [string[], string[]];

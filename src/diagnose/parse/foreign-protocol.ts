@@ -4,7 +4,7 @@ import type { ForeignProtocol } from "../model/findings/connections.ts";
 const methods = /^(?:GET |POST|HEAD|PUT |OPTI|CONN|DELE|PATC|TRAC|PRI |HTTP)/;
 
 /**
- * Returns the protocol that starts with these bytes, or undefined if they may really be a number.
+ * Returns the protocol whose first bytes a server logged as a number, or undefined if they may be a real number.
  *
  * @param number the bytes as a signed decimal number, as the server logs them
  */
@@ -12,7 +12,7 @@ export function detectProtocol(number: string, bytes: 4 | 8): ForeignProtocol | 
   if (!/^-?\d{1,20}$/.test(number)) return undefined;
   const begin = Number(BigInt.asUintN(bytes * 8, BigInt(number)) >> BigInt((bytes - 4) * 8));
   const all = [24, 16, 8, 0].map((shift) => (begin >>> shift) & 0xff);
-  // A TLS handshake or alert record, followed by the major version of SSL 3 and TLS.
+  // A TLS handshake starts with byte 0x16 and an alert with 0x15. The next byte is the major version, 3.
   if ((all[0] === 0x16 || all[0] === 0x15) && all[1] === 3) return "tls";
   if (!all.every((byte) => byte >= 0x20 && byte < 0x7f)) return undefined;
   const text = String.fromCharCode(...all);

@@ -6,7 +6,7 @@ import type { ConnectCause } from "../model/findings/connections.ts";
 import type { DiskProblem, FollowCause } from "../model/findings/replication.ts";
 import type { DatabaseProblem } from "../model/findings/startup.ts";
 
-/** Returns why a connection could not be opened. An address can show by itself that its name was not resolved. */
+/** Returns why a connection could not be opened, from the exception, or from "<unresolved>" in the address. */
 export function classifyConnectError(cause: string, address: string): ConnectCause | "unresolved" | "tls" {
   return address.includes("<unresolved>") ? "unresolved" : classifyConnectException(cause);
 }
@@ -16,7 +16,7 @@ const classifyConnectException = memoize((cause): ReturnType<typeof classifyConn
   if (/SSL|X509|certificate/i.test(cause)) return "tls";
   if (/timed? ?out|SocketTimeoutException|连接超时|連線逾時/i.test(cause)) return "timeout";
   if (/NoRouteToHost|no route|unreachable|网络不可达/i.test(cause)) return "no-route";
-  // The message may be localized, but the class name is not.
+  // Match the class name too, because the message may be in another language.
   if (/refused|ConnectException/i.test(cause)) return "refused";
   return "other";
 });
@@ -52,37 +52,38 @@ const maxTxnBytes = 1 << 29;
 
 /** Returns what is wrong with the data on disk (QuorumPeer.loadDataBase, FileTxnSnapLog.restore). */
 export function classifyDatabaseError(reason: string): DatabaseProblem {
-  // 3.4.3 and 3.5.0 swap the two epochs in the message of the second check.
+  // Test "accepted epoch" first: that message also mentions the current epoch, and 3.4.3 and 3.5.0 swap the two.
   if (/accepted epoch/.test(reason)) return "accepted-epoch";
   if (/current epoch/.test(reason)) return "current-epoch";
-  // FileTxnSnapLog.checkSnapDir, checkLogDir.
+  // Thrown by FileTxnSnapLog.checkSnapDir and checkLogDir.
   if (/(?:Snapshot|Log) directory has (?:log|snapshot) files/.test(reason)) return "mixed-up";
   if (/No snapshot found/.test(reason)) return "no-snapshot";
-  // Learner.syncWithLeader, FileTxnLog.truncate.
+  // Thrown by Learner.syncWithLeader and FileTxnLog.truncate.
   if (/Not able to truncate the log|No log files found to truncate/.test(reason)) return "uncut";
   const length = /Unreasonable length ?= ?(-?\d+)/.exec(reason)?.[1];
   // An impossible length means that the file is damaged, not that a transaction is too large.
   if (length !== undefined) return Number(length) < 0 || Number(length) > maxTxnBytes ? "cut-short" : "too-long";
-  // SerializeUtils.deserializeTxn.
+  // Thrown by SerializeUtils.deserializeTxn for a transaction that a newer version wrote.
   if (/Unsupported Txn with type/.test(reason)) return "newer";
   return corruptions.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
 }
 
 /** Errors that occur while the data files are read. */
 const corruptions: readonly (readonly [DatabaseProblem, RegExp])[] = [
-  // QuorumPeer.readLongFromFile.
+  // Thrown by QuorumPeer.readLongFromFile if an epoch file does not contain a number.
   ["epoch-file", /Found .* in \S*(?:current|accepted)Epoch/],
-  // FileSnap.deserialize, SnapStream.checkSealIntegrity, ReferenceCountedACLCache.deserialize, and the errors of
-  // java.util.zip and Snappy for a compressed snapshot.
+  // Errors of a damaged snapshot. They come from FileSnap.deserialize, SnapStream.checkSealIntegrity,
+  // ReferenceCountedACLCache.deserialize, java.util.zip and Snappy.
   [
     "snapshot",
     /CRC corruption|mismatching magic headers|valid snapshots|ZipException|FAILED_TO_UNCOMPRESS|NegativeArraySize|missing acls/,
   ],
-  // FileTxnLog.FileTxnIterator, which TxnLogProposalIterator uses too.
+  // Errors of a damaged transaction log, from FileTxnLog.FileTxnIterator.
   ["log", /CRC check failed|has invalid magic number|Invalid type of op/],
-  // ZKDatabase.addCommittedProposal, since 3.9.4. Earlier versions ignore the gap.
+  // ZKDatabase.addCommittedProposal reports missing transactions since 3.9.4. Earlier versions ignore the gap.
   ["gap", /Committed proposal cached out of order/],
-  // DataTree.deserialize, ReferenceCountedACLCache.convertLong, FileTxnSnapLog.processTransaction.
+  // Errors of a snapshot and a log that do not match. They come from DataTree.deserialize,
+  // ReferenceCountedACLCache.convertLong and FileTxnSnapLog.processTransaction.
   ["inconsistent", /Invalid Datatree|Failed to fetch acls|Failed to process transaction/],
   ["cut-short", /EOFException|partial/],
 ];
@@ -95,7 +96,9 @@ export function isDataError(reason: string): boolean {
 /** Matches folders that come from a container's image or are mounted from a ConfigMap. */
 const imageFolder = /^(?!.*(?:version-2|\/data\b)).*[\s'"‘(]\/(?:conf|config|etc|opt|usr|docker-entrypoint[\w.]*)\//;
 
-/** Returns whether an error is about a port. "Permission denied" alone may be about a port or a file. */
+/**
+ * Returns whether an error is about a network port, so that its "Permission denied" is not mistaken for a disk error.
+ */
 export function isPortError(reason: string): boolean {
   return /\bjava\.net\.(?:Socket|Bind)Exception|\bbind\(\.\.\) failed|: bind(?::|$)|\blisten tcp/.test(reason);
 }
@@ -117,7 +120,10 @@ export function classifyDiskError(reason: string): DiskProblem | undefined {
   return /Input\/output error|Stale file handle|输入\/输出错误/i.test(reason) ? "broken" : undefined;
 }
 
-/** Returns whether a server may not read one of its data files. Excludes snapshot.0, which a starting server writes. */
+/**
+ * Returns whether an error says that the server may not read one of its data files. Excludes snapshot.0, which a new
+ * server writes instead of reading.
+ */
 export function isUnreadableDataError(reason: string): boolean {
   const file = /version-2[\\/](?:log\.[\da-f]+|snapshot\.(?!0 )[\da-f]+(?:\.\w+)?|(?:current|accepted)Epoch) \(/;
   return file.test(reason) && classifyDiskError(reason) === "denied";

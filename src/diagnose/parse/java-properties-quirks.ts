@@ -19,7 +19,7 @@ export function hasTrailingComment(value: string): boolean {
   return trailingComment.test(value);
 }
 
-/** Returns the value that the author meant. */
+/** Removes a trailing comment from the value of a setting. */
 export function stripTrailingComment(value: string): string {
   return value.replace(trailingComment, "");
 }

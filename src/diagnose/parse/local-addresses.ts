@@ -1,14 +1,12 @@
 /**
- * Recognizes addresses that refer to the local host or container. The tests accept different spellings: only some accept
- * `::1`, for example. Replacing one with another changes which findings are reported.
+ * Recognizes addresses that refer to the local host or container. The functions are not interchangeable: only some
+ * accept `::1`, for example.
  */
 
 /** Addresses that refer to the container itself. */
 export const containerLocalAddress = /^(?:localhost$|127\.|0\.0\.0\.0$|\[::1?\]$)/;
 
-/**
- * Addresses that Docker assigns to containers. A host can be in this range too, but rarely with 0 as the third byte.
- */
+/** Matches the addresses that Docker usually assigns to containers, 172.17.0.x to 172.31.0.x. */
 const dockerAddress = /^172\.(?:1[7-9]|2\d|3[01])\.0\./;
 
 /** Returns whether a server line's host is another machine, not the container itself. */

@@ -47,5 +47,5 @@ export function ipv4Of(address: string): string | undefined {
 export const resolvedIpv4Address = /^([^/]+)\/([\d.]+):\d+$/;
 /** Matches `name/ip:port` with an IPv4 or IPv6 address. The groups are the name, the IP address and the port. */
 export const resolvedAddress = /^([^/]+)\/([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;
-/** Like `resolvedAddress`, but the name and the slash are optional. */
+/** Matches `name/ip:port` or `ip:port`. The groups are the optional name, the IP address and the port. */
 export const ipSocketAddress = /^(?:([^/]*)\/)?([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;

@@ -42,7 +42,7 @@ const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
   ["jaas", /LoginException|JAAS|SASL configuration/],
 ];
 
-/** @param reason the last error of the process or of its start script */
+/** Returns why a server failed to start, given the last error of its process or start script. */
 export function classifyAbort(reason: string): AbortProblem {
   return aborts.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
 }
@@ -60,12 +60,12 @@ const settings: readonly (readonly [SettingProblem, RegExp])[] = [
   ["dynamic", / must be in a separate dynamic config file/],
   ["line", /\bdoes not have the form /],
   ["number", /^For input string: "/],
-  // QuorumPeerConfig.parseDynamicConfig, or parseProperties before 3.5.
+  // Thrown by QuorumPeerConfig.parseDynamicConfig, or by parseProperties before 3.5.
   ["voters", /^Observers w\/o (?:quorum|participants)/],
   ["nobody", /number of participants should be/],
 ];
 
-/** @param reason the message of the exception that rejects the configuration */
+/** Returns why a server rejects its configuration, given the message of the exception. */
 export function classifySettingError(reason: string): SettingProblem {
   return settings.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
 }

@@ -2,7 +2,7 @@
 
 import type { FindingOf, Kind } from "../model/finding-helpers.ts";
 
-/** The three sentences that describe a finding of each of these kinds. */
+/** The messages for some kinds of finding. Each kind has a heading, an effect and a fix. */
 export type Messages<Kinds extends Kind = Kind> = {
   readonly [K in Kinds]: {
     /** The heading: the problem, and the servers that have it. */

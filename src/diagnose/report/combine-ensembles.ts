@@ -4,7 +4,7 @@ import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/ensemble-names.ts";
 
-/** A combined diagnosis has no single leader. */
+/** The empty leadership of a combined diagnosis. Each ensemble has its own leader instead. */
 const nobody = {
   leader: null,
   elected: null,
@@ -34,7 +34,7 @@ export function combineEnsembles(
   return {
     verdict: worstOf(diagnoses),
     service: nobody,
-    // The same id may belong to a server in each ensemble.
+    // Leave the names empty, because the same id can mean a different server in each ensemble.
     names: [],
     looked: {
       logs: sum(({ logs }) => logs),

@@ -10,7 +10,7 @@ import { buildDiagnosisBlocks } from "./render.ts";
 type JsonForm<T> = Omit<T, "findings" | "explained"> & {
   /** Whether the input shows that the ensemble is healthy. There may still be notes. */
   readonly healthy: boolean;
-  /** Ordered with the cause first, then by severity, then by time. Findings that are only symptoms come last. */
+  /** All findings: causes first, then by severity, then by time. Findings that are only symptoms come last. */
   readonly findings: readonly (Finding & {
     /** Present if the finding is only a symptom of other findings, and needs no separate fix. */
     readonly explained?: true;

@@ -15,7 +15,8 @@ export function findLeaderChanges(elections: readonly ElectionSummary[], logged:
   let before: number | null = null;
   let lost: LogPoint | undefined;
   let isLoss = false;
-  // If a supporter has no log, only the leader's log shows when it was synchronized.
+  // Whether a server that voted for the new leader has no log. The outage is then measured until the leader had its
+  // quorum.
   let isUnseen = false;
   for (const election of elections) {
     const { number, start, outcome, established, withoutServiceMs } = election;
@@ -27,7 +28,7 @@ export function findLeaderChanges(elections: readonly ElectionSummary[], logged:
     const { leader } = outcome;
     const isKnown = logged.size === 0 || logged.has(leader);
     if (!established && isKnown) continue;
-    // Only the leader's own log can show that the same leader came back.
+    // Without the new leader's log, report a change only if the leader is known to differ from the previous one.
     if (isLoss && (isKnown || (before !== null && before !== leader))) {
       const outageMs = isUnseen ? undefined : withoutServiceMs;
       const recoveryMs = established ? (outageMs ?? established.ms - lost.ms) : null;

@@ -155,7 +155,10 @@ export function describeFinding(
   return { what: say(told.what(one), true), effect: say(told.effect(one)), fix: say(told.fix(one)) };
 }
 
-/** Gives a finding from an unidentified log a placeholder id, which `nameless` later replaces in the text. */
+/**
+ * Gives a finding without a known server a placeholder id. The message function `nameless` later replaces it with "a
+ * server".
+ */
 function withNobody(finding: Finding): Finding {
   const nobody = { sids: [unknownSid] };
   return finding.kind === "no-quorum" ? { ...finding, ...nobody, looking: nobody.sids } : { ...finding, ...nobody };

@@ -25,7 +25,8 @@ export function decideVerdict(
 ): Verdict {
   if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
   const { logs, answers, tallies } = facts;
-  // A server's current status does not explain why a client failed earlier.
+  // With only client logs, the verdict is inconclusive. A healthy status now does not explain why a client failed
+  // earlier.
   const isTroubled = facts.clients.some(({ trouble }) => trouble !== "none");
   if (logs.length === 0 && (isTroubled || (facts.clients.length > 0 && answers.length === 0)))
     return { kind: "undecided", doubt: { why: "client" } };
@@ -49,7 +50,7 @@ export function decideVerdict(
   if (!isAnswered && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
     return { kind: "undecided", doubt: { why: "starting" } };
-  // A server that has only just started LOOKING may still join.
+  // A LOOKING server makes the verdict inconclusive, because it may still join, unless it is known to be down.
   const isOut = ({ sid, exit, until }: ServerLog) =>
     isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
   const searching = lastLogs(logs).filter((log) => log.looking && service.missing.includes(log.sid) && !isOut(log));
@@ -58,7 +59,7 @@ export function decideVerdict(
   const awaited = awaitedIn(lastLogs(logs), service);
   if (service.isSeen && !isAnswered && awaited.length > 0)
     return { kind: "undecided", doubt: { why: "awaited", sids: awaited } };
-  // A leader answers only once it has a quorum.
+  // A server answers "leader" only while it has a quorum, so that response shows a healthy ensemble.
   const isLed = (logs.length === 0 || isAnswered) && answers.some(({ mode }) => mode === "leader");
   if (service.isSeen || isLed || isConfigured || isAlone) return { kind: "healthy" };
   if (quiet.length + facts.lives.length > 0 && logs.length === 0)
@@ -101,7 +102,7 @@ function doubtOf({ logs }: Facts, { leader, following }: Leadership): Doubt {
   if (logs.length === 0) return { why: "answers" };
   if (leader !== null) return { why: "one-view", leader };
   const current = lastLogs(logs);
-  // A log that shows a state counts however short it is. A log with only warnings is naturally short.
+  // Find the logs that are too short to judge: a few INFO lines that show neither a state nor a start.
   const pieces = current.filter(
     ({ state, start, length, isFull }) =>
       state === undefined && !start && isFull && length !== undefined && length <= maxFragmentLines,

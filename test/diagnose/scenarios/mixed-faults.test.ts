@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { cfg, findingsOf, heard, logOf, refused, type Said, timedOut } from "../support/log-builder.ts";
 import { diagnosed } from "../support/rule-tester.ts";
 
-// What people report with one cause and several signs: the cause alone is told, with the fix that helps.
+// Reports with one cause and several symptoms. Only the cause is shown, with its fix.
 
 const three = { "zoo.cfg": cfg([1, 2, 3]) };
 const times = (count: number, each: (at: number) => readonly Said[]): Said[] =>

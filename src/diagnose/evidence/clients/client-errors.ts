@@ -5,8 +5,8 @@
 import type { ClientTrouble } from "../../model/findings/clients.ts";
 
 /**
- * Logged by ClientCnxnSocket.readLength. The number is the length of a response, or the first four bytes of another
- * protocol.
+ * Matches a client's error about an oversized response (ClientCnxnSocket.readLength). The captured number is the
+ * length, or the first four bytes of another protocol.
  */
 export const packetTooLongPattern = /Packet len ?(-?\d+) is out of range/;
 export const connectionSuspendedPattern = /State change: (?:SUSPENDED|LOST)/;
@@ -15,7 +15,7 @@ export const connectionSuspendedPattern = /State change: (?:SUSPENDED|LOST)/;
 const unresolved =
   /UnknownHostException|Unresolved ?Address|Unable to resolve address|\bnot resolvable\b|Name or service not known|failure in name resolution|nodename nor servname|No address associated with hostname|no such host\b|\bgetaddrinfo\b|\bgaierror\b|\bHost not found\b|Not found address of host|\bCannot resolve \S/i;
 
-/** Captures the host name in such a message. */
+/** Captures the host name in a message about a failed name lookup. */
 export const unresolvedHostPattern =
   /(?:UnknownHostException:|\blookup|\bCannot resolve|\bENOTFOUND|\bEAI_AGAIN|Host not found:|address of host:) ([\w-]+(?:\.[\w-]+)*)/;
 
@@ -32,11 +32,11 @@ export const connectFailedPattern = new RegExp(
   "i",
 );
 
-/** The pattern of each problem, in order of precedence. */
+/** The log pattern for each kind of client problem. If several match, the first in this list is reported. */
 export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] = [
   // Logged by Strimzi's operator after it has asked every pod.
   ["leaderless", /[Zz]ookeeper leader could not be found/],
-  // These give the reason, so they take precedence over the resulting connection errors.
+  // The next patterns name the cause, so they come before the connection errors that result from it.
   ["too-long", packetTooLongPattern],
   [
     "unknown-user",
@@ -60,7 +60,7 @@ export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] 
     /^\[zk: \S+\(CONNECTING\) \d+\]|have not heard from server|Timed out waiting (?:for connection|to connect)|exceeded timeout by|ookeeper not connected|Unable to connect to zookeeper server|Connection was not ready in|Could not connect to ZooKeeper|\bzk: could not connect to a server|KazooTimeoutError|\bzk-ready \S.*FAILED/,
   ],
   ["closed", /Session 0x0 for .*closing socket/i],
-  // Curator logs this only if it had a connection.
+  // Curator logs SUSPENDED or LOST only if it was connected before.
   ["closed", connectionSuspendedPattern],
   [
     "silent",

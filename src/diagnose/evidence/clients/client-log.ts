@@ -24,7 +24,7 @@ export interface ClientLog {
   readonly trouble: ClientTrouble;
   /** The servers that the client connects to, as it names them. */
   readonly servers: readonly string[];
-  /** The protocol that the server responds with, or null if that is ZooKeeper's. */
+  /** The protocol that answered the client, such as HTTP, or null if it was ZooKeeper's. */
   readonly speaks: ForeignProtocol | null;
   /** Whether the client had a session when the problem occurred. */
   readonly hadSession: boolean;
@@ -32,7 +32,7 @@ export interface ClientLog {
   readonly pausedMs: number | null;
   /** The sessions whose connection the client lost. */
   readonly sessions: ReadonlySet<string>;
-  /** The line that shows the problem. If there is no problem, the first line of a client. */
+  /** The line that shows the problem. If there is no problem, the first line that a ZooKeeper client logged. */
   readonly evidence: Evidence;
 }
 
@@ -43,9 +43,9 @@ const address = "[\\w.-]+(?:\\/[\\w.:-]+|\\([\\w.:]+\\))?:\\d+";
 const server = new RegExp(
   `(?:connection to server |connection established to |for server|error occurred:|resolve address:|Socket \\[?|[Cc]onnect(?:ing)? to|refused \\() ?(${address}|[\\w.-]+\\/[\\w.:-]+)`,
 );
-/** Finds the server in a line of another program, whose wording is not known. */
+/** Captures the last address with a usual ZooKeeper client port in a line of any format. */
 const anyServer = /^.*(?<![\w.-])([\w.-]+:(?:2181|2182|2281))\b/;
-/** Logged by ClientCnxn when it starts to connect. `opened` matches the message for success. */
+/** Matches the message that the Java client logs when it starts to connect (ClientCnxn). */
 const opening = /Opening socket connection to server/;
 const opened = /Socket connection established/;
 /** Matches an established session, in the Java, C, Python and Go clients and in Curator. */
@@ -101,7 +101,7 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
   const lines = splitLines(translateOsMessages(text));
   if (!lines.some(isClientLine)) return undefined;
   const isForeign = (line: string) => !clientMarker.test(line) && connectFailedPattern.test(line);
-  // A proxy names its own client first, so take the last address.
+  // In a proxy's log line, the server is the last address, because the proxy's own client comes first.
   const parseServer = (line: string) => (isForeign(line) ? anyServer : server).exec(line)?.[1];
   const servers = new Set(lines.flatMap((line) => parseServer(line) ?? []));
   const pause = findLongestPause(lines);
@@ -127,7 +127,7 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
   };
 }
 
-/** Returns the problem with the highest precedence, and the index of the line that shows it. */
+/** Returns the most specific problem in a client's log, and the index of the line that shows it. */
 function findTrouble(lines: readonly string[]): { readonly trouble: ClientTrouble; readonly at: number } {
   // Ignore errors before the last session was established. For example, localhost is first tried at ::1, which may
   // fail.

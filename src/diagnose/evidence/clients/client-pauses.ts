@@ -9,19 +9,21 @@ export interface ClientPause {
   readonly ms: number;
 }
 
-/** ClientCnxn.SendThread.run. */
+/**
+ * Matches the Java client's timeout message, and captures the length of the silence in ms (ClientCnxn.SendThread.run).
+ */
 const silenceMessage = /have not heard from server in (\d{1,12}) ?ms/;
 /** Direct reports of a pause, by HBase's Sleeper, Hadoop's JvmPauseMonitor and the C client (zookeeper_interest). */
 const pauseMessage =
   /We slept (\d{1,12}) ?ms instead of|Detected pause in JVM or host machine.* pause of approximately (\d{1,12}) ?ms|Exceeded deadline by (\d{1,12}) ?ms/;
 const negotiated = /negotiated timeout ?= ?(\d{1,9})/;
-/** Matches the consequences of a pause. */
+/** Matches a client's messages about a timed-out connection or an expired session. */
 const sessionLost =
   /have not heard from server|[Ss]ession ?[Ee]xpired|session has (?:been )?expired|State change: LOST/;
 
 /** The longest likely session timeout. Servers allow 20 ticks, which is 40 to 60 s, and HBase asks for 90 to 180 s. */
 const maxSessionMs = 180_000;
-/** The session timeout to assume if the log does not show it. Few are longer. */
+/** The session timeout to assume if the log does not show it, in ms. Most clients use this or less. */
 const usualSessionMs = 30_000;
 
 /** Returns the longest pause of a client that exceeded its session timeout. */

@@ -10,13 +10,13 @@ export interface ConnectString {
   readonly evidence: Evidence;
 }
 
-/** `zookeeper.connect=zk1:2181,zk2:2181/kafka`, `connectString=…`, `zkCli.sh -server …` */
+/** Matches a list of servers with ports, as in `zookeeper.connect=zk1:2181,zk2:2181/kafka` or `zkCli.sh -server …`. */
 const withPorts =
   /(?:zoo_?keeper|\bzk|connect_?string)[^\s=:,]*(?:<\/name>\s*<value>| -server |\s*[=:] ?)\s*["']?((?:[\w.-]+:\d{2,5}, ?)+[\w.-]+:\d{2,5})/gi;
 /** Matches `<name>hbase.zookeeper.quorum</name><value>zk1,zk2`. HBase has a separate setting for the port. */
 const quorumSetting = /zookeeper[._]quorum(?:<\/name>\s*<value>|\s*[=:])\s*["']?((?:[\w.-]+, ?)+[\w.-]+)/gi;
 
-/** A client logs its connect string for each session, so reading stops after this many. */
+/** Maximum number of connect strings that are read from one text. A client logs its string again for each session. */
 const maxConnectStrings = 20;
 
 export function readConnectStrings({ file, text }: Document): ConnectString[] {

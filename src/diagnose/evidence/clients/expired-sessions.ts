@@ -16,7 +16,10 @@ interface DisconnectedClient {
   readonly evidence: Evidence;
 }
 
-/** Logged by ZooKeeperServer.expire. */
+/**
+ * Matches a server's message about an expired session, and captures the session id and its timeout
+ * (ZooKeeperServer.expire).
+ */
 const expiryMessage = /Expiring session (0x[\da-f]{1,16}), timeout of (\d+) ?ms exceeded/;
 /** Matches a client's message that it lost its connection. */
 const connectionLost =

@@ -9,18 +9,26 @@ import type { SourceText } from "./source-text.ts";
 
 export interface Container {
   readonly name: string;
-  /** The file, or the part of a text, that defines it. */
+  /** The file, or the part of a pasted text, that defines the container. */
   readonly origin: string;
-  /** "own": not the host network. "named": a network in which other containers have names. Undefined if not known. */
+  /**
+   * The container's network. "named": it can reach other containers by name. "own": it has its own network, but no such
+   * names are known. Undefined if it may use the host network.
+   */
   readonly network: "own" | "named" | undefined;
-  /** How its image is configured, or undefined if the image is not known. */
+  /** The variables that configure the container's image, or undefined if the image is not known. */
   readonly setup: Setup | undefined;
   /** The line that defines the container, if it is meant for an ensemble but has no server list. */
   readonly unlisted: Evidence | undefined;
   readonly scaled: Scaled | undefined;
-  /** Client settings that use the port published on the host instead of the container's `port`. */
+  /**
+   * Settings of client containers that wrongly use the port published on the host, instead of this container's `port`.
+   */
   readonly miscalled: readonly { readonly address: string; readonly port: number; readonly evidence: Evidence }[];
-  /** `addresses`: those of the servers that the container's list is meant to have, if they are clear. */
+  /**
+   * Variables that are missing or invalid. `addresses` has the servers that the list was meant to contain, if that is
+   * clear.
+   */
   readonly badVariables: readonly (Omit<BadVariable, "line"> & {
     readonly addresses: readonly string[];
     readonly evidence: Evidence;
@@ -47,7 +55,10 @@ export function containerOf(server: ComposeServer, source: SourceText, origin: s
   };
 }
 
-/** Returns `host:port:port` for each server that the list is meant to have. Empty unless the ids are 1, 2, 3 and so on. */
+/**
+ * Returns `host:port:port` for each server line of a container. Returns an empty list unless the ids are 1, 2, 3 and so
+ * on.
+ */
 function listedAddresses({ settings }: ComposeServer): string[] {
   const lines = settings.filter(({ key }) => key.startsWith("server."));
   const addresses = lines.flatMap(({ key, value }, index) =>
@@ -57,8 +68,8 @@ function listedAddresses({ settings }: ComposeServer): string[] {
 }
 
 /**
- * Returns the setup that these servers share, or else that of all containers. Undefined if the images differ or are not
- * known.
+ * Returns the image variables that configure these servers, or all containers if none has one of these ids. Returns
+ * undefined if the images differ or are not known.
  */
 export function findCommonSetup(
   { myids, containers }: { readonly myids: readonly MyidFile[]; readonly containers: readonly Container[] },

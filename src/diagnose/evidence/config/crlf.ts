@@ -7,7 +7,7 @@ import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
 import type { Document } from "../document/document.ts";
 
-/** `cat -A`, `cat -v`, `less` and vim show a carriage return as ^M. `cat -A` also ends each line with $. */
+/** Matches a carriage return as `cat -A`, `cat -v`, `less` and vim display it: ^M, with a final $ for `cat -A`. */
 const shownReturn = /\^M\$?$/gm;
 const shownEnd = /\$$/gm;
 
@@ -26,12 +26,15 @@ export function findCrlfLine(file: string, text: string): Evidence | undefined {
   return at < 0 ? undefined : evidenceAt(file, at, lines[at]);
 }
 
-/** Matches a folder in the output of `ls -l`. The second group is a carriage return at the end of its name. */
+/** Matches a folder in the output of `ls -l`. The groups are its name, and a carriage return at the end of the name. */
 const folderRow = /^\s*d[rwxsStT-]{9}\S* .*\s'?([^\s'?]+?)'?(\?|\\r|\$'\\r'|\^M)?$/;
 
-/** Finds the second data folder, ending with a carriage return, that zkServer.sh creates for its pid file. */
+/**
+ * Finds folders in `ls -l` output whose name ends with a carriage return. zkServer.sh creates such a twin of dataDir if
+ * zoo.cfg has Windows line ends.
+ */
 export function findCrlfFolders({ file, text }: Document): Evidence[] {
-  // Not `document.lines`: a lone carriage return does not end a line here.
+  // Split the text again, because `document.lines` would also break a line at a lone carriage return.
   const lines = text.split(/\r?\n/);
   const folders = lines.map((line) => folderRow.exec(line));
   const plain = new Set(folders.flatMap((found) => (found && found[2] === undefined ? [found[1]] : [])));

@@ -11,10 +11,10 @@ export interface LoadedConfigPath {
   readonly evidence: Evidence;
 }
 
-/** Logged by QuorumPeerConfig.parse. */
+/** Matches the startup message that names the configuration file (QuorumPeerConfig.parse). */
 const readingMessage = /Reading configuration from: (\S+)/;
 
-/** Returns the last path in a text. */
+/** Returns the configuration file that the server loaded at its last start, as a list of at most one entry. */
 export function readLoadedConfigPaths(document: Document): LoadedConfigPath[] {
   const { lines } = document;
   const at = lines.findLastIndex((line) => readingMessage.test(line));

@@ -9,11 +9,11 @@ export interface MyidFile {
   readonly id: number | undefined;
   readonly text: string;
   readonly evidence: Evidence;
-  /** Present if the image of a container writes the file. */
+  /** The variables of the container image that writes this myid file, if one does. */
   readonly setup?: Setup | undefined;
-  /** Present for one of several replicas of a container. */
+  /** Present if the file belongs to one of several replicas of a container definition. */
   readonly scaled?: Scaled | undefined;
-  /** For a file that a terminal shows, its host, or "" if the host is not named. */
+  /** The host on which the file was printed, or "" if the host is not named. Present only for terminal output. */
   readonly host?: string;
 }
 

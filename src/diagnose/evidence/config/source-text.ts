@@ -18,7 +18,7 @@ export class SourceText {
     this.#parts = texts.map(({ file, text }) => ({ file, lines: splitLines(maskSecrets(text)) }));
   }
 
-  /** Returns the file that has a line, the line's number in that file, and its text with secrets masked. */
+  /** Maps a combined line number to its file, its line number in that file, and its text with secrets masked. */
   locate(line: number): { readonly file: string; readonly line: number; readonly text: string } {
     const [main, override] = this.#parts;
     const mainLength = main?.lines.length ?? 0;

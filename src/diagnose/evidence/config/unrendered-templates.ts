@@ -4,7 +4,7 @@ import { looksLikeConfig } from "./zoo-cfg.ts";
 
 /** A placeholder that was not replaced. */
 export interface UnrenderedPlaceholder {
-  /** 1-based. */
+  /** The line number, starting at 1. */
   readonly line: number;
   readonly text: string;
 }

@@ -58,9 +58,9 @@ export interface ConfigFile {
   readonly weights: ReadonlyMap<number, number>;
   readonly badLines: readonly BadLine[];
   readonly settings: ReadonlyMap<string, Setting>;
-  /** A line with a Windows line end, unless the server runs on Windows. */
+  /** The first line with a Windows line end. Undefined if there is none, or if it does no harm, as on Windows. */
   readonly windowsLine?: Evidence | undefined;
-  /** The first setting. */
+  /** The first setting of the file, which is quoted when a finding is about the whole file. */
   readonly top: Evidence;
   /** The path and the host of the file, if it is part of a longer text. */
   readonly shown?: LineContext | undefined;
@@ -70,7 +70,7 @@ export interface ConfigFile {
   readonly neighbours?: Neighbours | undefined;
   /** For a container, the ports that other hosts can reach. Undefined if they are not known. */
   readonly published?: readonly number[] | undefined;
-  /** For a container, its ports by the host ports that they are published on. */
+  /** For a container, maps each published port of the host to the port in the container. */
   readonly forwarded?: ReadonlyMap<number, number> | undefined;
   /** For a container, whether a file or command that was not given may add settings. */
   readonly isOpen?: boolean;
@@ -147,12 +147,12 @@ export function parseConfig(name: string, source: SourceText, properties: readon
     // Java keeps only the last line with a key. A repeated server line is a mistake of its own.
     if (lastByKey.get(key) !== property && !key.startsWith("server.")) continue;
     const raw = source.locate(property.line).text;
-    // If the setting comes from an environment variable, quote the variable.
+    // If the setting comes from an environment variable, quote the variable instead of the generated setting.
     const isVariable = !/^(?:server|group|weight)\./.test(key) && raw.includes(`_`) && !raw.includes(key);
     const named = evidenceOf(source, property);
     const evidence = isVariable && raw.includes(property.value) ? { ...named, text: raw.trim() } : named;
     lines.push({ key, value: property.value, raw, evidence });
-    // Continue with the intended value. A rule reports the trailing comment from `lines`.
+    // Use the value without its trailing comment. The `misread-value` rule reports the comment itself.
     const value = stripTrailingComment(property.value);
     const [, kind, digits] = /^(server|group|weight)\.(.*)$/.exec(key) ?? [];
     const id = /^\d{1,15}$/.test(digits ?? "") ? Number(digits) : undefined;
@@ -216,7 +216,7 @@ export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]):
   return configs.filter((config) => !isDynamic(config) || versionOf(config) === latestOn(config.shown?.host));
 }
 
-/** Returns whether an address stands for all addresses of a host. */
+/** Returns whether an address is 0.0.0.0 or [::], which mean all addresses of a host. */
 export function isWildcard(host: string): boolean {
   return host === "0.0.0.0" || host === "[::]";
 }
@@ -241,7 +241,7 @@ export function findConfigOwner(
   return sid !== undefined && config.servers.has(sid) ? sid : undefined;
 }
 
-/** Returns the name that may contain the id of the server. */
+/** Returns the host name or file name of a configuration, from which the server id may be guessed. */
 function nameOf({ file, shown }: ConfigFile): string {
   return shown?.host || file;
 }

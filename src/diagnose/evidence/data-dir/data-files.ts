@@ -6,7 +6,7 @@ export interface DataFile {
   /** The last zxid of a snapshot, or the first zxid of a transaction log. */
   readonly zxid: bigint;
   readonly isEmpty: boolean;
-  /** "log.100000001" */
+  /** The file name without its folder, such as "log.100000001". */
   readonly name: string;
   readonly evidence: Evidence;
 }
@@ -22,7 +22,8 @@ export function isDataFileName(file: string): boolean {
 export function parseDataFileName(file: string, isEmpty: boolean): DataFile | undefined {
   const [, which, digits] = name.exec(file) ?? [];
   if (!which || !digits) return undefined;
-  // Signed, as in Util.getZxidFromName. An empty database that may not vote has the zxid -1.
+  // Parse the zxid as a signed number, as Util.getZxidFromName does. An empty database that may not vote has the zxid
+  // -1.
   const zxid = BigInt.asIntN(64, BigInt(`0x${digits}`));
   const evidence = { file, line: 1, at: null, ms: null, text: isEmpty ? "(empty)" : "" };
   const baseName = file.replace(/^.*[/\\]/, "");
@@ -30,8 +31,8 @@ export function parseDataFileName(file: string, isEmpty: boolean): DataFile | un
 }
 
 /**
- * Detects the output of LogFormatter, zkTxnLogToolkit.sh and SnapshotFormatter, which says nothing about the state of a
- * server.
+ * Returns "log" or "snapshot" if a text is a dump of such a file by LogFormatter, zkTxnLogToolkit.sh or
+ * SnapshotFormatter.
  */
 export function detectDataDump(text: string): DataFile["which"] | undefined {
   if (/^ZooKeeper Transactional Log File with dbid /m.test(text)) return "log";

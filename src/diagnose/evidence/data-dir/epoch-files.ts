@@ -8,7 +8,6 @@ export interface EpochFile {
   readonly evidence: Evidence;
 }
 
-/** Recognizes an epoch file by its name. */
 export function isEpochFile(file: string): boolean {
   return /(?:^|[/\\])(?:current|accepted)Epoch$/.test(file);
 }

@@ -3,7 +3,7 @@
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 
-/** Returns the rows of `ls -l` and the lines of `stat` that show such a time. */
+/** Returns the lines of `ls -l` and `stat` output that show when a myid file was modified. */
 export function readMyidTimes(document: Document): Evidence[] {
   let isOfMyid = false;
   return document.lines.flatMap((line, at): Evidence[] => {

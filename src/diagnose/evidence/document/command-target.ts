@@ -4,25 +4,25 @@ import { parsePromptHost } from "../../../text/shell-prompt.ts";
 import { isLocalTarget } from "../../parse/local-addresses.ts";
 
 /**
- * `host` is "" if the line refers to the local machine without naming it. `isPod` is true for the name of a Kubernetes
- * pod.
+ * The host or Kubernetes pod that a terminal line refers to. `host` is "" for the local machine if the line does not
+ * name it.
  */
 export interface CommandTarget {
   readonly host: string;
   readonly isPod: boolean;
 }
 
-/** `echo srvr | nc -w 2 zk1 2181`, `java …client.FourLetterWordMain zk1 2181 srvr`, `curl http://zk1:8080/commands/stat` */
+/** Captures the host in `echo srvr | nc zk1 2181`, `FourLetterWordMain zk1 2181 srvr` and `curl http://zk1:8080/…`. */
 const networkCommand =
   /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*(\S+) \d+|\bFourLetterWordMain +(\S+) +\d+|\bcurl\b.*?https?:\/\/(?:[^@/\s]*@)?([^:/\s]+)/;
-/** `kubectl exec -n kafka zk-0 -- …`, `docker exec zoo1 …`, `ssh zk2 …` */
+/** Captures the tool and the numbered host in `kubectl exec zk-0 -- …`, `docker exec zoo1 …` and `ssh zk2 …`. */
 const remoteCommand = /\b(kubectl|oc|docker|podman|ssh)\b[^|]*? ((?:[a-z][\w.-]*-)?[a-z]*\d+)(?= |$)/i;
-/** Matches `kubectl exec -n mw POD -c zk -- …` for any pod name. The pod is the first word that belongs to no option. */
+/** Captures the pod in `kubectl exec -n NAMESPACE POD -c CONTAINER -- …`, even if its name has no number. */
 const kubectlExec =
   /\b(?:kubectl|oc)\b(?: -n \S+)? exec(?: (?:-[nc]|--namespace|--container) \S+| -\S+)* ([a-z][\w.-]*)(?= .*-- )/;
 /**
- * Matches a heading such as `--- zk1 ---`. A plain word needs leading marks, as in `== alpha`. A port number is not a
- * host.
+ * Captures the host in a heading such as `--- zk1 ---`. A name without a digit, dot or dash must follow marks, as in
+ * `== alpha`. A port number does not match.
  */
 const heading = /^(?:\W*(?=[a-z]*[\d.-])|[=#*-]{2,} *)((?=[a-z\d])(?!\d{4,}(?![\w.-]))[\w.-]+)(?::\d+)?\W*$/i;
 /** Matches a heading with several words, such as `---------- zookeeper hadoop102 状态 ----------`. */

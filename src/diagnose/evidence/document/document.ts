@@ -6,7 +6,10 @@ import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
 import { type CommandTarget, commandTarget } from "./command-target.ts";
 
-/** The text that all readers share. Everything derived from it is computed on first use. Line indexes start at 0. */
+/**
+ * A pasted text with its lines, and the host and file of each line. These are computed on first use and shared by all
+ * readers. Line indexes start at 0.
+ */
 export class Document {
   readonly file: string;
   readonly text: string;
@@ -30,7 +33,7 @@ export class Document {
   get withoutLogLines(): Document {
     if (!this.#withoutLogLines) {
       const blanked = blankOutLogLines(this.text);
-      // A plain log leaves only empty lines, which no reader needs to look at.
+      // If only empty lines remain, use an empty text, so that the readers have no lines to scan.
       const text = /\S/.test(blanked) ? blanked : "";
       this.#withoutLogLines = text === this.text ? this : new Document(this.file, text);
     }
@@ -92,7 +95,7 @@ const serverFileName =
 /** Matches the code fences of issue trackers. A closing fence ends the file that is being shown. */
 export const codeFencePattern = /^\s*(?:```|~~~|\{(?:code|noformat)\b|<\/?pre\b)/;
 
-/** Matches a setting. Its value may name a file or a host, but it is not a heading. */
+/** Matches a `key=value` line, which must not be mistaken for a heading even if its value names a file or a host. */
 const setting = /[\w\]] ?= ?\S/;
 
 /** Returns the file and the host that each line belongs to. */
@@ -137,12 +140,17 @@ function parseShownHost(line: string): CommandTarget | undefined {
   return host === undefined ? undefined : { host, isPod: pod !== undefined };
 }
 
-/** Parts of ZooKeeper's default log layout, and of stack frames. */
+/** Strings that occur in ZooKeeper's log lines and in Java stack frames. */
 const logLineMarkers = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", "\tat "];
-/** A logged member list continues on the next lines. Without its first line, the rest would look like a configuration. */
+/**
+ * Matches a log line that begins a server list. It is kept, because the following lines would otherwise look like a
+ * zoo.cfg.
+ */
 const memberList = /\bserver\.\d+=/;
 
-/** Replaces each line that a server logged with an empty line. Such lines are most of a long text. */
+/**
+ * Replaces each line that a server logged with an empty line, so that the readers of other output can skip it quickly.
+ */
 export function blankOutLogLines(text: string): string {
   let result = "";
   let copiedUpTo = 0;

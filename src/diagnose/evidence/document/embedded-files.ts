@@ -7,7 +7,7 @@ import { readPrintedMyids } from "./printed-myids.ts";
 
 export interface EmbeddedFile {
   readonly kind: "config" | "compose" | "manifest" | "myid";
-  /** The first line, 1-based. */
+  /** The number of the file's first line in the surrounding text, starting at 1. */
   readonly line: number;
   /** The content, preceded by empty lines so that its lines keep their numbers. */
   readonly text: string;
@@ -40,14 +40,14 @@ const setting = /^\s*([A-Za-z][\w.-]*)\s*=\s*\S/;
 const commonKey = /^(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)$/;
 /** Keys that occur once per configuration. A second occurrence starts the next configuration. */
 const uniqueKey = /^(?:clientPort|dataDir|tickTime)$/;
-/** Fewer settings are probably quoted in a sentence, and are not a whole zoo.cfg. */
+/** The number of common settings that a pasted zoo.cfg must have. Fewer are probably just quoted in a sentence. */
 const minSettings = 3;
 
 export function findEmbeddedFiles(document: Document): EmbeddedFile[] {
   const lines = stripLinePrefixes(document.lines);
   const compose = findYamlBlocks(lines, /^(\s*)services\s*:\s*$/, "compose");
   const manifests = findYamlBlocks(lines, /^(\s*)apiVersion\s*:/, "manifest");
-  // Use the original lines, because consecutive ids would be removed as line numbers.
+  // Pass the document with its line prefixes, because ids such as 1, 2, 3 would be stripped as line numbers.
   const myids = readPrintedMyids(document).map((one): EmbeddedFile => ({ kind: "myid", ...one }));
   return [...findConfigs(lines), ...compose, ...manifests, ...myids];
 }
@@ -75,7 +75,7 @@ const loggedMember = /^(?:server\.\d+=\S+:(?:participant|observer)(?:;\S+)?|vers
 
 const nearLines = 3;
 
-/** A file with such a name is a configuration, however short it is. */
+/** Matches the file names of configurations. Under such a name, a single setting counts as a configuration. */
 const configName = /\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?)$/;
 
 /** Finds runs of zoo.cfg settings. Comments and empty lines may be between them. */
@@ -86,7 +86,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   let from = 0;
   const end = (to: number) => {
     const own = shown[from];
-    // A code block of its own under a host name needs one setting fewer.
+    // If the settings fill a code block below a host name, one setting fewer is enough.
     const isWhole =
       own !== undefined &&
       own.host !== "" &&
@@ -99,7 +99,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
     keys = [];
   };
   for (const [at, line] of lines.entries()) {
-    // The heading of the next file may look like a comment.
+    // End the configuration at the heading of the next file, which may look like a comment.
     if (shown[at]?.from === at) end(at);
     const key = setting.exec(line)?.[1];
     if (key === undefined) {
@@ -108,18 +108,22 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
     }
     if (uniqueKey.test(key) && keys.includes(key)) end(at);
     if (keys.length === 0) from = at;
-    // Count each server on the line, so that this mistake is still read as a configuration and reported.
+    // Count every `server.N` on the line, so that a list that was wrongly written on one line still counts as a
+    // configuration.
     keys.push(...(key.startsWith("server.") ? (line.match(/\bserver\.\d+(?=\s*=)/g) ?? [key]) : [key]));
   }
   end(lines.length);
   return configs;
 }
 
-/** Returns whether lines continue a logged member list. The message is above them, or below them in a reversed log. */
+/**
+ * Returns whether these lines are the rest of a server list that a log message began, and so are not a zoo.cfg. In a
+ * reversed log, that message is below them.
+ */
 function belongsToMemberList(lines: readonly string[], from: number, to: number): boolean {
-  // Empty lines or the rest of a wrapped line may be in between.
+  // Look a few lines up, because empty lines or the rest of a wrapped line may follow the log message.
   const above = lines.slice(0, from).filter((line) => /\S/.test(line));
-  // The log starts in the middle of such a message.
+  // The lines also belong to a log message if the text begins with them and a log line follows.
   if (
     above.length === 0 &&
     logLine.test(lines[to] ?? "") &&
@@ -144,7 +148,7 @@ function findYamlBlocks(lines: readonly string[], key: RegExp, kind: "compose" |
   });
 }
 
-/** YAML forbids tabs. Gives a line that is indented with a tab the indentation of its neighbour. */
+/** Replaces tab indentation, which YAML forbids, with the indentation of a neighbouring line. */
 function replaceTabs(lines: readonly string[]): string[] {
   const indentOf = (line = "") => /^ */.exec(line)?.[0] ?? "";
   return lines.map((line, at) => {

@@ -6,11 +6,11 @@ import type { Document } from "./document.ts";
 import { parseShellLoop, type ShellLoop } from "./shell-loops.ts";
 
 export interface PrintedMyid {
-  /** 1-based. */
+  /** The line number, starting at 1. */
   readonly line: number;
   /** The content of the file, or the error that says it is missing. */
   readonly text: string;
-  /** "" if the host is not named. */
+  /** The host on which the file was printed, or "" if the host is not named. */
   readonly host: string;
 }
 
@@ -21,7 +21,10 @@ const idWithHost = /^([\w.@/-]+?)(?:\/myid)?: ?(\d{1,15})$/;
 /** Matches the notices that kubectl and ssh print before the output. */
 const toolNotice = /^(?:Defaulted container|Defaulting container|Unable to use a TTY|Warning: |Use 'kubectl)/i;
 
-/** Returns the printed files. Skips a missing file if the same host shows the file again later. */
+/**
+ * Returns the myid files that a terminal session prints. Ignores a "No such file" error if the same host prints the
+ * file later.
+ */
 export function readPrintedMyids(document: Document): PrintedMyid[] {
   const { lines } = document;
   const shown = lines.flatMap((line, at): PrintedMyid[] => {
@@ -37,7 +40,7 @@ export function readPrintedMyids(document: Document): PrintedMyid[] {
     return own === undefined ? readIdsOfSeveralHosts(lines, below) : [{ line: (below[0] ?? 0) + 1, text: own, host }];
   });
   const isShownAgain = (one: PrintedMyid) => shown.some((later) => later.line > one.line && later.host === one.host);
-  // A line in the output of a command may also look like a heading, so the same id can be found twice.
+  // Keep one result per line. An id is found twice if the line above it is both command output and a heading.
   const once = [...new Map(shown.toReversed().map((one) => [one.line, one])).values()].toReversed();
   return once.filter((one) => !showsMissingMyid(one.text) || !isShownAgain(one));
 }
@@ -59,7 +62,10 @@ function parseId(line = ""): string | undefined {
   return /^\d{1,15}(?=$|\[[\w.-]+@)/.exec(content)?.[0] ?? (showsMissingMyid(content) ? content : undefined);
 }
 
-/** Returns content that is not an id: a single line between two prompts that is not a message of the shell. */
+/**
+ * Returns the content of a printed myid file that is not a number. It must be a single line, and not a prompt or an
+ * error of the shell.
+ */
 function parseNonNumericContent(lines: readonly string[], at: number): string | undefined {
   const content = lines[at]?.trim() ?? "";
   const next = lines[at + 1] ?? "";
@@ -73,7 +79,7 @@ function parseNonNumericContent(lines: readonly string[], at: number): string | 
 }
 
 const one = /^(?:sudo )?(?:cat|more|head) (?:-\S+ )*\S*myid$/;
-/** `cat: …`, `-bash: …`, `Error from server …`, `Password:` */
+/** Matches messages of the shell or a tool, such as `cat: …`, `-bash: …`, `Error from server …` and `Password:`. */
 const shellMessage = /^[\w./-]+: |^(?:error|cannot|sudo|permission|password)\b/i;
 
 /** Reads the output of a loop: the first id below each heading, or the ids in order if there is one per iteration. */

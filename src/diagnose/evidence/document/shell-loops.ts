@@ -55,10 +55,10 @@ function splitOutput(
 }
 
 /**
- * Returns the host of each response by line index, for loops whose output shows the host only by its order. Skips a
- * loop unless it has exactly one response per iteration.
+ * Maps the line index of each response to its host, for shell loops that do not print the host. Skips a loop unless it
+ * has exactly one response per iteration.
  *
- * @param isAnswer whether a line is one
+ * @param isAnswer returns whether a line is a response
  */
 export function assignLoopHosts(
   lines: readonly string[],
@@ -78,7 +78,10 @@ export function assignLoopHosts(
   return hosts;
 }
 
-/** Returns the first word that contains the item. Ignores echoed text, which need not be a host name. */
+/**
+ * Returns the host that one loop iteration contacts: the first word of its commands that contains the loop item,
+ * outside any `echo`.
+ */
 function hostOfIteration({ item, commands }: ShellLoop["turns"][number]): string | undefined {
   const withoutEchoes = commands.replace(/\b(?:echo|printf) (?:"[^"]*"|'[^']*'|[^;|&]*)(?! *\|)/g, "");
   return withoutEchoes.split(/[^\w.-]+/).find((word) => word.includes(item));

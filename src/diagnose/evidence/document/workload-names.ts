@@ -22,16 +22,16 @@ export const noWorkload: WorkloadName = { name: "", sid: undefined };
 /** Matches the indentation and the namespace (`kubectl get pods -A`) before the name of a pod. */
 export const podRowPrefix = /^\s*(?:[a-z\d][\w-]* +)?(?=(?:pod\/)?[\w.-]+ +\d+\/\d+ +[A-Z])/;
 
-/** "zk-1  0/1  OOMKilled  5 (2m ago)  1d", "pod/zk-1". */
+/** Captures the pod and its restart count in "zk-1  0/1  OOMKilled  5 (2m ago)  1d", or the pod in "pod/zk-1". */
 const podReference = /^(?:pod\/)?(\S+) +\d+\/\d+ +\S+ +(\d+)|\bpod\/([\w.-]+)/;
-/** "zoo1 exited with code 137". */
+/** Captures the container in "zoo1 exited with code 137". */
 const containerExit = /^([\w.-]+) exited with code/;
 /** Matches a row of `docker ps -a`, which ends with the name, or of `docker compose ps`, which starts with it. */
 const containerRow = /^(\S+) .*\b(?:Exited|Restarting) \(\d+\) .*?(\S+)\s*$|^(\S+) .* Exit \d+\s*$/;
 /** Matches "data-zk-1  Pending". The volume claim of a StatefulSet ends with the name of the pod. */
 const volumeClaimRow =
   /^(?:persistentvolumeclaim\/)?[a-z][a-z\d]{0,60}-(?=\S{0,100}(?:zoo|zk))([a-z\d][a-z\d.-]{0,200}-\d{1,4}) +(?:Pending|Lost)\b/;
-/** With `--format`, the output has no name, so the name is taken from the command. */
+/** Captures the container in `docker inspect --format … NAME`, whose output does not repeat the name. */
 const inspectCommand = /\b(?:docker|podman) (?:container )?inspect\b.* (?:-f|--format)\b.* ([\w.-]+)$/;
 /** Matches the hash that Kubernetes appends to the name of a Deployment. Its digits are not a server id. */
 const deploymentSuffix = /-[\da-z]{8,10}-[\da-z]{5}$/;
@@ -41,18 +41,18 @@ export function stripDeploymentSuffix(pod: string): string {
   return pod.replace(deploymentSuffix, "");
 }
 
-/** Returns the name without its number, which the pods of one ensemble share. */
+/** Returns the name that the pods of one ensemble share: the pod's name without its number and Deployment hash. */
 export function workloadOf(pod: string): string {
   return stripDeploymentSuffix(pod).replace(/\d+$/, "");
 }
 
-/** Returns whether one Deployment per server is used, numbered from 0. The pods of a StatefulSet always count from 0. */
+/** Returns whether a pod list shows one Deployment per server, with names that are numbered from 0. */
 export function areDeploymentsZeroBased(text: string): boolean {
   return readPodNames(text).some(
     (pod) => deploymentSuffix.test(pod) && sidFromName(stripDeploymentSuffix(pod), false) === 0,
   );
 }
-/** Matches the names of programs that run next to the servers. */
+/** Matches the names of pods that accompany ZooKeeper but are not servers, such as operators and exporters. */
 const helperProgram = /operator|exporter|client|navigator|metrics|\bui\b|\bweb\b|init/i;
 
 /**
@@ -72,7 +72,7 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
   if (oldComposeName !== undefined) return containerOf(oldComposeName);
   if (first === undefined || last === undefined) return undefined;
   const named = [last, first].map(containerOf).find(({ sid }) => sid !== undefined);
-  // The image identifies a server even if its name does not.
+  // If no name contains an id, a row that mentions ZooKeeper still counts, as an unnamed server.
   return named ?? (/\bzookeeper\b/.test(line) ? noWorkload : containerOf(last));
 }
 
@@ -80,7 +80,7 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
 export function parseWorkloadHeading(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, indent, described] = /^(\s*)Name: +(\S+)/.exec(line) ?? [];
   const pod = described === undefined ? undefined : podOf(described, isFromZero);
-  // Indented names are usually those of volumes.
+  // Accept an indented name only if it contains a server id, because other indented names are usually volumes.
   if (pod && (indent === "" || pod.sid !== undefined)) return pod;
   const inspected = inspectCommand.exec(line)?.[1];
   if (inspected !== undefined) return containerOf(inspected);
@@ -103,7 +103,9 @@ function containerOf(name: string): WorkloadName {
   return { name, sid: sidFromName(name, false) };
 }
 
-/** Pods are numbered from 0. Other words may come before the number, as in zk-prod-1. */
+/**
+ * Returns a pod's name with the server id that it suggests. StatefulSet pods count from 0, so zk-prod-1 is server 2.
+ */
 function podOf(name: string, isFromZero: boolean): WorkloadName {
   if (deploymentSuffix.test(name)) return { name, sid: sidFromName(stripDeploymentSuffix(name), isFromZero) };
   const number = /(?:^|[-_.])(?:zookeeper|zoo|zk)[-_.].*-(\d{1,3})$/.exec(name)?.[1];

@@ -50,7 +50,10 @@ export interface LocalHostName {
   readonly evidence: Evidence;
 }
 
-/** Finds such hosts in /etc/hosts and in the output of ping. If two lines have the same name, the first one applies. */
+/**
+ * Finds hosts whose own name resolves to a loopback address, from /etc/hosts or `ping` output. The first entry for a
+ * name applies.
+ */
 export function readLocalHostNames(whole: Document): LocalHostName[] {
   const document = whole.withoutLogLines;
   const found = new Map<string, LocalHostName>();
@@ -59,7 +62,7 @@ export function readLocalHostNames(whole: Document): LocalHostName[] {
     if (!entry) continue;
     const name = document.hostAt(index);
     if (found.has(name) || !entry.names.includes(name)) continue;
-    // The other hosts may be named only in log lines.
+    // Search the whole text for similar host names, because they may appear only in log lines.
     const hasOthers = namesSimilarHost(whole.text, name);
     found.set(name, { name, address: entry.address, hasOthers, evidence: document.evidenceAt(index) });
   }

@@ -7,12 +7,12 @@ import { allowsPort, type Chain, parseIptablesRule } from "./iptables.ts";
 
 export interface Firewall {
   readonly by: FirewallTool;
-  /** "" if the host is not named. */
+  /** The host of the firewall, or "" if the host is not named. */
   readonly host: string;
   readonly isOn: boolean;
   /** Whether the firewall was switched off at some point. It may have blocked connections until then. */
   readonly isStopped: boolean;
-  /** Present if only the stop command shows the firewall. It may have been off already. */
+  /** Present if the only evidence is a command that stops the firewall. The firewall may have been off already. */
   readonly isGuessed?: true;
   /** Returns whether other hosts may connect to a port, or undefined if the text does not show this. */
   readonly admits: (port: number) => boolean | undefined;
@@ -59,7 +59,7 @@ export function readFirewalls(document: Document): Firewall[] {
 function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
-    // If a firewall was switched off, what matters is that it was on before.
+    // Drop the "off" state of a firewall that was on earlier in the text, because it may have blocked connections then.
     if (!one.isOn && one.isStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
     return !later.some(({ isOn, isStopped, admits: laterAdmits }) =>
       isOn ? laterAdmits !== unknown || one.admits === unknown : !isStopped,
@@ -143,7 +143,7 @@ function parseFirewalldZone(
   return { ...on("firewalld", lets), evidence };
 }
 
-/** Longer lines are not rules. */
+/** Maximum length of a line that is parsed as a ufw rule. */
 const maxRowLength = 300;
 
 /** Parses the rules below the status line of ufw, such as `2181/tcp  ALLOW  Anywhere`. */

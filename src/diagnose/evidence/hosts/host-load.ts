@@ -3,7 +3,7 @@ import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 
 interface OnHost {
-  /** The host on which it is shown, or "" if it is not named. */
+  /** The host on which the command ran, or "" if it is not named. */
   readonly host: string;
   readonly evidence: Evidence;
 }
@@ -23,7 +23,10 @@ export interface Ping extends OnHost {
   readonly answers: boolean;
 }
 
-/** Excludes optical discs and images, which are always full. */
+/**
+ * Matches a row of `df` that is 100% full, and captures the mount point. Skips optical discs and images, which are
+ * always full.
+ */
 const fullDiskRow =
   /^\s*(?!\/dev\/(?:sr|loop|cd|dvd)|\S*iso)(?:\/dev\/\S+|overlay|[\w.-]+:\/\S*)\s+\S+\s+\S+\s+\S+\s+100%\s+(\/\S*)\s*$/;
 
@@ -34,11 +37,11 @@ export function readFullDisks(document: Document): FullDisk[] {
   });
 }
 
-/** The format up to Java 8, and that of -XX:+PrintGCApplicationStoppedTime. */
+/** Captures a pause in seconds, from a GC log of Java 8 or older, or from -XX:+PrintGCApplicationStoppedTime. */
 const pauseInSeconds = /\breal=(\d+(?:[.,]\d+)?) secs|threads were stopped: (\d+(?:\.\d+)?) seconds/;
-/** The format since Java 9. */
+/** Captures a pause in ms, from a GC log of Java 9 or later. */
 const pauseInMs = /\bPause (?:Full|Young|Remark|Cleanup)\b.* (\d+(?:\.\d+)?)ms\s*$/;
-/** Shorter pauses also happen on a healthy server. */
+/** The shortest garbage collection pause that is reported, in ms. Shorter pauses also happen on a healthy server. */
 const minPauseMs = 4000;
 
 export function readGcPauses(document: Document): GcPause[] {

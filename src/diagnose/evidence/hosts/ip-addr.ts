@@ -15,7 +15,7 @@ export interface HostAddress {
   readonly evidence: Evidence;
 }
 
-/** "1: lo: <LOOPBACK,UP>", "eth0      Link encap:Ethernet", "ens33: flags=4163<UP>" */
+/** Captures the interface name in "1: lo: <LOOPBACK,UP>", "eth0  Link encap:Ethernet" and "ens33: flags=4163<UP>". */
 const interfaceHeader = /^(?:\d+: )?([\w.-]+)(?:@\S+)?:? +(?:Link encap:|flags=|<[A-Z])/;
 /** Matches an address in the output of `ip addr`, and of old and new versions of ifconfig. */
 const interfaceAddress = /^\s*inet (?:addr:)?(\d{1,3}(?:\.\d{1,3}){3})(?:\/\d+)?\s/;

@@ -3,7 +3,7 @@ import { parsePort } from "../../parse/socket-address.ts";
 
 interface Rule {
   readonly target: string;
-  /** Undefined if the rule applies to all ports. */
+  /** The destination port ranges of the rule, or undefined if it applies to all ports. */
   readonly ports: readonly (readonly [from: number, to: number])[] | undefined;
   /** Whether the rule applies only to some hosts or interfaces. */
   readonly isPartial: boolean;
@@ -20,18 +20,21 @@ const irrelevantRule =
   /ESTABLISHED(?!.*\bNEW\b)|ctstate INVALID|\bstate INVALID|(?:^| )-i lo(?: |$)|\bspts?:|--sports? /;
 
 const row = /^\s*(?:\d+\s+)?([\w-]+)\s+(\w+)\s+(?:--|-f|!f)\s+(\S+)\s+(\S+)\s*(.*)$/;
-/** Matches a row with the extra columns of `-v`. */
+/** Matches a rule in the output of `iptables -L -v`, which has extra columns for counters and interfaces. */
 const verboseRow =
   /^\s*(?:\d+\s+)?\d+[KMGT]?\s+\d+[KMGT]?\s+([\w-]+)\s+(\w+)\s+(?:--|-f|!f)\s+(\S+)\s+\S+\s+(\S+)\s+\S+\s*(.*)$/;
 const anywhere = /^(?:0\.0\.0\.0\/0|anywhere|::\/0)$/;
 
-/** Matches the options that are understood. With any other option, a rule applies only to some connections. */
+/**
+ * Matches the iptables options that this reader understands. A rule with any other option is assumed to apply only to
+ * some connections.
+ */
 const commonOptions =
   /\/\*.*?\*\/|\b(?:tcp )?dpts?:\S+|\bmultiport dports \S+|\b(?:ct)?state \S*NEW\S*|\breject-with \S+|\[goto\]|(?:^| )(?:-p|-m|-j|-g|--dports?|--(?:ct)?state|--reject-with|--comment) (?:"[^"]*"|\S+)/g;
 
 /**
- * Parses a line of `iptables -L` or `-S`. Returns undefined if it is not a rule. `rule` is null if the rule is
- * irrelevant.
+ * Parses a line of `iptables -L` or `-S`. Returns undefined if it is not a rule. `rule` is null if it cannot affect a
+ * new TCP connection from another host.
  */
 export function parseIptablesRule(
   line: string,
@@ -63,7 +66,7 @@ function ruleOf(target: string, protocol: string, options: string, isPartial: bo
   return { target, ports, isPartial: isPartial || /\S/.test(options.replace(commonOptions, "")) };
 }
 
-/** Stops the evaluation if chains form a loop. Real firewalls are not nested this deeply. */
+/** Maximum nesting of iptables chains. It stops the evaluation if chains call each other in a loop. */
 const maxChainDepth = 10;
 
 /** Returns whether a connection to a port is accepted, or undefined if the rules shown do not decide it. */
@@ -84,8 +87,8 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
   if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
   for (const [at, { target, ports, isPartial }] of chain.rules.entries()) {
     if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // An unconditional ACCEPT would make the later rules pointless. It is for the loopback interface, which only -v
-    // shows.
+    // Skip an unconditional ACCEPT that is followed by other rules. It is meant for the loopback interface, which only
+    // `iptables -v` shows.
     if (target === "ACCEPT" && !ports && at + 1 < chain.rules.length && !isPartial) continue;
     const isEnd = /^(?:ACCEPT|DROP|REJECT)$/.test(target);
     if (isPartial && target !== "ACCEPT" && isEnd) continue;

@@ -7,15 +7,15 @@ import type { Document } from "../document/document.ts";
 interface Listener {
   readonly address: string;
   readonly port: number;
-  /** For example "java", or "" if the program is not shown. */
+  /** The name of the listening program, such as "java", or "" if it is not shown. */
   readonly program: string;
   readonly pid: string;
   readonly evidence: Evidence;
 }
 
-/** The output of one command. */
+/** The listening ports that one run of netstat, ss or lsof shows. */
 export interface PortListing {
-  /** "" if the host is not named. */
+  /** The host on which the command ran, or "" if it is not named. */
   readonly host: string;
   readonly listeners: readonly Listener[];
   /** Returns whether the listing would show this port if a process listened on it. */
@@ -24,9 +24,12 @@ export interface PortListing {
   readonly evidence: Evidence;
 }
 
-/** The row formats. Their named groups are the fields of a listener. */
+/**
+ * Patterns for a listening socket in the output of netstat, ss and lsof. Their named groups are the fields of
+ * `Listener`.
+ */
 const rows: readonly RegExp[] = [
-  // netstat on Linux and macOS, netstat on Windows, ss, and lsof.
+  // In order: netstat on Linux and macOS, netstat on Windows, ss, and lsof.
   /^\s*tcp\w*\s+\d+\s+\d+\s+(?<address>\S+)[:.](?<port>[\w-]+)\s+\S+\s+LISTEN\b\s*(?:(?<pid>\d+)\/(?<program>[\w.-]+))?/,
   /^\s*TCP\s+(?<address>\S+):(?<port>\d+)\s+\S+\s+LISTENING\s+(?<pid>\d+)/,
   /^\s*(?:tcp\s+)?LISTEN\s+\d+\s+\d+\s+(?<address>\S+):(?<port>[\w-]+)\s+\S+(?:\s+users:\(\("(?<program>[^"]+)",(?:pid=)?(?<pid>\d+))?/,
@@ -35,7 +38,7 @@ const rows: readonly RegExp[] = [
 
 const command = /(?:^|[#$>|] *|\bsudo )((?:netstat|ss|lsof)\b.*)$/;
 
-/** Without one of these options, netstat and ss omit listening sockets. */
+/** Matches commands that list listening sockets: lsof, and netstat or ss with an option such as -l or -a. */
 const includesListeners = /^lsof\b|^\w+(?:\.exe)?(?: [^|]*?)? (?:-[a-z46]*[al]|--all\b|--listening\b|\/a)/i;
 /** Matches pipelines that keep only connections, or that count, cut or truncate the rows. */
 const filtersRows =
@@ -49,7 +52,7 @@ export function readPortListings(document: Document): PortListing[] {
   let listeners: Listener[] | undefined;
   let top: Evidence | undefined;
   const endListing = (isWhole: boolean) => {
-    // If the text ends with the command, its output may not have been copied.
+    // Ignore a command without rows unless a prompt follows it, because its output may not have been copied.
     if (top && listeners && (isWhole || listeners.length > 0))
       found.push({ host, listeners, shows: coveredPorts(filter, listeners), evidence: top });
     [filter, listeners, top] = [undefined, undefined, undefined];
@@ -82,7 +85,10 @@ function parseListener(line: string, evidence: Evidence): Listener | undefined {
   return undefined;
 }
 
-/** Derives the covered ports from the filter of the command: `-i:2181`, `grep -E "2181|3888"`, `grep java`, or none. */
+/**
+ * Returns a function that tells whether the command would have shown a listener on a port, given its filter, such as
+ * `-i:2181` or `grep java`.
+ */
 function coveredPorts(filter: string | undefined, listeners: readonly Listener[]): PortListing["shows"] {
   const words =
     filter === undefined
@@ -93,7 +99,7 @@ function coveredPorts(filter: string | undefined, listeners: readonly Listener[]
         );
   const kept = words.filter((word) => !/(?:^| )-v\b|LISTEN/i.test(word)).join(" ");
   const numbers: readonly string[] = kept.match(/\d+/g) ?? [];
-  // If the command was not copied, rows may be missing too.
+  // A missing row proves nothing unless the text shows the command, and that command lists all listeners.
   const isWhole = filter !== undefined && includesListeners.test(filter) && !filtersRows.test(filter);
   if (!isWhole) return (port) => listeners.some((one) => one.port === port);
   const isOfProcess = listeners.some(({ pid }) => numbers.includes(pid)) || /java|zoo/i.test(kept);

@@ -9,14 +9,14 @@ import { parsePodRow } from "./pod-rows.ts";
 export interface ListedPod {
   readonly namespace: string;
   readonly name: string;
-  /** null if the list has no other pod of the ensemble, or may be incomplete. */
+  /** How many pods of this pod's ensemble are ready. Null if the list has no other such pod, or may be incomplete. */
   readonly ensemble: PodEnsemble | null;
 }
 
-/** States that any later row of the same pod replaces. */
+/** Matches temporary pod states, which no longer apply once a later row shows the same pod. */
 const transientState =
   /^(?:Pending|ContainerCreating|PodInitializing|Init:\d|Terminating|ErrImagePull|ImagePullBackOff|Completed)/;
-/** With this option, the list has no namespace column. */
+/** Captures the namespace in `kubectl -n NAMESPACE`, whose output has no namespace column. */
 const namespaceOption = /\b(?:kubectl|oc)\b.* (?:-n|--namespace)[ =]?([\w-]+)/;
 /** Matches a command whose filter may hide some of the servers. */
 const filteredCommand = /\b(?:kubectl|oc)\b.*\| *(?:grep|awk)\b(?!.*(?:zoo|zk))/i;
@@ -45,7 +45,7 @@ export function findOutdatedRows(document: Document): Set<number> {
   return outdated;
 }
 
-/** Returns the listed servers by line index. */
+/** Returns the ZooKeeper pods in the output of `kubectl get pods`, by line index. */
 export function readPodLists(document: Document): Map<number, ListedPod> {
   const rows: { at: number; namespace: string; name: string; isReady: boolean; isWhole: boolean }[] = [];
   let namespace = "";

@@ -5,7 +5,7 @@
 import { isZooKeeperWorkload, workloadNamedInLine } from "../document/workload-names.ts";
 
 export interface PodRow {
-  /** Undefined if the list has no namespace column. */
+  /** The pod's namespace, or undefined if the list has no namespace column. */
   readonly namespace: string | undefined;
   readonly name: string;
   readonly sid: number | undefined;
@@ -15,14 +15,18 @@ export interface PodRow {
   readonly isReady: boolean;
   readonly state: string;
   readonly restarts: number;
-  /** "" if the row is cut off. */
+  /** The pod's age, such as "5m", or "" if the row is cut off. */
   readonly age: string;
 }
 
 const row =
   /^\s*(?:([a-z\d][\w-]*) +)?(?:pod\/)?([a-z\d][\w.-]*) +(\d+)\/(\d+) +([A-Z][\w:/]*) +(\d+)(?: +\([^)]*\))?(?: +(\S+))?/;
 
-/** @param isFromZero whether the Deployments are numbered from 0 */
+/**
+ * Parses a row of `kubectl get pods`, or returns undefined for any other line.
+ *
+ * @param isFromZero whether the names of Deployments are numbered from 0
+ */
 export function parsePodRow(line: string, isFromZero = false): PodRow | undefined {
   const [, namespace, name, ready, all, state = "", restarts, age = ""] = row.exec(line) ?? [];
   if (name === undefined) return undefined;

@@ -6,7 +6,7 @@ import type { Document } from "../document/document.ts";
 export interface ReplicaCount {
   /** The name of the StatefulSet. */
   readonly set: string;
-  /** "" if the namespace is not shown. */
+  /** The namespace of the StatefulSet, or "" if it is not shown. */
   readonly namespace: string;
   readonly count: number;
   readonly evidence: Evidence;
@@ -20,11 +20,11 @@ const kubectl = /\b(?:kubectl|oc)\b/;
 const scaleCommand =
   /\bscale\b.* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+).* --replicas[ =](\d+)|\bscale\b.* --replicas[ =](\d+).* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+)/;
 
-/** Returns the last count of each StatefulSet. */
+/** Returns the replica count of each StatefulSet in a text. If it is shown several times, the last count applies. */
 export function readReplicaCounts(document: Document): ReplicaCount[] {
   const found = new Map<string, ReplicaCount>();
   let namespace = "";
-  // In a manifest, the name comes before the count. Both are one level below the top-level keys.
+  // The `metadata.name` of the current manifest object, which is read before its `spec.replicas`.
   let name: string | undefined;
   let isSet = false;
   let isList = false;
@@ -44,7 +44,8 @@ export function readReplicaCounts(document: Document): ReplicaCount[] {
     const [, column, set = "", count] = row.exec(line) ?? [];
     if (count !== undefined) record(set, count, column);
     const [, indent = "", key, kind] = /^([ -]*)(apiVersion|kind|metadata|spec|status): *(\S*)/.exec(line) ?? [];
-    // The items of a List are indented, and so are nested objects such as volume claims.
+    // `apiVersion` starts a new object at the top level or in a List, but not in a nested object such as a volume
+    // claim.
     const isNext = key === "apiVersion" && (isList || indent.length <= (top ?? 0));
     if (/^---/.test(line) || isNext) [name, isSet, isList, namespace, top] = ["", false, false, "", undefined];
     if (key !== undefined) top ??= indent.length;

@@ -17,7 +17,7 @@ export interface UnsafeRollingUpdate {
   readonly evidence: Evidence;
 }
 
-/** A pod that is ready at this age, in seconds, cannot have been checked for serving requests. */
+/** The age, in seconds, up to which a ready pod is assumed not to have joined the ensemble yet. */
 const maxUncheckedAge = 20;
 
 export function readUnsafeRollingUpdates(document: Document): UnsafeRollingUpdate[] {

@@ -1,4 +1,7 @@
-/** Detects Istio proxies. A proxy forwards to another local address than the one on which a server listens for its peers. */
+/**
+ * Detects Istio sidecars. Before 1.10, Istio forwards connections to 127.0.0.1, but by default a server listens for its peers only
+ * on its own address.
+ */
 
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";

@@ -16,7 +16,7 @@ export interface EnvScriptError {
 
 const shellError =
   /(?:^|[\s|])((?:\/|\.\.?\/)?[^\s:|]*(?:\.env|env\.sh|\/etc\/(?:default|sysconfig)\/[^\s:]+|profile|\.bashrc)): line \d+: (\S.*)$/;
-/** Matches the output of zkServer.sh after it has read those files, or the first output of the server. */
+/** Matches output which shows that zkServer.sh continued after it read its environment files. */
 const startContinues =
   /JMX enabled by default|^.{0,80}Using config: |Starting zookeeper \.\.\.(?!.*FAILED)|Reading configuration from: /;
 

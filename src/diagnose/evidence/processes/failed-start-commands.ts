@@ -9,7 +9,7 @@ export interface FailedStartCommand {
   readonly why: FailedStartCause;
   /** The name of the script as it was typed, without its folder. */
   readonly script: string;
-  /** The script with the arguments that it needs. */
+  /** The correct command: the script with the arguments that it needs. */
   readonly call: string;
   readonly evidence: Evidence;
 }
@@ -30,7 +30,7 @@ const pathNotFound =
 const commandNotFound = /is not recognized as (?:an internal or external command|(?:the|a) name of a cmdlet)/;
 /** Matches output that shows a later, successful start. */
 const serverStarted = /\.\.\. ?STARTED\s*$|\bQuorumPeerMain\b|^Mode: |\b(?:INFO|WARN|ERROR)\b|\[zk: /;
-/** How far above the error the command may be. The scripts print their settings first. */
+/** How many lines above a Windows path error to search for the command that caused it. */
 const maxLinesAbove = 4;
 
 export function readFailedStartCommands(document: Document): FailedStartCommand[] {
@@ -41,7 +41,7 @@ export function readFailedStartCommands(document: Document): FailedStartCommand[
   return lines.flatMap((line, at): FailedStartCommand[] => {
     const why = at < last ? undefined : parseFailure(line);
     if (!why) return [];
-    // A usage message and an "unknown command" error contain the name of the script.
+    // For a path error, find the script in the lines above. The other errors name the script themselves.
     const above =
       why === "path"
         ? lines

@@ -3,7 +3,7 @@ import type { Document } from "../document/document.ts";
 
 export interface ImageMismatch {
   readonly file: string;
-  /** For example "zookeeper:3.4.13", or "" if the text does not show the image. */
+  /** The container image, such as "zookeeper:3.4.13", or "" if the text does not show it. */
   readonly image: string;
   /** The path at which the script expects ZooKeeper, or "" if the text does not show it. */
   readonly path: string;
@@ -13,7 +13,10 @@ const mainClassMissing =
   /main class \S*(?:QuorumPeerMain|ZooKeeperServerMain)|加载主类 ?\S*(?:QuorumPeerMain|ZooKeeperServerMain)/;
 const mentionsContainer =
   /\b(?:kubectl|oc|docker|podman|nerdctl|crictl) (?:\S+ )*(?:logs|run|compose|get|describe|exec|start)\b|\bdocker-compose\b|^[\w.-]+ +\| |CrashLoopBackOff|\bkind: (?:StatefulSet|Deployment|Pod)\b|docker-entrypoint/m;
-/** Matches a source release, which causes the same error. The folder of a binary release ends with -bin. */
+/**
+ * Matches the name of ZooKeeper's source package, in which Java cannot find the main class either. A binary package
+ * ends with -bin.
+ */
 const sourceRelease = /apache-zookeeper-\d+(?:\.\d+)+(?:-\w+)?(?<!-bin)(?:\.tar\.gz|\/)/;
 
 export function readImageMismatches({ file, text }: Document): ImageMismatch[] {

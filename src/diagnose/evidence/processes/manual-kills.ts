@@ -7,17 +7,17 @@ import { readProcessList } from "./process-list.ts";
 
 export interface ManualKill {
   readonly sid: number | undefined;
-  /** null if the process id is not shown. */
+  /** The id of the killed process, or null if it is not shown. */
   readonly pid: string | null;
   readonly port: number | null;
   readonly evidence: Evidence;
 }
 
-/** Excludes signals that do not end a JVM: the existence test (0), a thread dump (QUIT), STOP and CONT. */
+/** Matches a command that kills a process. Skips signals that do not end a JVM: 0, QUIT, STOP and CONT. */
 const killCommand =
   /(?:^|[\s;&|(])(?:kill|pkill|killall|taskkill)(?:\.exe)? +(?!-(?:s +)?(?:SIG)?(?:[03l]|1[89]|QUIT|STOP|CONT)\b)\S|(?:^|[\s;&|])fuser +-\w*k/i;
 const namesZooKeeper = /zookeeper|QuorumPeer/i;
-/** Killing all Java processes kills the server too. */
+/** Matches a command that kills all Java processes, and therefore the server too. */
 const killsAllJava = /\b(?:pkill|killall)\b.*\bjava\b|taskkill.*\bjava(?:\.exe)?\b/i;
 const portLookup = /\b(?:lsof|netstat|ss|findstr|fuser)\b.*?(?::|\s|=|")(\d{2,5})(?:\/tcp)?(?![\w.])/;
 const serverClass = /^(?:QuorumPeerMain|ZooKeeperServerMain)$/;
@@ -30,7 +30,7 @@ const serverStarted =
   /\.\.\. ?STARTED\s*$|^\s*\d+ QuorumPeerMain|^Mode: |\bstart-foreground\b|\b(?:re)?start \S*(?:zoo|zk)|(?:zoo|zk)\S* (?:re)?start\b/;
 /** Only the last kill commands are examined, which limits the work on a very long text. */
 const maxKills = 20;
-/** Longer lines are not commands. */
+/** Maximum length of a line that is checked for a kill command. */
 const maxCommandLength = 400;
 
 /** Returns the kills after which the same host shows that the server does not respond, and shows no new start. */
@@ -43,7 +43,7 @@ export function readManualKills(document: Document): ManualKill[] {
   );
   return commands.slice(-maxKills).flatMap(({ line, at }): ManualKill[] => {
     const host = document.hostAt(at);
-    // Other hosts may have elected a leader since, so their lines do not count.
+    // Check only the later output of the same host, because the other hosts may still work.
     const below = lines.filter((_, other) => other > at && document.hostAt(other) === host);
     if (below.some((one) => serverStarted.test(one)) || !below.some((one) => noResponse.test(one))) return [];
     const above = lines.slice(0, at);
@@ -66,7 +66,10 @@ function numbersIn(line: string): readonly string[] {
   return line.match(/(?<![\w.:])\d{2,7}(?![\w.:])/g) ?? [];
 }
 
-/** Returns the port that this command or the last lookup above it asks about, and the numbers printed after that lookup. */
+/**
+ * Finds the port that the user looked up with lsof, netstat or similar before a kill. Also returns the numbers in the
+ * output, which include the process ids.
+ */
 function findPortLookup(line: string, above: readonly string[]): { port: number | null; holders: readonly string[] } {
   const asked = portLookup.exec(line)?.[1];
   const from = above.findLastIndex((one) => {

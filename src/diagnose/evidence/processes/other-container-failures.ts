@@ -9,7 +9,7 @@ import { isServerLog } from "../clients/client-log.ts";
 import type { Document } from "../document/document.ts";
 
 export interface NeighbourFailure {
-  /** The name in the prefix of its lines, such as "kafka_1". */
+  /** The name of the container in the line prefix, such as "kafka_1". */
   readonly name: string;
   /** Whether the failure ended the container. */
   readonly isEnd: boolean;
@@ -45,7 +45,8 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
       if (entry?.kind !== "failure" || !localFailures.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
       const evidence = document.evidenceAt(at, message);
-      // `cub zk-ready` exits because of ZooKeeper, after waiting for it.
+      // An error that mentions ZooKeeper, such as that of `cub zk-ready`, is caused by ZooKeeper and not by this
+      // container.
       return [{ name, isEnd: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
     });
   });

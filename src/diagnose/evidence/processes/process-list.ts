@@ -4,7 +4,7 @@ import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 
 export interface HostProcesses {
-  /** "" if the host is not named. */
+  /** The host or container of the listing, or "" if it is not named. */
   readonly host: string;
   readonly isRunning: boolean;
   /** For a container, the ports that it exposes but does not publish. */
@@ -15,7 +15,7 @@ export interface HostProcesses {
 
 /** Matches `2311 QuorumPeerMain`, also with the package (`-l`) and with arguments (`-m`, `-v`). */
 const jpsRow = /^\s*(?:[\w.-]+: +)?\d{1,7} (?:-- |(?:[a-z][\w$]*\.)*([A-Z][\w$]*|jar)?(?: |$))/;
-/** Also matches HBase's HQuorumPeer and an embedded server. */
+/** Matches the main classes of a ZooKeeper server, including HBase's HQuorumPeer and an embedded server. */
 const serverClass = /QuorumPeer(?:Main)?$|ZooKeeperServerMain|ZooKeeperServerEmbedded/;
 const jpsCommand = /(?:^|[#$>/;&] *|\b)jps(?: +-[lmvV]+)*\s*"?'?\s*$/;
 
@@ -43,7 +43,10 @@ function readRunningContainers(document: Document): HostProcesses[] {
   });
 }
 
-/** Returns the name that jps would print for a row of `ps`. A `grep` for servers lists itself, so it counts as "Jps". */
+/**
+ * Returns "QuorumPeerMain" for a server in the output of `ps`. Returns "Jps" for the row of the `grep` command, which
+ * shows that the listing is complete.
+ */
 function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];
   if (running === undefined) return undefined;
@@ -51,7 +54,9 @@ function parsePsProgram(line: string): string | undefined {
   return /\bjava\b.*\b(?:QuorumPeerMain|ZooKeeperServerMain)\b/.test(running) ? "QuorumPeerMain" : undefined;
 }
 
-/** Returns the last state of each host, followed by the running containers. */
+/**
+ * Returns whether a server runs on each host, from the host's last process listing, and then the running containers.
+ */
 export function readHostProcesses(document: Document): HostProcesses[] {
   const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(document.text) ? readRunningContainers(document) : [];
   if (!/\bjps\b|\bJps\b|\bps\b.*\bgrep\b/.test(document.text)) return running;
@@ -61,7 +66,7 @@ export function readHostProcesses(document: Document): HostProcesses[] {
   const endListing = () => {
     const own = rows.find(({ name }) => serverClass.test(name));
     const last = rows.at(-1);
-    // jps always lists itself. It lists a process without a name if it may not inspect it.
+    // The listing is complete only if it includes jps itself, and has no nameless process, which jps could not inspect.
     const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== "");
     if (own) found.set(host, { host, isRunning: true, evidence: own.evidence });
     else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });
@@ -83,7 +88,7 @@ export function readHostProcesses(document: Document): HostProcesses[] {
 
 export interface ListedProcess {
   readonly pid: string;
-  /** For example "tuned" or "QuorumPeerMain". */
+  /** The name of the program or its main class, such as "tuned" or "QuorumPeerMain". */
   readonly name: string;
 }
 

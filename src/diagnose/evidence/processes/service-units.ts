@@ -1,4 +1,7 @@
-/** Reads how systemd and Supervisor start a server. If the command returns, they assume that the server has ended. */
+/**
+ * Reads how systemd and Supervisor start a server. Both assume that the server has stopped when its start command
+ * exits.
+ */
 
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
@@ -15,7 +18,7 @@ export interface ServiceUnit {
 const startCommand =
   /^\s*(?:ExecStart|command)\s*=.*\b(?:zkServer\.sh|zookeeper-server-start(?:\.sh)?|QuorumPeerMain)\b/;
 const startsInBackground = /\bzkServer\.sh['"]?(?: +--config +\S+)? +(?:start|restart)\b(?!-)/;
-/** With these settings, systemd expects the command to return. */
+/** Matches the settings with which systemd expects the start command to exit while the server keeps running. */
 const allowsForking = /^[^\S\n]*Type\s*=\s*forking\b|^[^\S\n]*RemainAfterExit\s*=\s*(?:yes|true|1|on)\b/im;
 
 export function readServiceUnits(document: Document): ServiceUnit[] {

@@ -7,7 +7,9 @@ import type { Document } from "../document/document.ts";
 export interface StackTrace {
   /** The innermost exception of the chain, which is the cause. */
   readonly evidence: Evidence;
-  /** Whether it was thrown while a server started. "untold" means that the text does not show this. */
+  /**
+   * Where the exception was thrown: in the server's startup code, elsewhere, or "untold" if the text does not show it.
+   */
   readonly from: "start" | "elsewhere" | "untold";
 }
 

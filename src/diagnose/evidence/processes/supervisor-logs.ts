@@ -18,7 +18,7 @@ export interface SupervisorReport {
 }
 
 const name = "'?[\\w.-]*(?:zoo|zk)[\\w.-]*'?";
-/** The first matching pattern applies. */
+/** The log messages of each supervisor program, with the event that they report. The first matching pattern applies. */
 const events: readonly (readonly [Supervisor, Event, RegExp])[] = [
   ["Exhibitor", "stops", /\bAttempting to stop instance\b/],
   ["Exhibitor", "serves", /\bState: serving\b/],

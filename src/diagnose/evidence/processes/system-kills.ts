@@ -24,7 +24,7 @@ export interface SystemKill {
   readonly by: Killer;
   /** The id in the name of the pod or container, or undefined if there is none. */
   readonly sid: number | undefined;
-  /** "" if the pod or container is not named. */
+  /** The name of the pod or container, or "" if it is not shown. */
   readonly name: string;
   /** The number of restarts, or null if it is not shown. */
   readonly restarts: number | null;
@@ -33,9 +33,9 @@ export interface SystemKill {
   /** The name of the service, if systemd reports the exit. */
   readonly unit?: string;
   readonly evidence: Evidence;
-  /** The last line that the container printed before, if the text contains it. */
+  /** The last line that the container printed before it exited, if the text contains it. */
   readonly said?: Evidence | undefined;
-  /** Its row in a pod list. */
+  /** The pod's entry in the output of `kubectl get pods`, if there is one. */
   readonly pod?: ListedPod | undefined;
 }
 
@@ -53,7 +53,7 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
     "memory",
     /\bOOMKilled(?!"? ?: ?false)|(?:[Oo]ut of memory|oom).*Kill(?:ed)? process \d+ \(java\)|result 'oom-kill'|by the OOM killer/,
   ],
-  // SIGABRT or SIGSEGV. A shell adds 128 to the number of a signal.
+  // Exit codes 134 and 139 mean SIGABRT and SIGSEGV, because a shell adds 128 to the number of a signal.
   [
     "crashed",
     new RegExp(
@@ -71,7 +71,7 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
   ],
   // Kubernetes sends SIGTERM to a container of a running pod only if a probe fails.
   ["probe", /^\s*Exit Code: +143\b/],
-  // A line that gives the reason takes precedence over the resulting state.
+  // The message with the reason comes before the pod state that results from it, because earlier patterns win.
   [
     "image",
     /Failed to pull image|trying and failing to pull image|manifest (?:for \S+ not found|unknown)|pull access denied/,
@@ -79,7 +79,7 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
   ["image", /\b(?:ImagePullBackOff|ErrImagePull|InvalidImageName)\b/],
   ["volume", /\b(?:FailedAttachVolume|FailedMount)\b|Multi-Attach error/],
   ["setup", /\b(?:CreateContainerConfigError|CreateContainerError|RunContainerError)\b/],
-  // A pod that is still being created after ten minutes lacks something.
+  // A pod that is still being created after ten minutes is waiting for something, such as a volume or a ConfigMap.
   ["setup", /^(?:pod\/)?\S+ +0\/\d+ +(?:ContainerCreating|PodInitializing|Init:\d+\/\d+) +0 +(?:\d\d+m|\d+[hd])/],
   ["forbidden", /\bFailedCreate\b.*\bpods? .*/i],
   ["pending", /\bFailedScheduling\b|nodes are available: /],
@@ -88,9 +88,10 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
     "pending",
     /^(?:persistentvolumeclaim\/)?(?=\S{0,100}(?:zoo|zk))[a-z\d][a-z\d.-]{0,200}-\d{1,4} +(?:Pending|Lost)\b(?!.* \d{1,2}s\b)/,
   ],
-  // Excludes new pods, which are always pending for a few seconds.
+  // Matches a pending pod, unless it is less than 20 seconds old.
   ["pending", /^(?:pod\/)?\S+ +0\/\d+ +Pending\b(?! +\d+ +1?\ds\b)/],
-  // Docker may print the container name first. Podman omits "The requested".
+  // Matches the warning of Docker or Podman about an image for another CPU, with or without the container name before
+  // it.
   [
     "emulated",
     /^(?:\W*\S*(?:zoo|zk)\S* |\W*WARNING:? )?\W*(?:The requested )?image(?:'s)? platform \(\S+\) does not match the (?:detected host|expected) platform/i,
@@ -99,11 +100,11 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
   ["stopped", /exited with code (?:130|143)\b/],
   // The process ended by itself. Only its own log shows why.
   ["itself", /^(?:pod\/)?\S+ +(\d+)\/(?!\1 )\d+ +(?:(?:Init:)?(?:CrashLoopBackOff|Error)|Running +(?:[5-9]|\d{2,}))\b/],
-  // A container that a user stops exits with 0, 130 or 143.
+  // Exclude the exit codes 0, 130 and 143, which a container has when a user stops it.
   ["itself", /\bExited \((?!0\)|130\)|143\))\d+\) .*(?:second|minute|hour)s? ago/],
   ["itself", /^(?=.* Exit (?!0|130|143)\d+\s*$)\S*(?:zoo|zk)/],
   ["itself", /\bRestarting \([1-9]\d*\) |exited with code [1-9]|exited: \S*(?:zookeeper|zk)\S* \(exit status [1-9]/],
-  // A server that systemd stops exits with 143.
+  // Exclude the exit codes 130 and 143, which a server has when systemd or a user stops it.
   ["itself", /(?:zoo|zk)\S*\.service: Main process exited, code=exited, status=(?!143|130)[1-9]/],
   ["itself", /gave up: \S*(?:zoo|zk)\S* entered FATAL state|^\S*(?:zoo|zk)\S* +(?:FATAL|BACKOFF) +Exited too quickly/],
   ["itself", /^\s*Active: failed \(Result: exit-code\)/],
@@ -117,23 +118,29 @@ const zooKeeperName = /zoo|zk/i;
 const unitHeading = /^[^\w\s]? ?([\w@.-]+)\.service(?: - |$)/;
 const systemdLine = /^\s*Active: |systemd\[\d+\]|\.service\b/;
 const startedAgain = /systemd\[\d+\]: Started .*(?:zoo ?keeper|\bzk)/i;
-/** Matches ZooKeeper's default log layout. These lines are skipped, because the system reports nothing in them. */
+/** Matches a line of a ZooKeeper log. Such lines are skipped, because they are not messages from the system. */
 const serverLogLine = / - (?:INFO|WARN|DEBUG|TRACE) +\[/;
-/** Longer lines are skipped. They are not system messages, and the patterns would be slow on them. */
+/** Maximum length of a line that is checked. System messages are shorter, and the patterns are slow on long lines. */
 const maxLineLength = 4000;
 
-/** The last exit of a container may be months old. It counts only after at least this many restarts. */
+/**
+ * The restart count from which the last exit code of a container is reported. With fewer restarts, the exit may be
+ * months old.
+ */
 const manyRestarts = 5;
 
 interface Line {
-  /** 0-based. */
+  /** The index of the line, starting at 0. */
   readonly at: number;
   readonly line: string;
   /** The number in a "Restart Count" line. */
   readonly started?: string | undefined;
 }
 
-/** Yields the lines. An "Exit Code" line is held back, and replaces the next "Restart Count" line if that count is high. */
+/**
+ * Yields the lines of a text. An "Exit Code" line of `kubectl describe` is yielded only with a high restart count, or
+ * if no count follows it.
+ */
 function* linesWithRestartCounts(document: Document): Generator<Line> {
   let exit: Line | undefined;
   for (const [at, line] of document.lines.entries()) {
@@ -143,7 +150,7 @@ function* linesWithRestartCounts(document: Document): Generator<Line> {
     else yield exit && Number(started) >= manyRestarts ? { ...exit, started } : { at, line, started };
     if (started) exit = undefined;
   }
-  // An excerpt may lack the restart count.
+  // Yield an exit code that no restart count follows, because the text may be an excerpt.
   if (exit) yield exit;
 }
 

@@ -1,12 +1,12 @@
 /** Recognizes a few lines from the middle of a log, as users paste them. */
 import type { ServerLog } from "./server-log.ts";
 
-/** Maximum number of lines in a fragment. */
+/** Maximum number of lines in a log that counts as a pasted fragment. */
 export const maxFragmentLines = 60;
 
 /**
- * Returns whether a log is short and lacks the start of an election. A fragment does not show how long a fault lasted.
- * The user chose its lines, so one occurrence counts.
+ * Returns whether a log is a fragment: a few lines without the start of an election. Rules accept a single occurrence
+ * of an error in a fragment, because the user chose its lines.
  */
 export function isFragment({ callsAll, length }: ServerLog): boolean {
   return !callsAll && length !== undefined && length <= maxFragmentLines;

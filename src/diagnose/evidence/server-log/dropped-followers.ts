@@ -5,7 +5,7 @@ import type { LogRecord } from "../../../logs/model/record.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
 import { ipOf } from "../../parse/socket-address.ts";
 
-/** Limits the memory used for a damaged log. */
+/** Maximum number of hosts that are tracked, which limits the memory used for a damaged log. */
 const maxHosts = 100;
 /** Connections that end within this time, in ms, count as lost together. */
 const togetherMs = 5000;
@@ -19,7 +19,7 @@ interface DroppedFollower extends Occurrence {
 
 export class DroppedFollowers {
   readonly #hosts = new Map<string, DroppedFollower>();
-  /** An error about a follower, which the next line may identify. */
+  /** The last error about a follower's connection, until a later line gives the follower's address. */
   #open: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
 
   note(record: LogRecord): void {
@@ -55,8 +55,8 @@ export class DroppedFollowers {
   }
 
   /**
-   * The hosts whose connections ended together with others. A single one was probably stopped. Empty if a host
-   * disconnects repeatedly, because health checks leave the same lines.
+   * The hosts whose connections ended at about the same time as another host's. Empty if any host disconnects
+   * repeatedly, because that is probably a health check.
    */
   get together(): ReadonlyMap<string, Occurrence> {
     const all = [...this.#hosts];

@@ -2,18 +2,21 @@ import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
 
-/** The messages of one log that have the same signature and arguments. */
+/**
+ * How often one kind of failure message occurs in one log, with the same arguments. `signature` names the kind of
+ * message.
+ */
 export interface FailureCount extends Occurrence {
   readonly signature: string;
   readonly sid: number;
-  /** Identifies the log. */
+  /** The number of the log that contains the messages. */
   readonly stream: number;
-  /** The arguments of the first message. */
+  /** The variable parts of the first message, by name. */
   readonly args: Readonly<Record<string, string>>;
   readonly cause: string;
 }
 
-/** Limits the memory used for a damaged log, which may have any number of different arguments. */
+/** Maximum number of distinct messages that are counted, which limits the memory used for a damaged log. */
 const maxEntries = 2000;
 
 /** Counts failure messages that need no context from other lines. */
@@ -33,14 +36,17 @@ export class FailureCounts {
     }
   }
 
-  /** Returns a copy without the messages of these streams. */
+  /** Returns a copy without the messages of the logs that have these stream numbers. */
   without(streams: ReadonlySet<number>): FailureCounts {
     const rest = new FailureCounts();
     for (const [key, tally] of this.#all) if (!streams.has(tally.stream)) rest.#all.set(key, tally);
     return rest;
   }
 
-  /** Returns the counts for these signatures, in order of first occurrence. */
+  /**
+   * Returns the counts of the messages with these signatures (the names in `src/logs/messages`), in order of first
+   * occurrence.
+   */
   of(...signatures: string[]): FailureCount[] {
     return [...this.#all.values()].filter(({ signature }) => signatures.includes(signature));
   }

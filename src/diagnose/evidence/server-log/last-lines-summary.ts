@@ -1,4 +1,7 @@
-/** Summarizes the last lines of a log, including unrecognized ones: until when a server logged, and its last errors. */
+/**
+ * Summarizes the last lines of a log, including lines that no pattern recognizes: the time of the last line, and the
+ * last errors.
+ */
 
 import type { Pattern } from "../../../logs/model/record.ts";
 import { shortenLongRuns } from "../../../logs/model/shorten-repeated-characters.ts";
@@ -39,9 +42,9 @@ export interface TailSummary {
   readonly isFull: boolean;
   /** Whether the last line is one of the environment lines of a starting server. */
   readonly isStarting: boolean;
-  /** When a process last read its configuration, which is its first action, in ms since 1970. */
+  /** When the server last started, judged by "Reading configuration from", in ms since 1970. */
   readonly beganMs: number;
-  /** The last burst of errors. Its first error is closest to the cause. */
+  /** The last group of errors that follow each other without a pause. The first of them is closest to the cause. */
   readonly lastErrors: readonly LastError[];
   /** All errors in the tail. */
   readonly errors: readonly LastError[];
@@ -59,7 +62,7 @@ export interface TailSummary {
 
 /** Keeps the end of a log while its bytes are streamed. */
 export class TailBuffer {
-  /** The last bytes, at most `tailBytes`. */
+  /** The last bytes of the log, at most `tailBytes`. */
   #bytes = new Uint8Array(0);
   #text: string | undefined;
   /** The total number of bytes seen. */
@@ -93,8 +96,8 @@ export class TailBuffer {
   }
 
   /**
-   * The number of lines per line prefix, if it is the same for all prefixes. null if it differs, undefined if the log
-   * is long.
+   * The number of lines that each container has in the log, if it is the same for all. Null if it differs, and
+   * undefined if the log is long.
    */
   get linesOfEach(): number | null | undefined {
     if (!this.isWhole) return undefined;
@@ -113,10 +116,10 @@ export class TailBuffer {
   }
 }
 
-/** ZooKeeperServer.finishSessionInit. */
+/** Matches a server's message about a new client session (ZooKeeperServer.finishSessionInit). */
 const sessionEstablished = /\bEstablished session 0x[1-9a-f]/;
 
-/** QuorumPeerConfig.parse. */
+/** Matches the first message of a starting server (QuorumPeerConfig.parse). */
 const begins = /^Reading configuration from: /;
 
 /** Returns the prefix that Docker Compose or kubectl adds to a line. */
@@ -127,7 +130,9 @@ function prefixOf(line: string): string {
 /** Matches what zkServer.sh and the Bitnami and Confluent images print at a start, at any log level. */
 const scriptStartMessage = /ZooKeeper JMX enabled by default|\*\* Starting ZooKeeper \*\*|===> Launching zookeeper/;
 
-/** @param first the number of the server's first line */
+/**
+ * Returns whether the output of a start script comes before a server's first log line, whose line number is `first`.
+ */
 function beginsAbove(first: number, lines: readonly string[]): boolean {
   const prefix = prefixOf(lines[first - 1] ?? "");
   return lines.slice(0, first).some((line) => scriptStartMessage.test(line) && prefixOf(line) === prefix);
@@ -139,7 +144,7 @@ interface KnownLog {
   readonly last: Evidence;
 }
 
-/** Matches every line that has a level. */
+/** A log pattern that matches every line with a log level. */
 const any: Pattern = {
   words: ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"],
   parse: (text) => ({ kind: "failure", signature: "any", args: { text } }),
@@ -151,7 +156,7 @@ interface TailLine {
   readonly sid: number;
   readonly ms: number;
   readonly at: string;
-  /** 1-based, within the tail. */
+  /** The line number within the tail, starting at 1. */
   readonly line: number;
   readonly text: string;
 }
@@ -178,11 +183,11 @@ export async function summarizeTail<K extends KnownLog>(
   }
   return logs.flatMap((log) => {
     const own = logs.length === 1 ? tailLines : tailLines.filter(({ sid }) => sid === log.sid);
-    // The messages may have been copied without their levels.
+    // No line has a log level, which happens when the user copied only the messages.
     if (own.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
-    // The clock of this server may differ from the clock by which all logs are merged.
+    // Compute how far this server's clock is ahead of the corrected times that its recognized records have.
     const known = own.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const aheadMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = own.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - aheadMs;
@@ -251,7 +256,10 @@ function nameOf({ line }: Evidence, offset: number | undefined, lines: readonly 
   return pod ?? container;
 }
 
-/** Counts the lines of a server. If several share a file, only lines with a level can be attributed. */
+/**
+ * Returns the number of lines that a server logged. If several servers share the file, it counts only lines with a log
+ * level.
+ */
 function lengthOf(servers: number, lines: readonly string[], own: readonly TailLine[]): number {
   return servers === 1 ? lines.filter((line) => line !== "").length : own.length;
 }

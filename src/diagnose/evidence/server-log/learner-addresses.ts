@@ -5,15 +5,17 @@ import { memoize } from "../../../logs/model/memoize.ts";
 import type { LogRecord } from "../../../logs/model/record.ts";
 import { remoteIpv4Of, stripPort } from "../../parse/socket-address.ts";
 
-/** Limits the memory used for a damaged log. */
+/** Maximum number of addresses that are tracked, which limits the memory used for a damaged log. */
 const maxEntries = 1000;
 
 const remoteHostOf = memoize((address) => remoteIpv4Of(address) ?? null);
 
 export class LearnerAddresses {
-  /** Ids by the address and port of a connection, which are in the name of its thread. */
+  /**
+   * Maps the `address:port` of a learner's connection, as the LearnerHandler thread name shows it, to the learner's id.
+   */
   readonly #connections = new Map<string, number>();
-  /** Ids by address alone. null if several servers share the address. */
+  /** Maps an IP address to the id of its server, or to null if several servers share the address. */
   readonly #hosts = new Map<string, number | null>();
 
   note({ entry }: LogRecord): void {
@@ -34,7 +36,7 @@ export class LearnerAddresses {
     return this.#connections.has(handler);
   }
 
-  /** @param address for example "/10.0.0.2:45250", with or without a host name before the slash */
+  /** Returns the id of the learner at an address such as "zk2/10.0.0.2:45250", or undefined if it is unknown. */
   at(address: string): number | undefined {
     const place = address.replace(/^.*\//, "");
     return this.#connections.get(place) ?? this.#hosts.get(stripPort(place)) ?? undefined;

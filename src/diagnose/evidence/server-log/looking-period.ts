@@ -9,11 +9,14 @@ export interface LookingPeriod {
   until: number;
   /** When the first vote of each peer arrived, in ms since 1970. */
   readonly heard: Map<number, number>;
-  /** When each peer last sent a vote, or a connection to it last failed. */
+  /** When each peer last sent a vote, or a connection to it last failed, in ms since 1970. */
   readonly latest: Map<number, number>;
-  /** The longest silence of each peer that ended with a vote. */
+  /** For each peer, the longest time span without a message from it that was followed by a vote. */
   readonly silent: Map<number, TimeSpan>;
-  /** Peers whose connection the server dropped because it has the smaller id. */
+  /**
+   * The connections that the server opened and then dropped, by peer. It does so when the peer has a higher id and must
+   * connect back.
+   */
   readonly dropped: Map<number, Occurrence>;
   /** Peers whose connection broke. */
   readonly lost: Map<number, Occurrence>;
@@ -23,14 +26,16 @@ export interface LookingPeriod {
   hearsUnknown: boolean;
   /** The peers whose last vote says that they follow or lead, with the leader and the round of that vote. */
   readonly found: Map<number, { readonly leader: number | null; readonly round: number }>;
-  /** The peers that reported a leader at any time. Such a peer sends a vote only when it is asked. */
+  /** The peers that reported a leader at any time in this period. Such a peer sends votes only as replies. */
   readonly answered: Set<number>;
-  /** When the server last received its own vote, in ms since 1970. `longestGapMs` is the longest time between two. */
+  /**
+   * When the server last sent its vote, in ms since 1970. `longestGapMs` is the longest time between two of its votes.
+   */
   sentMs: number | undefined;
   longestGapMs: number;
 }
 
-/** Returns the longest span of a period with neither a vote from a peer nor a failed connection to it. */
+/** Returns the longest time span in a LOOKING period without a vote from a peer or a failed connection to it. */
 export function longestSilence(looking: LookingPeriod, peer: number, until = looking.until): TimeSpan {
   const { since, latest, silent } = looking;
   const now = { from: latest.get(peer) ?? since.ms ?? until, to: until };
@@ -48,7 +53,6 @@ export function lookingDurationMs({ since, until }: LookingPeriod): number {
   return until - (since.ms ?? until);
 }
 
-/** Returns the longer of two periods. */
 export function longerPeriod(a: LookingPeriod | undefined, b: LookingPeriod | undefined): LookingPeriod | undefined {
   return a && b ? (lookingDurationMs(b) > lookingDurationMs(a) ? b : a) : (a ?? b);
 }

@@ -6,15 +6,15 @@ import { classifyDiskError } from "../../parse/java-errors.ts";
 
 /** A logged exit, or an error after which a process cannot continue normally. */
 export interface ProcessEnd {
-  /** The lines that report it. */
+  /** The log lines that report this exit or error. */
   seen: Occurrence;
-  /** The signature of the last error before it, or "" if there is none. */
+  /** The signature (kind of message) of the last error before the process ended, or "" if there is none. */
   readonly signature: string;
   readonly said: Evidence | null;
-  /** The innermost exception below that error. */
+  /** The innermost exception of the last error, or null if there is none. */
   readonly reason: string | null;
   code: number | null;
-  /** Whether a later process got past the problem. */
+  /** Whether the server later ran without this problem. */
   isHealed: boolean;
   /** Whether only a thread ended, and the same process then joined a quorum again. */
   isSurvived?: boolean;
@@ -26,10 +26,10 @@ export interface ProcessStart {
   readonly led: boolean;
 }
 
-/** Starts that are further apart than this, in ms, are unrelated. */
+/** Maximum time between two starts that count as one series of restarts, in ms. */
 const maxRestartGapMs = 3_600_000;
 
-/** Threads that fail for the same reason do so within this time, in ms. */
+/** Repeats of an error within this time, in ms, count once, because several threads may log the same failure. */
 const relatedErrorMs = 30_000;
 
 const maxOverlappingStarts = 10;
@@ -37,7 +37,7 @@ const maxOverlappingStarts = 10;
 /** The threads of one process may log this far out of order, in ms. */
 const overlapMs = 1000;
 
-/** After these messages, a process or one of its threads ends. */
+/** Signatures of the messages after which a process, or one of its threads, ends. */
 const fatal: ReadonlySet<string> = new Set([
   ...["invalid-config", "aborted", "database", "cannot-go-on", "thread-died", "packet-error", "out-of-memory"],
   ...["listener-left", "not-in-list", "no-jvm", "jvm-crashed", "script-failed"],
@@ -46,16 +46,16 @@ const fatal: ReadonlySet<string> = new Set([
 /** Matches messages of the JVM and of start scripts that do not give the reason. */
 const genericError =
   /^Command \[\S*ub ensure |Could not create the Java Virtual Machine|during initialization of VM|insufficient memory for the Java|FAILED TO START$/;
-/** Errors that end a process before its first election. */
+/** Signatures of the errors that end a process before its first election. */
 const beforeLooking: ReadonlySet<string> = new Set(["invalid-config", "not-in-list", "no-jvm", "script-failed"]);
 const beforeStart: ReadonlySet<string> = new Set(["no-jvm", "script-failed"]);
 
-/** Records that show that a server has started. The last three are signatures. */
+/** The record kinds and message signatures that show that a server has started. */
 const running: ReadonlySet<string> = new Set([
   ...["start", "state", "look", "notification", "phase", "timeout", "stand-alone", "listens", "begins"],
 ]);
 
-/** Limits the memory used for a damaged log, which may have any number of reasons or starts. */
+/** Maximum number of exits and restarts that are tracked, which limits the memory used for a damaged log. */
 const maxEntries = 100;
 
 /** The fatal error that the current process has logged so far. */
@@ -77,13 +77,16 @@ export class ProcessTracker {
   restarts: readonly ProcessStart[] = [];
   /** Whether the last process has logged its exit. */
   isOver = false;
-  /** Starts that occur while the previous process is still logging, which shows that several logs were concatenated. */
+  /**
+   * The starts of processes that overlap in time. They show that the logs of several servers with one id were joined
+   * into one file.
+   */
   twins: readonly Evidence[] = [];
-  /** The shortest overlap of those processes, in ms. */
+  /** The shortest time for which two processes in this log ran at once, in ms. */
   twinMs = 0;
   #start: Evidence | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
-  /** When the last process ended, in ms since 1970. A later error belongs to the next process. */
+  /** When the last process ended, in ms since 1970. */
   #overMs = Number.NEGATIVE_INFINITY;
   /** Whether the last process logged why it ended. */
   #isExplained = false;
@@ -103,7 +106,7 @@ export class ProcessTracker {
 
   add(record: LogRecord): void {
     const { entry } = record;
-    // If the server runs, the start script has continued after its error.
+    // If the server is running, an earlier error of its start script was not fatal.
     const isRunning = running.has(entry.kind === "failure" ? entry.signature : entry.kind);
     if (entry.kind === "look") this.#markStartupHealed();
     if (isRunning && this.#pending?.signature === "script-failed") this.#pending = undefined;
@@ -141,16 +144,19 @@ export class ProcessTracker {
     if (this.#pending) this.#recordEnd(null, this.#pending.said);
   }
 
-  /** A server that starts an election has a valid configuration, so earlier startup errors are over. */
+  /** Marks earlier startup errors as over, because a server that starts an election has accepted its configuration. */
   #markStartupHealed(): void {
     if (this.#pending) return;
     for (const end of this.ends.values()) end.isHealed ||= beforeLooking.has(end.signature);
   }
 
-  /** Records that the process serves. If a critical thread of an earlier role died, the process has survived that. */
+  /**
+   * Records that the server leads or follows with a quorum. If one of its threads died in an earlier role, marks that
+   * failure as survived.
+   */
   #recordServing(): void {
     const pending = this.#pending;
-    // A full disk or heap is still there after the thread is replaced.
+    // A full disk or a lack of memory does not count as survived, because it remains after the thread is replaced.
     const isLasting = classifyDiskError(pending?.reason ?? "") || /OutOfMemoryError/.test(pending?.reason ?? "");
     if (pending?.signature === "cannot-go-on" && pending.hasNewRole && !isLasting) {
       const end = this.#recordEnd(null, pending.said);
@@ -210,7 +216,7 @@ export class ProcessTracker {
       // An embedded server logs no "Invalid config" line before the exception.
       this.#pending = { signature: "invalid-config", said: evidenceOf(record), reason: args["cause"] ?? null };
     } else if (signature === "caused-by" && this.#hint && informativeReason(args["cause"] ?? null) === null) {
-      // The earlier hint is more informative than this exception.
+      // Keep the earlier warning about the configuration, because it says more than this generic exception.
     } else if (signature === "caused-by") {
       // After a JVM error, ClassNotFoundException is less informative than the line above it.
       if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
@@ -227,13 +233,14 @@ export class ProcessTracker {
       const isNamed = signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
       // Quote the line that names the cause, not the one that announces the exit.
       const shown = (hint ?? (isNamed ? before : undefined))?.said ?? evidenceOf(record);
-      // The exception belongs to the message above it, which is already recorded.
+      // An OutOfMemoryError below an error that is already recorded is the reason for that error.
       if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
       // Keep the script's disk error. Later errors are about the file that it could not write.
       else if (this.#pending?.signature === "script-failed" && classifyDiskError(this.#pending.reason ?? "")) return;
-      // Keep the specific error that precedes a generic one.
+      // Keep a specific error of the JVM or the start script if only a generic one follows it.
       else if (beforeStart.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
-      // Several threads may log the same error. The first is closest to the cause.
+      // Record a new error, but not a repeat: several threads may log the same error, and the first is closest to the
+      // cause.
       else if (
         !this.#pending ||
         (reason === null ? signature !== this.#pending.signature : reason !== this.#pending.reason)
@@ -273,7 +280,10 @@ export class ProcessTracker {
   }
 }
 
-/** Returns whether a message is the main thread's error, which QuorumPeer.run logs after "main thread exited". */
+/**
+ * Returns whether a message reports the exception that ended the QuorumPeer thread. It is logged after "main thread
+ * exited".
+ */
 function isMainThreadError(text = ""): boolean {
   return text.startsWith("Exception occurred from thread QuorumPeer");
 }
@@ -285,7 +295,7 @@ function informativeReason(reason: string | null): string | null {
     : reason;
 }
 
-/** Messages that contain the reason themselves. */
+/** Signatures of the messages that contain the reason themselves, without an exception below them. */
 const selfExplanatory: ReadonlySet<string> = new Set(["out-of-memory", "no-jvm", "jvm-crashed", "script-failed"]);
 
 /**

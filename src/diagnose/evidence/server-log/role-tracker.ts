@@ -12,25 +12,28 @@ import { LearnerAddresses } from "./learner-addresses.ts";
 
 /** A period in which a server led or followed. */
 interface RolePeriod {
-  /** The start, in ms since 1970. */
+  /** When the period began, in ms since 1970. */
   readonly fromMs: number;
   /** Whether the server is synchronized with its leader, or a quorum is synchronized with it. */
   done: boolean;
-  /** Whether the follower is receiving a snapshot, which may take initLimit ticks. Set only if the log has no phases. */
+  /**
+   * Whether the follower is still receiving a snapshot. Used only for logs without "Peer state changed" lines (before
+   * 3.6).
+   */
   loads: boolean;
-  /** Whether the reason for its end has been counted. */
+  /** Whether the failure that ended this period has been recorded, so that a second line about it is ignored. */
   counted: boolean;
 }
 
-/** Starts a period. A LOOKING server has none. */
+/** Returns a new period of leading or following, or undefined if the state is LOOKING. */
 function newRolePeriod(state: PeerState | undefined, fromMs: number): RolePeriod | undefined {
   return state === "LOOKING" ? undefined : { fromMs, done: false, loads: false, counted: false };
 }
 
-/** Attempts to follow that are further apart than this, in ms, are unrelated. */
+/** Maximum time between two brief attempts to follow that count as one series, in ms. */
 const maxVisitGapMs = 600_000;
 
-/** A follower that leaves within this time, in ms, has neither loaded a snapshot nor served clients. */
+/** A follower that leaves its leader within this time, in ms, counts as having left at once. */
 const briefMs = 5000;
 
 /** A server that has followed for this long, in ms, is synchronized even if the log does not say so. */
@@ -49,9 +52,9 @@ export interface BriefFollows {
   readonly reason: string;
 }
 
-/** A connection that broke within this time, in ms, of losing the leader is the connection to that leader. */
+/** Maximum time, in ms, between losing the leader and a broken election connection that identifies that leader. */
 const brokenMs = 2000;
-/** Followers that were dropped within this time, in ms, are the reason for a lost quorum. */
+/** A lost quorum is blamed on slow followers if the leader dropped one at most this long before, in ms. */
 const lateMs = 30_000;
 
 /** Failed attempts to follow, since the last successful one. */
@@ -61,7 +64,10 @@ export interface FailedFollow {
   leader: number | null;
   /** All leaders that the server failed to follow for this reason. */
   readonly leaders: ReadonlySet<number>;
-  /** Whether the leader's quorum port timed out while its votes still arrived. */
+  /**
+   * Whether connections to the leader's quorum port timed out while its votes still arrived, which suggests a blocked
+   * port.
+   */
   isBlocked: boolean;
   /** The address of the leader, or undefined if no attempt names it. */
   address: string | undefined;
@@ -77,22 +83,25 @@ export interface LeaderTerm {
   to: number | undefined;
 }
 
-/** A follower that connects this often within `connectWindowMs` has a problem. */
+/** The number of connections within `connectWindowMs` from which a follower is reported as reconnecting repeatedly. */
 const manyConnects = 5;
 const connectWindowMs = 3_600_000;
 const sameMs = 1000;
-/** Roughly initLimit ticks, in ms. A follower that times out this soon after connecting is still loading the data. */
+/**
+ * A follower that times out this soon after connecting, in ms, is assumed to be still synchronizing. It approximates
+ * initLimit.
+ */
 const loadingMs = 60_000;
 
-/** Limits the memory used for a damaged log. */
+/** Maximum number of leader terms that are kept, which limits the memory used for a damaged log. */
 const maxTerms = 1000;
 /** Maximum number of followers that are tracked. */
 const maxFollowers = 1000;
 
-/** After a record of one of these kinds, a server no longer leads. */
+/** The kinds of log record after which a server is no longer the leader. */
 const endsLeadership: ReadonlySet<string> = new Set(["start", "state", "left", "exit", "look"]);
 
-/** Summarizes how one server led and followed. */
+/** Tracks one server's periods as leader or follower, and the failures that ended them. */
 export class RoleTracker {
   readonly failedFollows = new Map<FollowCause, FailedFollow>();
   /** Disk errors while the server was becoming a leader or a follower, by problem. */
@@ -101,22 +110,25 @@ export class RoleTracker {
   failures = 0;
   /** Failed connections to the leader in the current attempt to follow. */
   refused: (Occurrence & { reason: string; address: string | undefined }) | undefined;
-  /** Whether votes from the leader arrived during those failures. */
+  /** Whether votes from the leader arrived while connections to its quorum port were failing. */
   #isHeard = false;
   /**
-   * Elections won without synchronizing a quorum. `reason` and the connected followers (`came`) are those of the last
-   * one.
+   * The elections that the server won without then synchronizing a quorum. `reason` and the followers that connected
+   * (`came`) are from the last such election.
    */
   neverSynchronised:
     | (Occurrence & { reason: string; came: readonly number[]; deserters: ReadonlyMap<number, number> })
     | undefined;
-  /** `late` is true if the leader had dropped followers that did not acknowledge writes in time. */
+  /**
+   * The times that the server lost its quorum as leader. `late` is true if it had just dropped followers that did not
+   * acknowledge writes in time.
+   */
   quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
   leaderSilent: (Occurrence & { leader: number | null }) | undefined;
-  /** Leaders that went away while the server followed them. Set only if the log has no state lines. */
+  /** The times that the leader closed its connection to this follower. Set only if the log has no state lines. */
   leaderLost: (Occurrence & { leader: number | null }) | undefined;
   visits: BriefFollows | undefined;
-  /** Followers that timed out. Those in `loading` had just connected and were still loading the data. */
+  /** The times that followers of this leader timed out. The followers in `loading` were still synchronizing. */
   followerSilent:
     | (Occurrence & { followers: ReadonlySet<number>; loading: ReadonlySet<number>; late: boolean })
     | undefined;
@@ -128,15 +140,18 @@ export class RoleTracker {
   readonly restless = new Map<number, Occurrence>();
   readonly terms: LeaderTerm[] = [];
   #period: RolePeriod | undefined;
-  /** The leader in the server's own last vote. `#told` is the leader that its peers reported. */
+  /** The candidate in the server's own last vote. `#told` is the leader that its peers reported. */
   #vote: number | null = null;
   #told: number | null = null;
   /** The peer that reported itself as LEADING while this server was LOOKING. */
   #presented: number | null = null;
-  /** The round in which that leader was elected. */
+  /** The election round of the peer that reported itself as LEADING. */
   #round = 0;
   #hasPhases = false;
-  /** Whether the log has state lines. A log at level WARN, or one that starts after the election, has none. */
+  /**
+   * Whether the log has state lines such as "FOLLOWING". A log at level WARN, or one that starts after the election,
+   * has none.
+   */
   #hasStates = false;
   /** The followers that have connected since this server was elected. */
   readonly #came = new Set<number>();
@@ -148,24 +163,27 @@ export class RoleTracker {
   readonly synchronised = new Set<number>();
   /** The most recent connections of each follower. */
   readonly #connects = new Map<number, Evidence[]>();
-  /** The last connection that broke. */
+  /** The peer and the time of the last election connection that broke. */
   #broken: { readonly to: number; readonly ms: number } | undefined;
   /** When the leader last dropped a follower for a transaction timeout, in ms since 1970. */
   #lateMs = Number.NEGATIVE_INFINITY;
   /** Whether the last line was about a follower that timed out. The next line identifies the follower. */
   #isDropping = false;
-  /** The follower connections that the leader closed. */
+  /** The connections to followers that this server closed as leader. */
   readonly lost = new DroppedFollowers();
   readonly #learners = new LearnerAddresses();
-  /** The line in which the server just rejected the leader's data because transactions were missing. */
+  /**
+   * The log line in which the server rejected the leader's data because transactions were missing. It is cleared when
+   * the server leaves that leader.
+   */
   #gap: Evidence | undefined;
   /** The last vote of each LOOKING peer. */
   readonly #votes = new Map<number, LoggedVote>();
-  /** Peers that voted for this server and then switched as it was elected, with their new candidate. */
+  /** Maps each peer that voted for this server, but switched just as it was elected, to the peer's new candidate. */
   #deserters = new Map<number, number>();
   readonly #sid: number;
 
-  /** @param before the tracker of the previous log of the same process */
+  /** @param before the tracker of the previous log file of the same process, whose state this one continues */
   constructor(sid: number, before?: RoleTracker) {
     this.#sid = sid;
     if (!before) return;
@@ -230,10 +248,10 @@ export class RoleTracker {
         if (entry.state === "LEADING") {
           this.#came.clear();
           this.#deserters = new Map();
-          // This server leads now, so the leader that it kept leaving is gone.
+          // The server is now the leader itself, so its brief attempts to follow another leader no longer matter.
           this.visits = undefined;
         }
-        // Clearing an empty collection is as slow as creating one.
+        // Check the size first, because clearing an empty collection is as slow as creating a new one.
         for (const all of [this.#connects, this.present, this.departed, this.synchronised])
           if (all.size > 0) all.clear();
         break;
@@ -250,7 +268,8 @@ export class RoleTracker {
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
-        // Up to 3.5, only this line shows that synchronization is under way.
+        // Logs of 3.6 and later show the end of synchronization as a phase. In older logs, this line is the only sign
+        // of it.
         if (this.#hasPhases) break;
         if (entry.mode === "SNAP" && this.#period) this.#period.done = this.#period.loads = true;
         else this.#markSynchronised();
@@ -276,7 +295,9 @@ export class RoleTracker {
     }
   }
 
-  /** Records a vote. A peer that switches away from this server in the same round will not follow it. */
+  /**
+   * Records a LOOKING peer's vote, and notes if the peer switches to another candidate after this server was elected.
+   */
   #recordVote({ from, vote, myState }: Extract<Entry, { kind: "notification" }>): void {
     const before = this.#votes.get(from);
     const isSame = before?.electionEpoch === vote.electionEpoch && before.leader === this.#sid;
@@ -285,11 +306,16 @@ export class RoleTracker {
     if (this.#votes.size < maxFollowers || before) this.#votes.set(from, vote);
   }
 
-  /** @param isUnnamed whether the stack trace shows that the other side had not sent its id */
+  /**
+   * Records that a connection to the leader's quorum port broke.
+   *
+   * @param isUnnamed whether the stack trace shows that the other side had not sent its id
+   */
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
     this.#identifyDropped(this.#learners.at(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Up to 3.4.3, the stack trace may suggest this for a known follower too, so prefer the thread name.
+    // Skip connections of known followers. Prefer the thread name for this, because the stack trace is misleading up to
+    // 3.4.3.
     if (handler === undefined ? !isUnnamed : this.#learners.knows(handler)) return;
     const areSure = isUnnamed && (this.strangers?.areSure ?? true);
     this.strangers = { ...countOccurrence(this.strangers, evidence), areSure };
@@ -298,7 +324,7 @@ export class RoleTracker {
   #recordConnect(sid: number, evidence: Evidence): void {
     if (this.#connects.size >= maxFollowers && !this.#connects.has(sid)) return;
     const before = this.#connects.get(sid) ?? [];
-    // A second line about the same connection shows how the follower is synchronized.
+    // The leader logs two lines for each connection, so ignore a line that closely follows the previous one.
     if ((evidence.ms ?? 0) - (before.at(-1)?.ms ?? Number.NEGATIVE_INFINITY) < sameMs) return;
     const last = [...before, evidence].slice(-manyConnects);
     this.#connects.set(sid, last);
@@ -327,15 +353,15 @@ export class RoleTracker {
     this.refused = undefined;
     this.failures = 0;
     if (this.unwritten.size > 0) this.unwritten.clear();
-    // If servers start one by one, the first election may come too early. One such failure is normal.
+    // Forget a single term without a quorum. That is normal when servers start one by one.
     if (this.neverSynchronised?.count === 1) this.neverSynchronised = undefined;
-    // Forget single failures. Keep those that were repeated.
+    // Forget single failures to follow, now that the server is synchronized. Keep repeated ones.
     for (const [cause, { seen }] of this.failedFollows) if (seen.count < 2) this.failedFollows.delete(cause);
   }
 
   /**
-   * Records a disk error. A server writes the epoch before it leads or follows (Leader.getEpochToPropose,
-   * Learner.registerWithLeader).
+   * Records an exception if it is a disk error. Such errors occur here because a server writes its epoch before it
+   * leads or follows (Leader.getEpochToPropose, Learner.registerWithLeader).
    */
   #recordDiskError(cause: string, evidence: Evidence): void {
     const disk = classifyDiskError(cause);
@@ -344,7 +370,8 @@ export class RoleTracker {
 
   #recordLeaderShutdown(reason: string, evidence: Evidence): void {
     if (this.#period?.counted) return;
-    // Two lines report one shutdown. Without state lines, only their times show that they belong together.
+    // A leader logs two lines per shutdown. If the log has no state lines, treat lines within one second as one
+    // shutdown.
     const isSame = (one: Occurrence | undefined) => one && Math.abs((evidence.ms ?? 0) - (one.last.ms ?? 0)) < sameMs;
     if (!this.#period && (isSame(this.neverSynchronised) || isSame(this.quorumLost))) return;
     if (/Waiting for a quorum of followers|Timeout while waiting for epoch/.test(reason)) {
@@ -373,7 +400,7 @@ export class RoleTracker {
     const cause = gap ? "gap" : classifyFollowError(reason);
     this.#gap = undefined;
     const { leader } = this;
-    // If the exception is missing from the log, all that is known is that the leader is gone.
+    // These errors mean that the leader went away. So does the bare message, if its exception is missing from the log.
     const isGone =
       cause === "read-timeout" || cause === "closed" || /^Exception when (?:follow|observ)ing/.test(reason);
     if (!this.#hasStates && isGone && !isJoining) {
@@ -389,7 +416,8 @@ export class RoleTracker {
       const before = this.failedFollows.get(cause);
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
-      // Quote a line about the leader that the finding will name.
+      // If this failure is about another leader than the earlier ones, quote this line, because the finding names the
+      // latest leader.
       const isOther = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
@@ -420,14 +448,16 @@ export class RoleTracker {
   }
 
   #recordFailure(signature: string, args: Readonly<Record<string, string>>, cause: string, evidence: Evidence): void {
-    // A follower takes a snapshot after it has received one.
+    // Both messages show that synchronization is complete. A follower writes a snapshot right after it has received
+    // one.
     if (signature === "up-to-date" || (signature === "snapshot" && this.#period?.loads)) {
       if (this.#period) this.#period.loads = false;
       this.#markSynchronised();
     }
-    // The plain state line may be missing.
+    // Begin a new period at "LEADER ELECTION TOOK" if the log lacks the state line that normally comes first.
     if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
-    // A leader that has handed over is expected to lose its followers.
+    // After a reconfiguration hands leadership to another server, losing the followers is expected and is not a
+    // failure.
     if (signature === "handed-over" && this.#period) this.#period.counted = true;
     if (signature === "suggested-leader") this.#presented = Number(args["leader"]);
     if (signature === "synchronised" && this.synchronised.size < maxFollowers)
@@ -469,7 +499,10 @@ export class RoleTracker {
     if (this.present.delete(follower)) this.departed.set(follower, countOccurrence(undefined, evidence));
   }
 
-  /** Identifies the follower that just timed out. If this line does not name it, a later one may. */
+  /**
+   * Records which follower the last timeout was about. Does nothing if `follower` is undefined, because a later line
+   * may name it.
+   */
   #identifyDropped(follower: number | undefined): void {
     const silent = this.followerSilent;
     if (!this.#isDropping || !silent || follower === undefined) return;
@@ -480,8 +513,8 @@ export class RoleTracker {
   }
 
   /**
-   * Returns whether a follower is still loading the data, for which it has initLimit ticks. Up to 3.5, the log shows
-   * when it is done.
+   * Returns whether a follower was still synchronizing at this line: it connected recently, and has not acknowledged
+   * the data yet.
    */
   #isLoading(follower: number, { ms }: Evidence): boolean {
     const came = this.#connects.get(follower)?.at(-1)?.ms ?? Number.NEGATIVE_INFINITY;

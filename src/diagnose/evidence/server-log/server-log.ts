@@ -33,27 +33,30 @@ export interface Unreachable {
 interface Heard {
   readonly first: number;
   readonly last: number;
-  /** The last round in which the peer voted. `looks` is whether it was LOOKING then. */
+  /** The last election round in which the peer voted. `looks` tells whether it was LOOKING then. */
   readonly round: number;
   readonly looks: boolean;
 }
 
-/** A state line follows a notification that shows the new state within this time, in ms. */
+/** Maximum delay, in ms, between a notification that shows a new state and the log line for that state. */
 const stateLineDelayMs = 1000;
 
-/** A LOOKING server logs something within this time, in ms, after its notification timeout. */
+/**
+ * How long a LOOKING server may log nothing beyond its notification timeout, in ms. A longer silence means that lines
+ * are missing.
+ */
 const silentMs = 20_000;
 
-/** A notification timeout of this length, in ms, shows that the election has lasted twice as long. */
+/** A notification timeout of at least this length, in ms, proves that the election has been running for a long time. */
 const longWaitMs = 5000;
 
-/** Limits the memory used for a damaged log, which may name any number of peers. */
+/** Maximum number of peers that are tracked, which limits the memory used for a damaged log. */
 const maxPeers = 1000;
 
 /** Number of lines that are kept to detect duplicate logs. */
 const maxLines = 500;
 
-/** Records about the server's own state, which it logs at level INFO. */
+/** The kinds of record about the server's own state. They appear only if the log level is INFO or lower. */
 const infoLevelKinds: ReadonlySet<string> = new Set(["state", "phase", "notification", "start"]);
 
 /** The summary of one server's log. Its size does not grow with the log. */
@@ -72,7 +75,7 @@ export class ServerLog {
   closed: Evidence | undefined;
   /** Whether the log has lines below level WARN. Only then does a missing line show that something did not happen. */
   isFull = true;
-  /** Whether the server logs its state, as it does at level INFO. Otherwise the state is inferred. */
+  /** Whether the log has the INFO lines that show the server's state. Otherwise the state is inferred from warnings. */
   saysState = false;
   /** Whether the server is 3.6 or later, according to the format of its notifications. */
   isRecent = false;
@@ -86,11 +89,14 @@ export class ServerLog {
   lacksCause = false;
   /** The name of the container or pod, if the file mixes several. */
   name: string | undefined;
-  /** Whether the log ends in the environment lines, which a server logs before it opens any port. */
+  /** Whether the log ends while the server is starting, before it opens any port. */
   isStarting = false;
-  /** The number of lines, if the log is short. */
+  /** The number of lines in the log, or undefined if the log is too long to be counted. */
   length: number | undefined;
-  /** The last burst of errors in the tail of the log. `errors` has all errors in the tail. */
+  /**
+   * The last group of errors in the log that follow each other without a pause. `errors` has all errors near the end of
+   * the log.
+   */
   lastErrors: readonly LastError[] = [];
   errors: readonly LastError[] = [];
   state: PeerState | undefined;
@@ -98,7 +104,7 @@ export class ServerLog {
   foundMs = Number.NEGATIVE_INFINITY;
   /** Whether the server was an observer when it last had a leader. */
   observes = false;
-  /** The current period, while the server is LOOKING. */
+  /** The current LOOKING period, or undefined if the server is not LOOKING. */
   looking: LookingPeriod | undefined;
   /** The round of the server's own last vote. A process begins with round 1. */
   round: number | undefined;
@@ -126,16 +132,22 @@ export class ServerLog {
   readonly standstill = new StallTracker();
   readonly tls = new TlsTracker();
   readonly presence = new UptimeTracker();
-  /** The number of records. `lines` has the time and text of the first ones. */
+  /**
+   * The number of recognized log entries. `lines` has the time and text of the first ones, for detecting duplicate
+   * logs.
+   */
   records = 0;
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
   readonly #calls = new DialledPeerTracker();
-  /** Connections that the server dropped before the log showed its state. */
+  /** The election connections that the server dropped before the log first showed its state, by peer. */
   readonly #dropped = new Map<number, Occurrence>();
-  /** The state that notifications show, and since when, while the matching state line is missing. */
+  /**
+   * A new state that notifications have shown but no state line has confirmed yet, with the time of the first such
+   * notification.
+   */
   #inferred: { readonly state: PeerState; readonly ms: number } | undefined;
-  /** Whether the log has lines that contain only a state. */
+  /** Whether the log has lines that contain only a state, such as "LOOKING". */
   #hasStates = false;
   /** Whether the server has logged LOOKING, but not yet "New election". */
   #saysLooking = false;
@@ -166,14 +178,14 @@ export class ServerLog {
     this.servedMs = signs.servedMs;
     this.callsAll ||= signs.begins;
     this.name = signs.name;
-    // The last file of a rotated log may be short, and all of its lines may be alike.
+    // Do not judge the length of a rolled log by its last file, which may be short.
     const isRolled = this.first.file !== this.last.file;
     this.length = isRolled ? undefined : signs.length;
     this.until = Math.max(this.until, ms);
     this.isFull = signs.isFull || this.saysState;
     this.lastErrors = signs.lastErrors;
     this.errors = signs.errors;
-    // The log has ended, so the state line will not come.
+    // The log ended before the state line, so accept the state that the notifications showed.
     if (this.#inferred && this.#inferred.state !== "LOOKING") this.#stopLooking(this.#inferred.state);
     const said = [this.start?.ms, this.looking?.since.ms, this.foundMs];
     if (this.state && said.every((at) => beganMs > (at ?? Number.NEGATIVE_INFINITY))) this.#recordRestart(beganMs);
@@ -181,8 +193,8 @@ export class ServerLog {
   }
 
   /**
-   * Marks the output of grep as having gaps, because the line about a new leader may be filtered out. Long timeouts and
-   * failed connections still show that no leader was found.
+   * Marks a log that looks like grep output as having gaps, because the lines about a new leader may have been filtered
+   * out. A long timeout or a failed connection is still trusted.
    */
   leavesOut(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
@@ -223,14 +235,17 @@ export class ServerLog {
     return this.#peers;
   }
 
-  /** Known peers that the server did not call in its current election, which shows that they were removed. */
+  /**
+   * Known peers that the server did not try to contact in its current election, which shows that they were removed from
+   * the ensemble.
+   */
   get uncalled(): readonly number[] {
     return this.looking ? this.#calls.missing(this.#peers, lookingDurationMs(this.looking)) : [];
   }
 
   /**
-   * Returns whether the log would show that a peer stopped. There is no connection to peers not met since the last
-   * reconfiguration.
+   * Returns whether this log would show it if a peer stopped. That needs an election connection to the peer since the
+   * last reconfiguration.
    */
   wouldMiss(sid: number): boolean {
     return this.#calls.reaches(sid);
@@ -243,8 +258,8 @@ export class ServerLog {
   }
 
   /**
-   * Infers a state change from notifications. Another thread logs the state some ms later. If that line never comes,
-   * the log has a gap.
+   * Infers a state change from the "my state" field of notifications. If the matching state line does not follow soon,
+   * marks the log as having gaps.
    */
   #inferState({ entry, ms }: LogRecord, evidence: Evidence): void {
     const inferred = this.#inferred;
@@ -259,7 +274,9 @@ export class ServerLog {
     this.#inferred = isLogged ? undefined : (this.#inferred ?? { state: entry.myState, ms });
   }
 
-  /** Detects gaps. A server logs LOOKING before "New election", and is never silent for long during an election. */
+  /**
+   * Marks the log as having gaps if "New election" has no LOOKING line before it, or an election has a long silence.
+   */
   #detectGaps({ entry, ms }: LogRecord): void {
     if (entry.kind === "look" && entry.zxid !== null && !this.#saysLooking && this.records > 1) this.hasGaps = true;
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.heard.size) {
@@ -285,21 +302,22 @@ export class ServerLog {
         this.#stopLooking(undefined);
         break;
       case "look":
-        // The state line has the same information.
+        // A record without a zxid is the plain LOOKING line, which the "state" case handles.
         if (entry.zxid === null) break;
         this.callsAll = true;
-        // Messages received since the last failed attempts may be missing too.
+        // In a log with gaps, forget earlier failed connections, because the lines that show their recovery may be
+        // missing.
         if (this.hasGaps) this.unreachable.clear();
         this.#startLooking(evidence);
         break;
       case "timeout":
-        // The first timeout of an election is the shortest.
+        // The shortest timeout occurs only at the start of an election, when the server contacts all peers.
         this.callsAll ||= waitBefore(entry.next) <= defaultTiming.minNotificationInterval;
         // Only a LOOKING server logs this, so it has been LOOKING at least for the timeout that just expired.
         if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - waitBefore(entry.next) });
         break;
       case "phase":
-        // A log that was filtered for these lines lacks the plain state lines.
+        // Use "Peer state changed" lines for the state if the plain state lines were filtered out.
         if (!this.#hasStates && this.state !== entry.state) this.#changeState(entry.state, evidence);
         break;
       case "state":
@@ -310,7 +328,8 @@ export class ServerLog {
       case "left":
         this.state = undefined;
         this.observes = entry.role === "OBSERVING";
-        // The server had a leader, which a log at level WARN does not show. Earlier failures are therefore over.
+        // Leaving a leader proves that the server had one, even at level WARN. Earlier failed connections are therefore
+        // over.
         if (!this.saysState) this.unreachable.clear();
         break;
       case "exit":
@@ -328,7 +347,7 @@ export class ServerLog {
   }
 
   #startLooking(evidence: Evidence): void {
-    // A log that starts during an election shows this only at its first timeout, so keep what came before.
+    // If the log starts during an election, count the connections that broke or were dropped before this line too.
     const isFirst = this.state === undefined;
     const before = isFirst ? [...this.broken] : [];
     this.state = "LOOKING";
@@ -364,7 +383,7 @@ export class ServerLog {
     switch (entry.kind) {
       case "notification":
         this.isRecent ||= entry.release === "3.6.0";
-        // Without a state line, the notification shows the state.
+        // If the log has not shown a state yet, take it from the notification.
         if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
         if (entry.from === this.sid) {
           this.round = entry.vote.electionEpoch;
@@ -388,10 +407,10 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // A server opens the connections to smaller ids itself, so they are in its list. Anything that connects to the
-        // election port can claim a larger id (QuorumCnxManager.handleConnection).
+        // Only a lower id proves membership, because this server opened that connection itself. Any program that
+        // connects to the election port can claim a higher id (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#isPeer(entry.to);
-        // The server closed this connection itself, for a newer one or during a reconfiguration.
+        // Ignore a connection that the server closed itself, to replace it or during a reconfiguration.
         if (/Socket (?:is )?closed/.test(cause)) break;
         for (const all of [this.broken, this.looking?.lost])
           all?.set(entry.to, countOccurrence(all.get(entry.to), evidence));
@@ -408,7 +427,7 @@ export class ServerLog {
           this.broken.clear();
         }
         if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
-          // A state line should have come just before this one.
+          // "LEADER ELECTION TOOK" shows a state whose own line is missing, so the log has a gap.
           this.hasGaps = true;
           this.#stopLooking(entry.args["state"] as PeerState);
         }
@@ -433,7 +452,9 @@ export class ServerLog {
     }
   }
 
-  /** Handles a truncated notification. If the sender is cut off, it may have been any peer. */
+  /**
+   * Records a notification whose log line is cut off. If the sender is missing from it, the vote may be from any peer.
+   */
   #recordTruncatedVote(from: string | undefined, ms: number): void {
     if (from !== undefined && this.#isPeer(Number(from))) this.#recordMessage(Number(from), ms);
     if (from !== undefined) return;
@@ -441,7 +462,7 @@ export class ServerLog {
     if (this.looking) this.looking.hearsUnknown = true;
   }
 
-  /** Only a leader has learners. This shows the role if the log starts after the election. */
+  /** Sets the state to LEADING if it is still unknown. Call it for lines about learners, which only a leader logs. */
   #inferLeading(): void {
     if (!this.looking) this.state ??= "LEADING";
   }
@@ -477,7 +498,7 @@ export class ServerLog {
     const before = this.heard.get(peer);
     const round = said?.vote.electionEpoch ?? before?.round ?? 0;
     const looks = said ? said.state === "LOOKING" : (before?.looks ?? false);
-    // Rounds never decrease within a process, and increase whenever it leaves a leader.
+    // The peer has restarted if its round went down, or if it is LOOKING again without a new round.
     const hasRestarted =
       before !== undefined && looks && (round < before.round || (round === before.round && !before.looks));
     this.heard.set(peer, { first: before && !hasRestarted ? before.first : ms, last: ms, round, looks });
@@ -488,7 +509,10 @@ export class ServerLog {
   }
 }
 
-/** Returns the timeout that just expired, given the next one. Each doubles the previous one, up to the maximum. */
+/**
+ * Returns the notification timeout that just expired, in ms, given the next one. Each timeout is twice the previous
+ * one, up to the maximum.
+ */
 function waitBefore(nextMs: number): number {
   return nextMs === defaultTiming.maxNotificationInterval ? nextMs : nextMs / 2;
 }

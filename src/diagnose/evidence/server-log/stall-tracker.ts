@@ -5,7 +5,7 @@ import { evidenceOf } from "../../model/repeated-log-message.ts";
 
 const pairMs = 1000;
 
-/** Records that show that the server has continued, even if the LOOKING line is missing. */
+/** The kinds of record that show that the server is active again after it gave up a role. */
 const activityKinds: ReadonlySet<string> = new Set([
   "start",
   "state",
@@ -25,9 +25,9 @@ interface Standstill {
 
 /** Keeps the longest stall of each kind in one server's log. */
 export class StallTracker {
-  /** The longest time for loading or saving the data, as one line reports it. */
+  /** The longest time that the server logged for loading or saving its data. */
   data: Standstill | undefined;
-  /** The longest time between giving up a role and LOOKING again. */
+  /** The longest time between the end of leading or following and the next LOOKING state. */
   leaving: Standstill | undefined;
   #left: Evidence | undefined;
 
@@ -39,7 +39,7 @@ export class StallTracker {
       const to = evidenceOf(record);
       this.data = longer(this.data, { from: to, to, ms: tookMs });
     }
-    // Two lines report the same event, so keep the first.
+    // A server logs two lines when it gives up a role, so keep the first of them.
     if (entry.kind === "left" && !(ms - (this.#left?.ms ?? 0) < pairMs)) this.#left = evidenceOf(record);
     const isBack = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;
     if (this.#left && isBack) {

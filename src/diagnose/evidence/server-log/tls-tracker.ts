@@ -13,15 +13,15 @@ export interface Handshake {
   /** The text of the exception and of its causes. */
   said: string;
   /**
-   * Whether the causes of the latest failure are yet to come. They replace the earlier ones, because a certificate may
-   * have changed.
+   * Whether the handshake has failed again, and its "Caused by" lines have not been read yet. They will replace the
+   * earlier causes.
    */
   isOpen: boolean;
   /** The line of the innermost cause, if there is one. */
   reason: Evidence | undefined;
 }
 
-/** Limits the memory used for a damaged log, which may have any number of peers and causes. */
+/** Maximum number of failures that are tracked, which limits the memory used for a damaged log. */
 const maxEntries = 1000;
 const maxTextLength = 2000;
 
@@ -50,7 +50,7 @@ export class TlsTracker {
       return;
     }
     this.#last = undefined;
-    // A new process may have another certificate.
+    // Forget earlier failures at a restart, because the new process may have another certificate.
     if (entry.kind === "start") this.#all.clear();
     if (entry.kind !== "unreachable" && entry.kind !== "broken" && entry.kind !== "failure") return;
     // The exception may be in the message itself.
@@ -87,7 +87,7 @@ export class TlsTracker {
 
   #addCause(cause: string, evidence: Evidence): void {
     const last = this.#last;
-    // Each cause is more specific than the one before.
+    // Ignore "Caused by" lines that do not follow a TLS failure.
     if (!last) return;
     if (last.isOpen) [last.said, last.isOpen] = ["", false];
     if (last.said.length > maxTextLength) return;

@@ -1,4 +1,4 @@
-/** Tracks when a server may have been down. A time without log lines counts only if a new process starts after it. */
+/** Tracks when a server may have been down: from the last line of one process until the start of the next. */
 import type { LogRecord } from "../../../logs/model/record.ts";
 
 /** A span of time, in ms since 1970. */
@@ -7,19 +7,20 @@ export interface TimeSpan {
   readonly to: number;
 }
 
-/** Limits the memory used for a damaged log. */
+/** Maximum number of downtimes that are kept, which limits the memory used for a damaged log. */
 const maxAbsences = 1000;
 
 export class UptimeTracker {
   readonly #absences: TimeSpan[] = [];
   #lastMs = Number.POSITIVE_INFINITY;
-  /** The silence before the last LOOKING line. */
+  /** The time span without log lines before the last LOOKING line. */
   #calm: TimeSpan | undefined;
 
   add({ entry, ms }: LogRecord): void {
     const before = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
-      // A start that is inferred from votes is noticed only after the LOOKING line.
+      // A restart that is inferred from votes is noticed after the LOOKING line, so the downtime is the silence before
+      // that line.
       const away = entry.isInferred ? (this.#calm ?? before) : before;
       if (away.to > away.from && this.#absences.length < maxAbsences) this.#absences.push(away);
     }

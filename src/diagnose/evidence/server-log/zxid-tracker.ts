@@ -13,13 +13,16 @@ export interface LoggedZxid {
 export interface DataLoss {
   readonly had: LoggedZxid;
   readonly now: LoggedZxid;
-  /** Whether the loss is confirmed: the server was synchronized to an older zxid than it had, or it became the leader. */
+  /**
+   * Whether the loss is confirmed: the server then synchronized with a leader that lacks the data too, or became the
+   * leader itself.
+   */
   isProven: boolean;
 }
 
 /**
- * Truncated transactions that a server still holds: the snapshot that contains them, and the line that truncated the
- * log.
+ * Transactions that a server was told to truncate, but still has in a snapshot. `cut` is the zxid that its log was
+ * truncated to.
  */
 export interface TruncationRemnant {
   readonly snapshot: LoggedZxid;
@@ -36,19 +39,22 @@ export interface OverwrittenData {
   readonly isCut: boolean;
 }
 
-/** Limits the memory used for a damaged log. */
+/** Maximum number of candidates that are tracked, which limits the memory used for a damaged log. */
 const maxLeaders = 1000;
 
 /** Tracks which data one server holds, from the zxids in its log. */
 export class ZxidTracker {
   loss: DataLoss | undefined;
-  /** ZOOKEEPER-1549: TRUNC truncates the log, but not a newer snapshot. */
+  /**
+   * Transactions that survived a truncation, because TRUNC shortens the log but leaves a newer snapshot
+   * (ZOOKEEPER-1549).
+   */
   remnant: TruncationRemnant | undefined;
   /** Data that was replaced by a leader that was elected without any data. */
   overwritten: OverwrittenData | undefined;
   /**
-   * Data that was replaced by a leader with an older epoch. This is correct unless a leader had served in the newer
-   * epoch.
+   * Data that was replaced by the data of a leader with an older epoch. That is normal if no leader ever served in the
+   * newer epoch.
    */
   replaced: OverwrittenData | undefined;
   /** The last zxid that the server logged as its own. */
@@ -73,7 +79,8 @@ export class ZxidTracker {
         this.#isRestarted = true;
         break;
       case "loaded":
-        // The server reloads its data right after a truncation.
+        // A server reloads its data after a truncation. If it then has a higher zxid, the truncated transactions
+        // survived.
         if (this.#cut && entry.zxid > this.#cut.zxid) this.#recordRemnant({ zxid: entry.zxid, evidence });
         this.#cut = undefined;
         this.#recordZxid({ zxid: entry.zxid, evidence });
@@ -91,7 +98,7 @@ export class ZxidTracker {
         this.#recordSync(entry);
         break;
       case "quorum":
-        // The server leads now, so none of its voters had the missing data.
+        // The server became the leader with its older data, so the lost transactions will not come back.
         if (this.loss) this.loss.isProven = true;
         break;
       case "notification":
@@ -100,12 +107,15 @@ export class ZxidTracker {
     }
   }
 
-  /** Detects replaced data. A leader that empty servers elected before this one joined knows nothing of this one's data. */
+  /**
+   * Records that a synchronization replaced the server's data with that of a leader that has no data, or an older
+   * epoch.
+   */
   #detectOverwrite({ mode, zxid }: Extract<Entry, { kind: "sync" }>, evidence: Evidence): void {
     const [had, elected] = [this.held, this.#leading];
     if (mode === "DIFF" || !had || counterOf(had.zxid) === 0 || !elected || elected.leader === null) return;
     const given = { had, leader: elected.leader, taken: { zxid: elected.zxid, evidence }, isCut: mode === "TRUNC" };
-    // Data of the leader's own epoch came from that leader, so it does not count.
+    // Data from an epoch that this leader started came from the leader itself, so replacing it is no loss.
     const isOlder = epochOf(had.zxid) <= elected.peerEpoch || (zxid !== null && epochOf(had.zxid) < epochOf(zxid));
     if (elected.zxid === 0n && isOlder) this.overwritten ??= given;
     else if (zxid !== null && epochOf(zxid) < epochOf(had.zxid)) this.replaced ??= given;
@@ -125,13 +135,14 @@ export class ZxidTracker {
     if (had && this.#isRestarted && now.zxid < had.zxid) this.loss ??= { had, now, isProven: false };
     this.held = now;
     this.#isRestarted = false;
-    // Leader.startZkServer sets a zxid with counter 0. It has no transaction on disk, so losing it is no loss.
+    // Ignore a zxid with counter 0. It only marks a new epoch (Leader.startZkServer), and has no transaction that could
+    // be lost.
     if (!this.loss && counterOf(now.zxid) !== 0) this.#before = now;
   }
 
   /**
-   * A leader may remove data that it does not have. After a loss, the first synchronization shows whether the data is
-   * back.
+   * Updates the data loss after a synchronization. The loss is cleared if the leader restored the data, and confirmed
+   * if it did not. A truncation that the leader orders is not a loss.
    */
   #recordSync({ mode, zxid }: Extract<Entry, { kind: "sync" }>): void {
     const { loss } = this;

@@ -133,7 +133,10 @@ function toListedResponse(document: Document, { host, mode }: Status): StatusRes
   return { ...emptyStatusDetails, sid: sidFromName(host, false), host, mode, evidence };
 }
 
-/** Tracks the line since which a text is about the same server. Servers on one host differ in their configuration path. */
+/**
+ * Tracks the line at which a terminal session last switched to another server, judging by the host and the
+ * configuration path.
+ */
 class ServerSection {
   since = 1;
   #host = "";
@@ -202,7 +205,7 @@ export function assignResponsesToServers(
     ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
     ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
   ];
-  /** A pod is addressed by its name without the domain. */
+  /** Returns the id of the server on a host. A pod's short name matches its full DNS name. */
   const listedAt = (host: string) =>
     host === ""
       ? undefined
@@ -214,7 +217,7 @@ export function assignResponsesToServers(
     logs.some(({ sid, first, saysState }) => saysState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    // The ids from a pod list already allow for that.
+    // Add 1 only to ids that were taken directly from a host name. Ids from a pod list already count from 1.
     const isPlain = sid !== undefined && sid === sidFromName(host, false);
     const asked = host === "" ? hostInName(evidence.file, new Set(places.map((one) => one.host))) : host;
     const own = sid === undefined ? undefined : sid + (isZero && isPlain ? 1 : 0);

@@ -21,10 +21,7 @@ export function selectLatestResponses(answers: readonly StatusResponse[]): Statu
   });
 }
 
-/**
- * Returns whether a follower is shown as the leader later. Then there was an election, and this leader's response is
- * outdated.
- */
+/** Returns whether a leader's status response is outdated, because a former follower later responds as the leader. */
 function isDeposed(answer: StatusResponse, at: number, answers: readonly StatusResponse[]): boolean {
   return answers.slice(at).some((later, further) => {
     if (later.mode !== "leader" || isSameServer(later, answer) || !isIdentified(later)) return false;
@@ -47,7 +44,10 @@ function respondsLater({ host, port }: StatusResponse, later: StatusResponse): b
   return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
 }
 
-/** Selects the latest responses among those of one host. */
+/**
+ * Returns the latest status responses of each server on one host. Servers are told apart by their configuration path or
+ * port.
+ */
 function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
   const [keyOf] = [({ config }: StatusResponse) => config, ({ port }: StatusResponse) => String(port ?? "")].filter(
     (placeOf) => new Set(answers.map(placeOf).filter(Boolean)).size > 1,

@@ -9,7 +9,7 @@ export interface MissingResponse extends CommandTarget {
   readonly line: number;
 }
 
-/** Matches `echo srvr | nc zk1 2181`. netcat prints nothing if the port is closed. */
+/** Matches a four-letter word that is sent with netcat, such as `echo srvr | nc zk1 2181`. */
 const fourLetterCommand = /\b(?:ruok|srvr|stat|mntr|conf|cons|dump|envi|isro|wchs)\b.*\b(?:nc|ncat|netcat)\b/;
 
 export function findMissingResponses(lines: readonly string[]): MissingResponse[] {

@@ -7,7 +7,7 @@ export interface Status {
   readonly mode: StatusMode;
 }
 
-/** Returns whether a line may belong to such a list. */
+/** Returns whether a line has a field of Solr's or Exhibitor's JSON status list. */
 export function isStatusListLine(line: string): boolean {
   return /"(?:isLeader|zk_server_state)" ?:/.test(line);
 }
@@ -36,8 +36,8 @@ function* statusesOf(value: unknown): Generator<Status> {
 const roles: readonly StatusMode[] = ["leader", "follower", "observer", "standalone", "read-only"];
 
 /**
- * `code` is Exhibitor's InstanceStateTypes: 3 is serving, 1 is starting and 2 is not serving. Any other code means no
- * response.
+ * Returns the mode of one server in a Solr or Exhibitor status list. Exhibitor's `code` is 3 for serving, 1 for
+ * starting and 2 for not serving; any other code means no response.
  */
 function modeOf({
   zk_server_state: state,

@@ -3,8 +3,8 @@ import type { ServerMode } from "../../../parsers/server-status.ts";
 import type { Evidence } from "../../model/finding.ts";
 
 /**
- * "unreachable": there was no response. "running" and "unready" come from a list of pods, containers or services, not
- * from the server.
+ * The state of a server: the mode that it reports, or "unreachable" if it does not respond. "running" and "unready" come
+ * from a list of pods, containers or services.
  */
 export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 
@@ -14,12 +14,12 @@ export interface StatusResponse {
   readonly sid: number | undefined;
   /** The host that was asked, or "" if it is not named. */
   readonly host: string;
-  /** null if the port is not shown. */
+  /** The port that was asked, or null if it is not shown. */
   readonly port: number | null;
   /** The configuration file that zkServer.sh names, or "". */
   readonly config: string;
   readonly mode: StatusMode;
-  /** Present if the other servers follow this one, but it responds that it is not serving. */
+  /** Present if the server is a leader with `leaderServes=no`, which responds that it is not serving. */
   readonly isMute?: true;
   readonly zxid: string | null;
   /** The number of znodes, and the line that shows it. */
@@ -33,7 +33,7 @@ export interface StatusResponse {
   /** The command that was refused. */
   readonly command: string | null;
   readonly evidence: Evidence;
-  /** The line from which a terminal session is only about this server. Undefined for other sources. */
+  /** The line number from which the terminal session is only about this server. Undefined for other kinds of input. */
   readonly since?: number;
 }
 

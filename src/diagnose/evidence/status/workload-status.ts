@@ -7,9 +7,9 @@ import { type PodRow, parsePodRow } from "../kubernetes/pod-rows.ts";
 import { parseRunningContainer } from "../processes/process-list.ts";
 import { emptyStatusDetails, type StatusResponse } from "./status-response.ts";
 
-/** A pod that is less than two minutes old is not expected to be ready. */
+/** Matches the age of a pod that is less than two minutes old, and so is not expected to be ready yet. */
 const startupAge = /^(?:\d+s|1m(?:\d+s)?)$/;
-/** With this many restarts, a pod that is not ready is in a crash loop. system-kills.ts reads that. */
+/** A pod that is not ready and has at least this many restarts is in a crash loop, which `system-kills.ts` reports. */
 const manyRestarts = 5;
 /** Matches the first line of `systemctl status`. */
 const unitHeading = /^\W*([\w@.-]+)\.service - /;

@@ -1,7 +1,7 @@
 /** Findings about clients, and about other programs that connect to a server. */
 import type { ForeignProtocol } from "./connections.ts";
 
-/** A client's log shows this trouble with these servers. */
+/** A client's log shows a problem (`trouble`) with the listed `servers`. */
 export interface ClientFinding {
   readonly kind: "client-log";
   readonly trouble: ClientTrouble;
@@ -56,7 +56,7 @@ export interface AheadFinding {
   readonly kind: "client-ahead";
   readonly seen: string;
   readonly own: string;
-  /** Present if `seen` is the first zxid of an epoch, which only a new leader has. */
+  /** Present if `seen` is the first zxid of a new epoch, so the client has talked to a newer leader. */
   readonly begun?: true;
   /** Present if the server is stand-alone, and so never receives the data that the clients have seen. */
   readonly alone?: true;
@@ -79,8 +79,8 @@ export interface HarmlessFinding {
 }
 
 /**
- * A port to which a program connects without sending data. `client` is reported only if Netty logs this while there is
- * no leader.
+ * A port to which a program, such as a health check, connects without sending data. `client` is reported only if Netty
+ * logs an exception for it while there is no leader.
  */
 export type ProbedPort = "election" | "quorum" | "client";
 

@@ -40,7 +40,10 @@ export type ConfigFinding =
       /** The setting that `key` needs, or the value that `value` conflicts with. */
       readonly other: string;
     }
-  /** Servers have different ticks. `sids` have the shortest, and wait `timeoutMs` for a ping from the leader. */
+  /**
+   * Servers have different values of tickTime. The servers in `sids` have the shortest, and wait only `timeoutMs` for a
+   * ping from the leader.
+   */
   | { readonly kind: "ticks-differ"; readonly tickMs: number; readonly otherTickMs: number; readonly timeoutMs: number }
   /** The variable `name` is missing although the image requires it, or has a value that the image cannot use. */
   | {
@@ -66,7 +69,7 @@ export type ConfigFinding =
       readonly id: number;
       readonly times: number;
       readonly alone: boolean;
-      /** An id that is missing from the sequence, and that one of the lines is probably meant to have. */
+      /** An unused id that one of the duplicate lines is probably meant to have. */
       readonly free?: number;
     }
   /**
@@ -128,8 +131,8 @@ export type ConfigFinding =
       /** Present if the container exits without the wanted variable. */
       readonly isRequired?: true;
       /**
-       * Present if each server has its own variable: the variable names, their values (`zk1:2888:3888`), and the
-       * image's variable for the id.
+       * Present if the container has one variable per server instead of a list: the variable names, their values
+       * (`zk1:2888:3888`), and the image's variable for the id.
        */
       readonly servers?: { readonly names: readonly string[]; readonly places: readonly string[]; readonly id: string };
     }
@@ -143,11 +146,16 @@ export type ConfigFinding =
       readonly files: readonly string[];
       /** Present if the addresses differ only in their ports. */
       readonly ports?: true;
-      /** For a server with different ids: its `id` in these files, and its id in the `other` files. */
+      /**
+       * For each host that has different ids in different files: its `id` in `files`, and its `other` id in the rest.
+       */
       readonly renamed?: readonly { readonly host: string; readonly id: number; readonly other: number }[];
       /** The line that these files should have, as in the other files. Present only if that is clear. */
       readonly right?: string;
-      /** Present if the logs show which servers are excluded as a result. */
+      /**
+       * The state of the quorum without the affected servers. Present if the logs show that they are cut off as a
+       * result.
+       */
       readonly standing?: QuorumState;
     }
   /** The pods have an Istio sidecar, but quorumListenOnAllIPs is not set. */
@@ -161,12 +169,12 @@ export type ConfigFinding =
       readonly kind: "old-list";
       readonly how: "unread" | "handed-on" | "dynamic";
       readonly strangers: readonly number[];
-      /** Whether there is a leader anyway. */
+      /** Whether the ensemble has a leader despite the old list. */
       readonly isLed: boolean;
     }
   /**
-   * A port is used twice on one host. `lines` has the ids of the server lines that name the same port twice within the
-   * line.
+   * A port is used twice on one host. `lines` has the ids of the server lines whose quorum port equals their election
+   * port.
    */
   | {
       readonly kind: "port-collision";
@@ -187,7 +195,8 @@ export type ConfigFinding =
   /** tickTime is so short that followers disconnect after only `ms` without a message. */
   | { readonly kind: "short-ticks"; readonly tickMs: number; readonly ms: number }
   /**
-   * Limits that count ticks are so large that they were probably meant as ms. `ms` is the actual length of the first.
+   * initLimit or syncLimit is so large that it was probably meant as ms instead of ticks. `ms` is the real length of
+   * the limit `key`.
    */
   | {
       readonly kind: "long-limit";

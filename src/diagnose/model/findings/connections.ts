@@ -18,8 +18,8 @@ export type ConnectionFinding =
       /** The port that `peer` listens on. Present if the callers use a different port. */
       readonly port?: number;
       /**
-       * Present if `peer` listens on the very address that refuses connections. The address then belongs to something
-       * in front of it, such as a proxy.
+       * Present if `peer` logs that it listens on exactly the address that refuses connections. A proxy or similar is
+       * then refusing them.
        */
       readonly fronted?: true;
       /**
@@ -55,7 +55,7 @@ export type ConnectionFinding =
       readonly peers: readonly number[];
       readonly address: string;
       readonly problem: TlsProblem;
-      /** Null if the problem is not a certificate. */
+      /** The rejected certificate, or null if the problem is not a certificate. */
       readonly certificate: Certificate | null;
       readonly standing: QuorumState;
     }
@@ -72,20 +72,23 @@ export type ConnectionFinding =
       readonly isHeard: boolean;
       readonly longestWaitMs: number;
     }
-  /** A server stopped or never ran, while the others continue. `since` is the timestamp of its last activity. */
+  /**
+   * A server stopped or never ran, while the others continue. `since` is the timestamp at which it was first missed, or
+   * null if it never appears.
+   */
   | {
       readonly kind: "server-down";
       readonly since: string | null;
       /**
-       * When the server was last missed, if logs without INFO lines do not show whether it returned. Null if it is
-       * missing until the end.
+       * The timestamp at which peers last failed to reach the server, if the logs have only warnings and cannot show
+       * its return. Null if it is missing until the end.
        */
       readonly until: string | null;
       readonly standing: QuorumState;
     }
   /**
-   * A server uses 0.0.0.0 as its own election address. `peer` drops its connections, or is null if only the address was
-   * seen.
+   * A server uses 0.0.0.0 as its own election address. `peer` is a server that never connects back to it, or null if
+   * the finding is only from a configuration.
    */
   | {
       readonly kind: "wildcard-address";
@@ -126,7 +129,7 @@ export interface ClientTls {
   /** The expiry date; `begins` is the start date. Each is null unless it is the problem and the log shows it. */
   readonly ends: string | null;
   readonly begins: string | null;
-  /** The innermost exception; null where the log has none. */
+  /** The innermost exception, or null if the log has none. */
   readonly reason: string | null;
 }
 
@@ -138,7 +141,7 @@ export interface ClientTls {
  */
 export type TlsProblem = "plain" | "untrusted" | "refused" | "name" | "time" | "version" | "missing" | "other";
 
-/** Why a connection could not be opened. `other` also stands for a log that gives no reason. */
+/** Why a connection could not be opened. `other` is also used if the log gives no reason. */
 export type ConnectCause = "refused" | "timeout" | "no-route" | "other";
 
 /** A protocol other than ZooKeeper's. `text` is readable text of no known protocol. */

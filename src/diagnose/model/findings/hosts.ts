@@ -14,8 +14,8 @@ export type MachineFinding =
       readonly open: readonly number[];
       readonly callers: readonly number[];
       /**
-       * All servers that the callers cannot reach for a similar reason. If one host has a firewall, the others probably
-       * do too.
+       * All servers that the `callers` cannot reach because of a timeout or a missing route. They probably have the
+       * same firewall.
        */
       readonly peers: readonly number[];
       readonly standing: QuorumState;

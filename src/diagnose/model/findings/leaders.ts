@@ -27,7 +27,7 @@ export type LeaderFinding =
       readonly why: (typeof reconfigRefusals)[number] | "quorum";
       /** Present if servers request the reconfiguration at startup, and exit when it is refused. */
       readonly joins?: true;
-      /** Servers that are LOOKING meanwhile, because they lack the votes of the joining servers. */
+      /** Servers that are stuck LOOKING, because they need the votes of the servers that cannot join. */
       readonly waiting?: readonly number[];
     }
   /** Followers lost their leader repeatedly, and the logs show no cause. */

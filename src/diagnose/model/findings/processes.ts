@@ -61,8 +61,8 @@ export type ProcessFinding =
       /** The first affected pod in a pod list, as kubectl arguments: `zk-1 -n kafka`. */
       readonly pod: string | null;
       /**
-       * The pod's ensemble according to the pod list. Null if the list has no other server, or if the logs show which
-       * servers serve.
+       * How many pods of the ensemble are ready, according to the pod list. Null if the list has no other server, or if
+       * the logs show a leader with a quorum.
        */
       readonly ensemble: PodEnsemble | null;
     }
@@ -175,7 +175,7 @@ export type RecoverableError = (typeof recoverableErrorNames)[number];
 
 /** The pod counts of one ensemble, from a pod list that shows more than one pod. */
 export interface PodEnsemble {
-  /** "" if unknown. */
+  /** The Kubernetes namespace, or "" if unknown. */
   readonly namespace: string;
   readonly ready: number;
   readonly of: number;

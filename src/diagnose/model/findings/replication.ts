@@ -10,7 +10,10 @@ export type ReplicationFinding =
       readonly missing: readonly { readonly sid: number; readonly why: MissingCause }[];
       readonly support: Support;
       readonly ms: number;
-      /** Servers that may be serving as far as the logs show, if they could form a quorum. Otherwise empty. */
+      /**
+       * Missing servers that could form a quorum among themselves, and that no log shows to be down or LOOKING.
+       * Otherwise empty.
+       */
       readonly perhaps: readonly number[];
       /**
        * Present if other servers are running but have no vote, because they are not members. `isStatic`: the members
@@ -28,7 +31,7 @@ export type ReplicationFinding =
       readonly kind: "left-out";
       readonly leader: number | null;
       readonly ms: number;
-      /** Null if the cause is unknown. */
+      /** Why the server has not joined the leader, or null if that is unknown. */
       readonly why: LeftOutCause | null;
     }
   /** A leader was elected, but no quorum synchronized with it. `synced` has the servers that did, if logged. */
@@ -63,7 +66,7 @@ export type ReplicationFinding =
       readonly newer: boolean;
       /** Whether a configuration of these servers has a server line with 0.0.0.0. */
       readonly wildcard: boolean;
-      /** Whether the servers are observers, so that there may be a quorum without them. */
+      /** Whether the affected servers are all observers, so that there may be a quorum without them. */
       readonly observes: boolean;
       readonly reason: string;
       /** Present if several leaders were elected and none could be reached. `ports` has the ports that were tried. */
@@ -73,7 +76,7 @@ export type ReplicationFinding =
   /** The servers were split into groups, and each server received messages only from its own group. */
   | {
       readonly kind: "partition";
-      /** Null if there was no leader yet. */
+      /** The leader when the partition began, or null if there was none yet. */
       readonly leader: number | null;
       readonly groups: readonly (readonly number[])[];
       /** Whether it is known that none of the groups is a quorum. */
@@ -98,9 +101,9 @@ export type ReplicationFinding =
       readonly followers: readonly number[];
       /** The addresses of the followers whose id is not logged. */
       readonly hosts: readonly string[];
-      /** Whether several connections also closed at the same time. */
+      /** Whether the connections to several followers closed at about the same time. */
       readonly ended: boolean;
-      /** Whether the missing messages were acknowledgements of writes. */
+      /** Whether the followers timed out by not acknowledging writes. */
       readonly late: boolean;
       /** Present if the followers were still synchronizing, for which they have initLimit ticks. */
       readonly loading?: true;

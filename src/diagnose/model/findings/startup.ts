@@ -100,7 +100,10 @@ export type StartupFinding =
        * supports only IPv4. `unresolved`: the host name did not resolve at startup, and the server does not retry.
        */
       readonly why: "in-use" | "foreign" | "unresolved" | "denied" | "family" | "other";
-      /** Present if each log is named after another server, so that each server has another server's id and address. */
+      /**
+       * Present if each log file is named after a different server than the one that wrote it, which suggests swapped
+       * myid files.
+       */
       readonly swapped?: true;
       /** Present if the server is already serving, and was started a second time. */
       readonly serves?: true;
@@ -113,7 +116,10 @@ export type StartupFinding =
        * and the id.
        */
       readonly services?: { readonly names: readonly string[]; readonly list: string; readonly id: string };
-      /** Present if containers on several hosts use the addresses of those hosts: the variable for the server list. */
+      /**
+       * Present if containers on several hosts try to listen on the addresses of those hosts. `list` is the variable
+       * for the server list.
+       */
       readonly apart?: { readonly list: string };
       /** The name and id of the process that holds the port, if a list of listening ports shows it. */
       readonly holder?: string;
@@ -215,7 +221,7 @@ export type SettingProblem =
     )
   | ("service-link" | "voters" | "nobody" | "dynamic" | "other");
 
-/** What is wrong with a server's epoch files, snapshots or transaction logs. */
+/** The kind of problem in a server's epoch files, snapshots or transaction logs. */
 export type DatabaseProblem =
   /** `epoch-large`: the server starts, but the next epoch does not fit into a zxid. */
   | "epoch-large"

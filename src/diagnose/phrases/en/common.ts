@@ -16,7 +16,7 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   text: "another protocol",
 };
 
-/** The effect of a startup failure that is over. */
+/** The "Effect" sentence for a startup failure that a restart has resolved. */
 export const servedAfterRestart = "The server was unavailable until it restarted, and served after that.";
 
 /** Returns the fix for votes that only travel in one direction. */
@@ -55,7 +55,7 @@ export const first = (sids: readonly number[]) => (sids[0] === undefined ? "A se
 
 export const leaderName = (leader: number | null) => (leader === null ? "the leader" : `leader S${leader}`);
 
-/** "800 ms", "3.9 s", "1 min 20 s", "6 h 30 min" */
+/** Formats a duration, as in "800 ms", "3.9 s", "1 min 20 s" and "6 h 30 min". */
 export function duration(ms: number): string {
   const seconds = Math.round(ms / 1000);
   if (ms < 1000) return `${ms} ms`;
@@ -109,7 +109,10 @@ export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly nu
 /** The default quorum and election ports. */
 export const usualPorts = [2888, 3888];
 
-/** Returns commands that open the closed ports, or all peer ports, since logs may only name the election port. */
+/**
+ * Returns the firewall command that opens the `closed` ports, or else all ports in `open`. If only the election port is
+ * known, it adds a reminder about the quorum port.
+ */
 export const openPortsFix = (
   open: readonly number[] = usualPorts,
   by: FirewallTool = "firewalld",
@@ -119,23 +122,23 @@ export const openPortsFix = (
     ? openPortCommands[by](closed.length > 0 ? closed : open)
     : `${openPortCommands[by](open)}; do the same for the quorum port, which is the first port in the server lines`;
 
-/** Returns the hint for hosts that were pinged. */
+/** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
 export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
   pinged === "none"
     ? `${servers(sids)} ${pluralForm(sids, "does", "do")} not answer a ping. Check whether the ${pluralForm(sids, "host is off or has", "hosts are off or have")} a new address (ip addr), and correct /etc/hosts if needed.`
     : `${servers(sids)} ${pluralForm(sids, "answers", "answer")} a ping, so a firewall or security group probably blocks the connection. Open the election and quorum ports on ${servers(sids)} (${openPortsFix(open)}).`;
 
-/** Returns the hint for hosts whose firewalls are off. */
+/** Returns the fix for unreachable servers whose firewalls are known to be off. */
 export const noFirewallHint = (sids: readonly number[]) =>
   `The firewall of ${servers(sids)} is off, so the cause is elsewhere. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network in between (security groups, virtual machine networks).`;
 
-/** Returns the hint for a running host with no route, which is how firewalld rejects connections. */
+/** Returns the fix for "no route to host", an error that firewalld also causes when it rejects a connection. */
 export const noRouteHint = (sids: readonly number[], unwalled?: true, open?: readonly number[]) =>
   unwalled
     ? noFirewallHint(sids)
     : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If ping gets an answer, a firewall probably blocks the connection: open the election and quorum ports (${openPortsFix(open)}).`;
 
-/** "S1, S2 and zk3", "a machine" */
+/** Lists servers and hosts, as in "S1, S2 and zk3". Returns "a machine" if there are none. */
 export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
   const all = [...(sids.length > 0 ? [servers(sids)] : []), ...hosts];
   return all.length === 0 ? "a machine" : list(all);

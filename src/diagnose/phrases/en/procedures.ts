@@ -7,7 +7,7 @@
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { findNewFiles, numberSteps, type Overwritten } from "../shared/procedures.ts";
 
-/** A server does not start if only one of the two folders is removed. */
+/** How the steps name a server's data folders. They always name both, because a server with only one does not start. */
 const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
 
 const askMode = "echo srvr | nc HOST 2181";
@@ -29,7 +29,7 @@ export function restart(sids: readonly number[]): string {
 }
 
 /**
- * Replaces the data of servers with the leader's data, while the ensemble keeps serving.
+ * Returns the steps to replace the data of servers with the leader's data, while the ensemble keeps serving.
  *
  * @param change a step to take while the server is stopped
  */
@@ -73,7 +73,7 @@ export function rebuildFrom(source: number | string, change = ""): string {
   ]);
 }
 
-/** Joins servers that have different histories. `change` is the correction of their configuration. */
+/** Returns the steps to join servers that have different histories. `change` is the correction of their configuration. */
 export function joinServers(change: string): string {
   return `ZooKeeper cannot merge the data of several servers. Build the ensemble from one server's data:${rebuildFrom(
     "Choose the server whose data you want to keep. This is the source server.",
@@ -86,7 +86,7 @@ export function joinIfUsed(fix: string): string {
   return `${fix}\nIf the servers already hold data, do not just restart with that change. ${joinServers("Change the configuration as described above.")}`;
 }
 
-/** Rebuilds the ensemble from data that only a backup, or a server that the logs do not show, still has. */
+/** Returns the steps to rebuild the ensemble from data that only a backup, or a server that the logs do not show, still has. */
 export function restoreLostData(): string {
   return `Restore the data as follows. Writes made since the loss will remain only in the copies:${rebuildFrom(
     "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup.",
@@ -94,7 +94,7 @@ export function restoreLostData(): string {
   )}`;
 }
 
-/** Rebuilds the ensemble from the files that a server wrote before a leader overwrote its data. */
+/** Returns the steps to rebuild the ensemble from the files that a server wrote before a leader overwrote its data. */
 export function rescueOverwritten(finding: Overwritten): string {
   const [sid = 0] = finding.sids;
   const files = findNewFiles(finding);
@@ -124,7 +124,7 @@ function changeFiles(sids: readonly number[], change: string): string {
   ]);
 }
 
-/** Removes transaction logs of 0 bytes. Without `files`, the user must find the file. */
+/** Returns the steps to remove transaction logs of 0 bytes. Without `files`, the user must find the file. */
 export function removeEmptyLogs(sids: readonly number[], files?: readonly string[]): string {
   const name = nameServers(sids);
   return files
@@ -132,17 +132,17 @@ export function removeEmptyLogs(sids: readonly number[], files?: readonly string
     : `Remove the empty file:${changeFiles(sids, `On ${name}, remove only the empty log.* file from version-2.`)}`;
 }
 
-/** Moves snapshots to dataDir and transaction logs to dataLogDir. */
+/** Returns the steps to move snapshots to dataDir and transaction logs to dataLogDir. */
 export function sortDataFiles(sids: readonly number[]): string {
   return `Put each file into the right folder:${changeFiles(sids, `On ${nameServers(sids)}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.`)}`;
 }
 
-/** Loads a transaction log that has a gap, with a release that does not check for gaps. */
+/** Returns the steps to load a transaction log that has a gap, with a release that does not check for gaps. */
 export function loadLogWithGap(sids: readonly number[]): string {
   return `Releases up to 3.9.3 read such a log to its end and write a new snapshot. The missing transactions stay lost.${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
 }
 
-/** Restores a stand-alone server, which has no peer to copy data from. */
+/** Returns the steps to restore a stand-alone server, which has no peer to copy data from. */
 export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { isLogDamaged: boolean }): string {
   const name = nameServers(sids);
   const withoutBackup = isLogDamaged
@@ -151,7 +151,7 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `No other server has this data, so restore a backup:${changeFiles(sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
 }
 
-/** Moves a dataDir out of a folder that the system cleans up. */
+/** Returns the steps to move a dataDir out of a folder that the system cleans up. */
 export function moveDataDir(sids: readonly number[]): string {
   const name = nameServers(sids);
   return numberSteps([
@@ -162,7 +162,7 @@ export function moveDataDir(sids: readonly number[]): string {
   ]);
 }
 
-/** Gives separate folders to servers that share a dataDir. */
+/** Returns the steps to give separate folders to servers that share a dataDir. */
 export function separateDataDirs(sids: readonly number[], folder: string): string {
   return numberSteps([
     `Stop ${sids.length < 2 ? "the servers that share the folder" : servers(sids)}.`,
@@ -172,7 +172,7 @@ export function separateDataDirs(sids: readonly number[], folder: string): strin
   ]);
 }
 
-/** Replaces a stand-alone server that holds the client port of a member. `log` identifies the stand-alone server. */
+/** Returns the steps to replace a stand-alone server that holds the client port of a member. `log` identifies the stand-alone server. */
 export function replaceStandalone(sids: readonly number[], log: string): string {
   const name = nameServers(sids);
   return `What clients wrote to the stand-alone server is not in the ensemble.${numberSteps([
@@ -182,7 +182,7 @@ export function replaceStandalone(sids: readonly number[], log: string): string 
   ])}\nContinue only if the two servers share their folders. ${resyncFromLeader(sids)}`;
 }
 
-/** Forces an election, which the server with the newest data wins. */
+/** Returns the steps to force an election, which the server with the newest data wins. */
 export function electNewestData(leaders: readonly number[]): string {
   return numberSteps([
     `On every server, copy the ${folders} to a safe place.`,
@@ -190,7 +190,7 @@ export function electNewestData(leaders: readonly number[]): string {
   ]);
 }
 
-/** Creates the empty databases of a new ensemble that has `db.autocreate=false`. */
+/** Returns the steps to create the empty databases of a new ensemble that has `db.autocreate=false`. */
 export function initializeEnsemble(): string {
   return numberSteps([
     "Stop all servers.",
@@ -200,7 +200,7 @@ export function initializeEnsemble(): string {
   ]);
 }
 
-/** Frees the name of a container. Its data may be inside the container, and not in a volume. */
+/** Returns the steps to free the name of a container. Its data may be inside the container, and not in a volume. */
 export function replaceContainer(): string {
   return numberSteps([
     "Copy dataDir and dataLogDir from the container to a safe place (docker cp).",
@@ -208,7 +208,10 @@ export function replaceContainer(): string {
   ]);
 }
 
-/** Frees disk space. Allows no deletion by hand: a log that starts before the oldest snapshot can hold the newest writes. */
+/**
+ * Returns the steps to free disk space. They forbid deleting files by hand, because even a log that starts before the
+ * oldest snapshot can hold the newest writes.
+ */
 export function freeDiskSpace(sids: readonly number[], hosts: readonly string[] = []): string {
   const name = nameServers(sids, hosts);
   return `Add disk space on ${name} (df -h; df -i for inodes). Do not delete files in version-2 by hand: even the oldest log.* file may be needed. To free space there:${numberSteps(

@@ -1,4 +1,4 @@
-/** Returns "127.0.1.1" for "zk2/127.0.1.1:3888": the loopback address that a name other than localhost resolved to. */
+/** Returns the loopback address to which a real host name resolved, such as "127.0.1.1" for "zk2/127.0.1.1:3888". */
 export function loopbackOf(address: string): string | undefined {
   return /^(?!localhost)[a-z][^/]*\/(127\.[\d.]+)/i.exec(address)?.[1];
 }
@@ -17,9 +17,7 @@ export function isOfPod(host: string): boolean {
   return /\.svc\b|-headless\b/.test(host);
 }
 
-/**
- * Shortens places in the same file, such as "paste.txt (zk1)", to "zk1". The quoted lines already show the file name.
- */
+/** Shortens labels such as "paste.txt (zk1)" to "zk1" if all of them name the same file. */
 export function partedPlaces(files: readonly string[]): readonly string[] {
   const parts = files.map((file) => /^(.+) \(([^()]+)\)$/.exec(file) ?? []);
   const [first, ...others] = parts.map(([, file]) => file);
@@ -32,7 +30,7 @@ export function rootPort(address: string): number | undefined {
   return port < 1024 ? port : undefined;
 }
 
-/** The setting for each port, with a value that needs no root privileges. */
+/** An example setting for each kind of port, with a port number that needs no root privileges. */
 export const portSettings = {
   client: "clientPort=2181",
   admin: "admin.serverPort=8080",

@@ -16,8 +16,9 @@ export function numberSteps(steps: readonly string[]): string {
 /**
  * Returns how to recognize the files that a server wrote after its data was overwritten.
  *
- * A stand-alone server writes in epoch 0 and an ensemble never does, so the zxid in the file name decides. In other cases the new
- * leader may have reused old zxids, and only the time of the synchronization decides (null if the log has no timestamps).
+ * If the old data is from a standalone server (epoch 0), the new files have a zxid `above` the old one. Otherwise zxids
+ * may have been reused, and the new files are those written `since` the synchronization (null if the log has no
+ * timestamps).
  */
 export function findNewFiles({ had, last }: Overwritten): { above: string } | { since: string | null } {
   const zxid = BigInt(had);

@@ -10,7 +10,7 @@ import { openPortCommands, usualPorts } from "../en/common.ts";
 import { numberSteps } from "../shared/procedures.ts";
 import { replaceContainer, restart } from "./procedures.ts";
 
-/** The effect of a startup failure that is over. */
+/** The "Effect" sentence for a startup failure that a restart has resolved. */
 export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
 
 /** Names all servers, with the space that must precede Chinese text: 「S1、S2 」. */
@@ -55,7 +55,7 @@ export const subject = (sids: readonly number[]) => (sids.length === 0 ? "该服
 
 export const leaderName = (leader: number | null) => (leader === null ? "Leader" : `Leader S${leader}`);
 
-/** 「800 ms」, 「3.9 秒」, 「1 分 20 秒」, 「6 小时 30 分」 */
+/** Formats a duration, as in 「800 ms」, 「3.9 秒」, 「1 分 20 秒」 and 「6 小时 30 分」. */
 export function duration(ms: number): string {
   const seconds = Math.round(ms / 1000);
   if (ms < 1000) return `${ms} ms`;
@@ -98,7 +98,10 @@ export const withQuorumState = (text: string, standing: QuorumState) => {
   return more === "" ? `${text}。` : `${text}。${more}。`;
 };
 
-/** Returns commands that open the closed ports, or all peer ports, since logs may only name the election port. */
+/**
+ * Returns the firewall command that opens the `closed` ports, or else all ports in `open`. If only the election port is
+ * known, it adds a reminder about the quorum port.
+ */
 export const openPortsFix = (
   open: readonly number[] = usualPorts,
   by: FirewallTool = "firewalld",
@@ -111,23 +114,25 @@ export const openPortsFix = (
   return isAll ? commands : `${commands}；quorum 端口（server 行中的第一个端口）也同样处理`;
 };
 
-/** Returns the hint for hosts that were pinged. */
+/** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
 export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
   pinged === "none"
     ? `${servers(sids)} ping 不通。检查主机是否已关机，或地址是否已改变（ip addr）；必要时改正 /etc/hosts。`
     : `${servers(sids)} 能 ping 通，所以很可能是防火墙或安全组拦截了连接。在 ${servers(sids)} 上开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
 
-/** Returns the hint for hosts whose firewalls are off. */
+/** Returns the fix for unreachable servers whose firewalls are known to be off. */
 export const noFirewallHint = (sids: readonly number[]) =>
   `${servers(sids)} 的防火墙已关闭，所以另有原因。检查主机能否 ping 通，所引行中的地址是否正确（/etc/hosts），再检查中间的网络（安全组、虚拟机网络）。`;
 
-/** Returns the hint for a running host with no route, which is how firewalld rejects connections. */
+/** Returns the fix for "no route to host", an error that firewalld also causes when it rejects a connection. */
 export const noRouteHint = (sids: readonly number[], unwalled?: true, open?: readonly number[]) =>
   unwalled
     ? noFirewallHint(sids)
     : `检查 ${servers(sids)} 是否在线。如果能 ping 通，很可能是防火墙拦截了连接：开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
 
-/** 「S1、S2、zk3 」, 「某台机器」, before Chinese text. */
+/**
+ * Lists servers and hosts, with the space that must precede Chinese text. Returns 「某台机器」 (a machine) if there are none.
+ */
 export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
   const all = [...(sids.length > 0 ? [servers(sids)] : []), ...hosts];
   return all.length === 0 ? "某台机器" : `${list(all)} `;

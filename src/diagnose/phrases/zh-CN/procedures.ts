@@ -24,7 +24,7 @@ export function restart(sids: readonly number[]): string {
     : `重启${name.trimEnd()}（如果${name}正在提供服务，先确认其余服务器仍然过半）`;
 }
 
-/** Replaces the data of servers with the leader's data, while the ensemble keeps serving. */
+/** Returns the steps to replace the data of servers with the leader's data, while the ensemble keeps serving. */
 export function resyncFromLeader(
   sids: readonly number[],
   { hosts = [] as readonly string[], change = "" } = {},
@@ -57,7 +57,7 @@ export function rebuildFrom(source: number | string, change = ""): string {
   ]);
 }
 
-/** Joins servers that have different histories. `change` is the correction of their configuration. */
+/** Returns the steps to join servers that have different histories. `change` is the correction of their configuration. */
 export function joinServers(change: string): string {
   return `ZooKeeper 不能合并多台服务器的数据。请以其中一台的数据为准组建集群：${rebuildFrom(
     "选定要保留数据的那台服务器，下面称为源服务器。",
@@ -70,7 +70,7 @@ export function joinIfUsed(fix: string): string {
   return `${fix}\n如果这些服务器上已有数据，不要改完配置就直接重启。${joinServers("按上面的说明修改配置。")}`;
 }
 
-/** Rebuilds the ensemble from data that only a backup, or a server that the logs do not show, still has. */
+/** Returns the steps to rebuild the ensemble from data that only a backup, or a server that the logs do not show, still has. */
 export function restoreLostData(): string {
   return `恢复数据。数据丢失之后的写入将只保留在备份中：${rebuildFrom(
     "在其他服务器、旧磁盘或以前的备份中寻找丢失的数据；找不到就不要继续。以数据最新的那台为源服务器；如果使用旧磁盘或以前的备份，任选一台有投票权的服务器作为源服务器。",
@@ -78,7 +78,7 @@ export function restoreLostData(): string {
   )}`;
 }
 
-/** Rebuilds the ensemble from the files that a server wrote before a leader overwrote its data. */
+/** Returns the steps to rebuild the ensemble from the files that a server wrote before a leader overwrote its data. */
 export function rescueOverwritten(finding: Overwritten): string {
   const [sid = 0] = finding.sids;
   const files = findNewFiles(finding);
@@ -108,7 +108,7 @@ function changeFiles(sids: readonly number[], change: string): string {
   ]);
 }
 
-/** Removes transaction logs of 0 bytes. Without `files`, the user must find the file. */
+/** Returns the steps to remove transaction logs of 0 bytes. Without `files`, the user must find the file. */
 export function removeEmptyLogs(sids: readonly number[], files?: readonly string[]): string {
   const name = nameServers(sids);
   return files
@@ -116,17 +116,17 @@ export function removeEmptyLogs(sids: readonly number[], files?: readonly string
     : `删除空文件：${changeFiles(sids, `在${name}上，只从 version-2 目录删除那个空的 log.* 文件。`)}`;
 }
 
-/** Moves snapshots to dataDir and transaction logs to dataLogDir. */
+/** Returns the steps to move snapshots to dataDir and transaction logs to dataLogDir. */
 export function sortDataFiles(sids: readonly number[]): string {
   return `把文件放回各自的目录：${changeFiles(sids, `在${nameServers(sids)}上，把 log.* 移到 dataLogDir 的 version-2 目录，把 snapshot.* 移到 dataDir 的 version-2 目录。如果所有文件都在 dataDir 中，也可以改为从 zoo.cfg 中去掉 dataLogDir。`)}`;
 }
 
-/** Loads a transaction log that has a gap, with a release that does not check for gaps. */
+/** Returns the steps to load a transaction log that has a gap, with a release that does not check for gaps. */
 export function loadLogWithGap(sids: readonly number[]): string {
   return `3.9.3 及以前的版本会把这样的日志读完，并写出新的快照。日志里缺少的事务无法找回。${changeFiles(sids, `把${nameServers(sids)}临时换成 3.9.3 或升级前的版本，用于下一次启动。`)}`;
 }
 
-/** Restores a stand-alone server, which has no peer to copy data from. */
+/** Returns the steps to restore a stand-alone server, which has no peer to copy data from. */
 export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { isLogDamaged: boolean }): string {
   const name = nameServers(sids);
   const withoutBackup = isLogDamaged
@@ -135,7 +135,7 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `其他服务器都没有这份数据，只能从备份恢复：${changeFiles(sids, `用以前的备份替换${name}的 version-2 目录。${withoutBackup}`)}`;
 }
 
-/** Moves a dataDir out of a folder that the system cleans up. */
+/** Returns the steps to move a dataDir out of a folder that the system cleans up. */
 export function moveDataDir(sids: readonly number[]): string {
   const name = nameServers(sids);
   return numberSteps([
@@ -146,7 +146,7 @@ export function moveDataDir(sids: readonly number[]): string {
   ]);
 }
 
-/** Gives separate folders to servers that share a dataDir. */
+/** Returns the steps to give separate folders to servers that share a dataDir. */
 export function separateDataDirs(sids: readonly number[], folder: string): string {
   return numberSteps([
     `停止${sids.length < 2 ? "共用该目录的服务器" : ` ${servers(sids)}`}。`,
@@ -156,7 +156,7 @@ export function separateDataDirs(sids: readonly number[], folder: string): strin
   ]);
 }
 
-/** Replaces a stand-alone server that holds the client port of a member. `log` identifies the stand-alone server. */
+/** Returns the steps to replace a stand-alone server that holds the client port of a member. `log` identifies the stand-alone server. */
 export function replaceStandalone(sids: readonly number[], log: string): string {
   const name = nameServers(sids);
   return `客户端写到单机服务器的数据不在集群中。${numberSteps([
@@ -166,7 +166,7 @@ export function replaceStandalone(sids: readonly number[], log: string): string 
   ])}\n只有两者共用目录时才继续。${resyncFromLeader(sids)}`;
 }
 
-/** Forces an election, which the server with the newest data wins. */
+/** Returns the steps to force an election, which the server with the newest data wins. */
 export function electNewestData(leaders: readonly number[]): string {
   return numberSteps([
     `在每台服务器上，把 ${folders}备份到安全的位置。`,
@@ -174,7 +174,7 @@ export function electNewestData(leaders: readonly number[]): string {
   ]);
 }
 
-/** Creates the empty databases of a new ensemble that has `db.autocreate=false`. */
+/** Returns the steps to create the empty databases of a new ensemble that has `db.autocreate=false`. */
 export function initializeEnsemble(): string {
   return numberSteps([
     "停止所有服务器。",
@@ -184,7 +184,7 @@ export function initializeEnsemble(): string {
   ]);
 }
 
-/** Frees the name of a container. Its data may be inside the container, and not in a volume. */
+/** Returns the steps to free the name of a container. Its data may be inside the container, and not in a volume. */
 export function replaceContainer(): string {
   return numberSteps([
     "把容器中的 dataDir 和 dataLogDir 备份到安全的位置（docker cp）。",
@@ -192,7 +192,7 @@ export function replaceContainer(): string {
   ]);
 }
 
-/** Frees disk space without any deletion by hand. */
+/** Returns the steps to free disk space without any deletion by hand. */
 export function freeDiskSpace(sids: readonly number[], hosts: readonly string[] = []): string {
   const name = nameServers(sids, hosts);
   return `为${name}增加磁盘空间（df -h；inode 用 df -i 查看）。不要手工删除 version-2 中的文件：最旧的 log.* 文件也可能还有用。要清理该目录：${numberSteps(

@@ -72,14 +72,16 @@ export const texts = {
   effect: (text: string) => `Effect: ${text}`,
   fix: (text: string) => `Fix: ${text}`,
   notes: "Notes",
-  /** The severity, when the problem was seen ("" if unknown), and the other servers that have the same problem. */
+  /**
+   * Formats the line with a finding's severity, when it was seen ("" if unknown), and the other servers that have it.
+   */
   weight: (severity: Severity, seen: string, others: readonly number[]) => {
     const weight = [{ error: "Error", warning: "Warning", note: "Note" }[severity], seen].filter(Boolean).join(", ");
     return others.length === 0
       ? weight
       : `${weight}; ${servers(others)} ${pluralForm(others, "reports", "report")} the same`;
   },
-  /** The first and last time of a log message, and its count. */
+  /** Formats the first and last time of a log message, and its count. */
   seen: (from: string, to: string, count: number) =>
     count === 1 ? `at ${from}` : `first ${from}, last ${to}, ${count} times`,
   /** The summary line. `problems` is null if the diagnosis is inconclusive. */

@@ -22,12 +22,12 @@ function isOtherEpoch(text: string): boolean {
   return seen !== own;
 }
 
-/** A server without any data is not lagging: the data is gone, or this is another ensemble. */
+/** Returns whether a rejection message shows that the server has no data at all, which normal lag cannot explain. */
 function hasNoData(text: string): boolean {
   return /last zxid is 0x0\b/.test(text);
 }
 
-/** Every leader starts an epoch before it serves, so servers that write in epoch 0 are standalone. */
+/** Returns whether both zxids in a rejection message are in epoch 0, which only standalone servers use. */
 function areWithoutEpoch(text: string): boolean {
   const both = (zxidPair.exec(text) ?? []).slice(1);
   return !hasNoData(text) && both.length > 0 && both.every((zxid) => epochOf(BigInt(zxid)) === 0);
@@ -36,7 +36,7 @@ function areWithoutEpoch(text: string): boolean {
 function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
   const all = tallies.of("client-ahead");
   const reported = all.filter(({ sid, first, last }) => {
-    // In an excerpt, different epochs are enough, because no follower lags by a whole epoch.
+    // In a fragment, one rejection is enough if the epochs differ, because a follower never lags by a whole epoch.
     const isCut = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
       isCut || hasNoData(first.text) || areWithoutEpoch(first.text) || (last.ms ?? 0) - (first.ms ?? 0) >= maxLagMs
@@ -47,7 +47,8 @@ function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[]
   const [seenEpoch, ownEpoch] = [seen, own].map((zxid) => epochOf(BigInt(zxid))) as [number, number];
   const isBegun = counterOf(BigInt(seen)) === 0 && seenEpoch > ownEpoch && !hasNoData(reported[0]?.first.text ?? "");
   const isAlone = reported.every(({ first }) => areWithoutEpoch(first.text));
-  // A new server in an old ensemble also starts empty, but soon has the ensemble's epoch.
+  // The data counts as new only if the server wrote an empty snapshot and is still in epoch 0 or 1. A server that joins
+  // an old ensemble gets a higher epoch.
   const isFresh =
     ownEpoch <= 1 &&
     tallies

@@ -42,21 +42,22 @@ function isReportedByServer(
   if (cause.kind === "client-log") return false;
   if (trouble === "unknown-user")
     return cause.kind === "client-refused" || (cause.kind === "mishap" && isLoginError(cause));
-  // A container that is not running has no name in its network.
+  // The name of a container does not resolve while it is stopped, so a stopped server explains an unresolved name.
   if (trouble === "unresolved")
     return cause.severity === "error" && (hasTag(cause, "process-down") || cause.kind === "not-running");
   const affectsClients = cause.severity === "error" || cause.first !== null || cause.kind === "killed-by-hand";
   return severity === "note" && !isClientFault(trouble) && affectsClients;
 }
 
-/** What clients log themselves. */
+/** Returns one finding for each kind of problem in the client logs. */
 function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[] {
   return groupBy(withoutProxied(clients), ({ trouble, hadSession }) => `${trouble} ${hadSession}`).map((group) => {
     const servers = [...new Set(group.flatMap((one) => one.servers))];
     const gone = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
     const evidence = [...group.map((one) => one.evidence), ...(gone ? [gone.evidence] : [])];
     const [{ trouble, speaks, hadSession }] = group;
-    // Only the server's log can say why it does not answer. A fault of the client is known from this log.
+    // It is an error only if the client's log shows the cause. Why a server does not answer shows only in the server's
+    // log.
     const isKnown = isClientFault(trouble);
     const severity = isKnown ? "error" : gone ? "warning" : "note";
     const lasting = {
@@ -75,8 +76,8 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
 }
 
 /**
- * A client that gets no reply from its own host may be using a local proxy, as in Strimzi's pods. If another log shows
- * the proxy's failures, those are the problem.
+ * Drops the logs of clients that get no reply from localhost, if another log shows a proxy that cannot reach the
+ * servers. Strimzi's pods use such a local proxy.
  */
 function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
   const isBehind = ({ trouble, servers }: ClientLog) =>

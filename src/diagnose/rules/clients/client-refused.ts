@@ -20,13 +20,16 @@ export const clientRefusedRule: Rule<"client-refused"> = {
   check: (facts) => [...findRefusedClients(facts), ...findFailedHandshakes(facts)],
 };
 
-/** Fewer failures may be a scanner or an experiment. In an excerpt, any number counts. */
+/**
+ * The number of failed TLS handshakes from which they are reported. Fewer may come from a port scanner. In a fragment,
+ * one is enough.
+ */
 const minFailures = 3;
 
-/** A client that hangs up or does not use TLS has no certificate problem. */
+/** Matches handshake errors that are not about certificates: the client disconnected, or does not use TLS. */
 const unrelatedErrors = /NotSslRecord|ClosedChannel|Connection (?:closed|reset)|handshake timed out/;
 
-/** Returns one finding per reason, taken from the innermost exception. */
+/** Reports failed TLS handshakes with clients, with one finding per reason. */
 function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
   const { logs, tallies } = facts;
   const all = logs.flatMap((log) => log.tls.clients.map((one) => ({ log, ...one, tls: describeHandshake(one) })));
@@ -44,10 +47,10 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
       const seen = group.map((one) => one.seen);
       const sids = sidsOf(group.map(({ log }) => log));
       const finding = findingFromLogs("warning", sids, seen, { kind: "client-refused", plain: false, tls });
-      // The line with the reason does not count as another failure.
+      // Quote the "Caused by" line too. It is added here so that it does not count as another failure.
       return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
     });
-  // If only errors are logged, the exceptions are missing.
+  // Also report handshake errors without an exception, as in a log at level ERROR.
   const mute = tallies.of("client-handshake").filter(({ stream }) => {
     const log = logs.find((one) => one.stream === stream);
     return log?.tls.clients.length === 0 && tallies.of("netty-exception").every((one) => one.stream !== stream);
@@ -58,7 +61,7 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
 }
 
 function describeHandshake({ said, seen, reason }: Handshake): ClientTls {
-  // An alert comes from the client, and is about the certificate that the client received.
+  // A TLS "fatal alert" is sent by the client, so the client is the side that rejects the certificate.
   const by = /fatal alert/i.test(said) ? "client" : "server";
   return { problem: classifyTlsError(said), by, ...parseValidityDate(said), reason: messageIn(reason ?? seen.first) };
 }
@@ -68,7 +71,7 @@ function messageIn({ text }: Evidence): string {
   return text.replace(/^.*(?:Exception|Error): (?=.)/, "");
 }
 
-/** Fewer refusals may just be someone trying a command. */
+/** The number of rejected clients from which they are reported. Fewer may just be a user trying a command. */
 const minRefusals = 3;
 
 function findRefusedClients({ tallies }: Facts): FindingOf<"client-refused">[] {

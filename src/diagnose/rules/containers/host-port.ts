@@ -12,7 +12,10 @@ export const hostPortRule: Rule<"host-port"> = {
   check: findHostPortUses,
 };
 
-/** Between containers, the container's port counts, however the host maps it. */
+/**
+ * Reports client containers that use a server's published host port. Between containers, only the container's own port
+ * works.
+ */
 function findHostPortUses({ containers }: Facts): FindingOf<"host-port">[] {
   const all = containers.flatMap(({ miscalled }) => miscalled);
   return groupBy(all, ({ port }) => String(port)).map((group) => {

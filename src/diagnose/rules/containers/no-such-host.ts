@@ -35,7 +35,7 @@ function findWildcardPeers(
   const ports = new Set(any.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort)));
   const isOneHost = any.length === all.length && ports.size === any.length;
   const others = any.filter(({ id }) => id !== owner);
-  // Containers are checked separately.
+  // Skip containers, which `findUnknownHosts` checks, and ensembles that run on one host.
   if (neighbours !== undefined || ignored !== undefined || isOneHost || any.length < 2) return [];
   const ids = others.map(({ id }) => id);
   const hosts = [...new Set(others.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
@@ -47,7 +47,7 @@ function findWildcardPeers(
 interface WrongHost {
   readonly id: number;
   readonly host: string;
-  /** Whether the name refers to the container that reads it. */
+  /** Whether the host is localhost or 0.0.0.0, which mean the container itself. */
   readonly self: boolean;
   readonly owner: number | undefined;
   readonly known: readonly string[];
@@ -79,14 +79,14 @@ function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongH
   if (!neighbours) return [];
   const known = neighbours === "untold" ? [] : neighbours;
   const here = configs.filter((one) => one.origin === config.origin);
-  // If a file defines only some of the servers, the network may know the others' names.
+  // If the file defines only some of the servers, the other names may be defined elsewhere.
   const areNamesUnknown = neighbours === "untold" || here.length < config.servers.size;
   const owner = findConfigOwner(config, myids, configs);
-  // The network may know a name with a dot, and a variable can be any name.
+  // Accept IP addresses, qualified names and variables, because they cannot be checked against the container names.
   const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
   return [...config.servers.values()].flatMap(({ id, endpoints, evidence }): WrongHost[] => {
     const host = endpoints.map((one) => one.host).find((one) => containerLocalAddress.test(one) || !isKnown(one));
-    // The owner of the configuration must be known to tell its own line from the others.
+    // A container's own line may have a local address. If its id is unknown, any line with 0.0.0.0 may be its own.
     if (
       host === undefined ||
       (containerLocalAddress.test(host) && (id === owner || (owner === undefined && isWildcard(host))))
@@ -96,7 +96,10 @@ function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongH
   });
 }
 
-/** Finds containers that share no network with servers in their list. Both sides are affected, so the smaller one is named. */
+/**
+ * Reports containers that share no network with the servers in their list. If the containers form two groups, it names
+ * the smaller one.
+ */
 function findIsolatedContainers({ configs, myids }: Facts): FindingOf<"no-such-host">[] {
   const affected = configs.flatMap((config) => {
     const { container, servers } = config;

@@ -38,7 +38,11 @@ export const scaledDownRule: Rule<"scaled-down"> = {
   ],
 };
 
-/** @param found connection findings; without a configuration, the unresolved hosts name the other servers */
+/**
+ * Reports StatefulSets that have fewer pods than the server list needs.
+ *
+ * @param found findings about failed connections, whose unresolved host names replace a missing server list
+ */
 function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"scaled-down">[] {
   const listed = facts.configs.flatMap(({ servers }) =>
     [...servers.values()].flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
@@ -49,10 +53,10 @@ function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"sc
       : [],
   );
   const hosts = [...listed, ...nameless];
-  // The last listing counts.
+  // If a StatefulSet is listed several times, use its last replica count.
   const sets = [...new Map(facts.replicas.map((one) => [`${one.namespace}/${one.set}`, one])).values()];
   return sets.flatMap(({ set, namespace, count, evidence }): FindingOf<"scaled-down">[] => {
-    // The host names may show which namespace the servers are in.
+    // If several namespaces have a StatefulSet with this name, check only the one that the host names refer to.
     const isOther = sets.some((other) => other.set === set && other.namespace !== namespace);
     if (isOther && !hosts.some(({ host }) => host.split(".").slice(1).includes(namespace))) return [];
     const pods = hosts.flatMap(({ id, host }) => {

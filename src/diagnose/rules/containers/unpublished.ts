@@ -56,7 +56,8 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
     if (!published || !own || !isApart) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
-    // If the host maps the port to another number, the server line is what is wrong.
+    // If the port is forwarded to another container port and the server line has the host's address, `cannot-bind`
+    // reports that line instead.
     const isOpen = (port: number) => published.includes(port) || (isBound(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));
     return missing.length === 0 ? [] : [{ sid: own.id, missing, evidence: own.evidence }];

@@ -14,7 +14,7 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   basis: "observed",
   recovery: ["serving-at-end"],
   check: findFollowersAhead,
-  // The leader does not log which follower was ahead.
+  // All running servers must have recovered, because the leader does not log which follower was ahead.
   servers: { recovered: (_, facts) => sidsOf(facts.logs).filter((sid) => !isServerGone(sid, facts)) },
 };
 

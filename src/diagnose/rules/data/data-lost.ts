@@ -23,7 +23,7 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   const { data, members } = facts;
   // If two servers share an id, it is unknown which of them had the data.
   const twice = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
-  // Logs with different names or folders may be from another ensemble.
+  // Compare zxids only between logs with similar names and folders, because other logs may be from another ensemble.
   const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));
   const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
   const isOne = (sid: number, { had, now }: DataLoss) => {
@@ -36,7 +36,7 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   if (losses.length === 0) return [];
   const sids = sidsOf(losses);
   const { support } = members.standing(sids);
-  // If a quorum kept the data, the other servers copy it from there.
+  // The data is safe if a quorum kept it, because the affected servers then copy it from the leader.
   const isLost = support.have < support.need || losses.some(({ isProven }) => isProven);
   const lost = losses.map(({ sid, had, now }) => ({ sid, had: hexZxid(had.zxid), now: hexZxid(now.zxid) }));
   const seen = losses.flatMap(({ had, now }) => [singleOccurrence(had.evidence), singleOccurrence(now.evidence)]);
@@ -44,7 +44,10 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   return [findingFromLogs(isLost ? "error" : "warning", sids, seen, detail)];
 }
 
-/** Returns the server with the newest data among those that lost none, if it is newer than what the others have now. */
+/**
+ * Returns the server with the newest data among those that lost none. Returns null unless its data is newer than that
+ * of all servers that lost some.
+ */
 function findNewestCopy(
   { data }: Facts,
   lost: readonly number[],

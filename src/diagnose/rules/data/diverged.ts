@@ -20,7 +20,10 @@ export const divergedRule: Rule<"diverged"> = {
   ],
 };
 
-/** No server notices this, and its clients see different data. */
+/**
+ * Reports servers whose snapshot still has transactions that the leader told them to truncate. Their clients see
+ * different data.
+ */
 function findUntruncatedData({ data }: Facts): FindingOf<"diverged">[] {
   return [...data].flatMap(([sid, { remnant }]): FindingOf<"diverged">[] => {
     if (!remnant) return [];

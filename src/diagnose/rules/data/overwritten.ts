@@ -18,8 +18,8 @@ export const overwrittenRule: Rule<"overwritten"> = {
 };
 
 /**
- * The leader may have had no data, as when a standalone server becomes an ensemble. Or it may lack an epoch, as when a
- * majority was emptied or restored from an old copy.
+ * Reports servers whose data was replaced by a leader with no data or older data. That happens when a standalone server
+ * becomes an ensemble, or when a majority is emptied or restored from an old copy.
  */
 function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] {
   return [...data].flatMap(([sid, { overwritten, replaced }]): FindingOf<"overwritten">[] => {
@@ -36,7 +36,10 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
   });
 }
 
-/** Returns whether the leader started the epoch of the data again, which means that no quorum knew of it. */
+/**
+ * Returns whether the leader began an epoch that the overwritten data already used. That shows that the leader's quorum
+ * had lost this data.
+ */
 function reusesEpoch({ had, leader, taken }: OverwrittenData, logs: readonly ServerLog[]): boolean {
   const terms = logs.flatMap(({ sid, service }) => (sid === leader ? service.terms : []));
   const term = terms.filter(({ from }) => (from.ms ?? 0) <= (taken.evidence.ms ?? 0)).at(-1);

@@ -40,7 +40,7 @@ function compareZnodeCounts({ answers }: Facts): FindingOf<"znodes-differ">[] {
   });
 }
 
-/** Returns the leader's count, or else the most common one. */
+/** Returns the znode count to compare the others with: the leader's, or else the most common one. */
 function referenceCount(group: readonly [Count, ...Count[]]): Count {
   const alike = groupBy(group, countOf).toSorted((a, b) => b.length - a.length);
   return group.find(({ mode }) => mode === "leader") ?? alike[0]?.[0] ?? group[0];

@@ -31,7 +31,7 @@ const missingCauses: Record<MissingCause, string> = {
   unheard: "running and receiving votes, but no replies arrive",
 };
 
-/** "3, 4 and 5 (connection refused)" */
+/** Lists missing servers by reason, as in "S3, S4 and S5 (connection refused)". */
 function missingText(all: readonly { readonly sid: number; readonly why: MissingCause }[]): string {
   const reasons = [...new Set(all.map(({ why }) => why))];
   return list(
@@ -119,7 +119,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
           : ` ${servers(others)} ${pluralForm(others, "is running, but is not a member and has", "are running, but are not members and have")} no vote.`;
       if (voteless && support.have === 0)
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is not a member and has", "are not members and have")} no vote${away}.`;
-      // A voting server would count itself, so these are observers.
+      // If the LOOKING servers have no vote between them, they must all be observers.
       if (support.have === 0 && support.unit === "votes")
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is only an observer", "are only observers")}. A quorum needs ${support.need} of the ${support.of} voting servers${away}.`;
       return `No quorum: ${servers(looking)} ${look}. Only ${formatSupport(support)} ${support.have === 1 ? "is" : "are"} present, and ${support.need} are needed${away}.${more}`;
@@ -155,7 +155,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const others = sids.filter((sid) => !unheard.includes(sid));
         return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\nAlso start ${servers(others)}.`}`;
       }
-      // A host on which no server runs would refuse the connection.
+      // Suggest a firewall or a dead host, because a running host without a server would refuse the connection.
       if (missing.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)

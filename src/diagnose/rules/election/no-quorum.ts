@@ -26,7 +26,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // This finding already names the server that is not heard, and also says what that leads to.
+  // Never hide this finding behind a `one-way` finding about the same silent server, because this one says more.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {
@@ -137,20 +137,23 @@ function lacksVoters({ missing, support }: FindingOf<"no-quorum">): boolean {
   return missing.length > 0 && support.have < support.need;
 }
 
-/** Returns whether nothing is known about a missing server except that it is not heard. */
+/** Returns whether a server is missing only because its votes do not arrive, without any connection error. */
 function isUnheard({ why }: { readonly why: MissingCause }): boolean {
   return why === "silent" || why === "mute" || why === "unheard";
 }
 
-/** Returns whether a server that does not answer keeps the others from electing a stable leader. */
+/**
+ * Returns whether a finding shows enough servers for a quorum, whose election is delayed by connection timeouts to
+ * another peer.
+ */
 function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
   if (one.kind !== "no-quorum" || one.support.guessed || one.support.have < one.support.need) return false;
   return one.missing.some(({ why }) => why === "timeout");
 }
 
 /**
- * Returns whether a finding is a symptom of such a stall: late votes, a leader without followers, or one that is not
- * leading yet.
+ * Returns whether `one` is a symptom of an election (`other`) that connection timeouts delay. The symptoms are late
+ * votes, a leader without followers, and a leader that refuses connections.
  */
 function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   const isSeen =
@@ -163,7 +166,7 @@ function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   return isSeen && isStalledByPeer(other) && one.sids.every((sid) => other.looking.includes(sid));
 }
 
-/** Returns whether a server is not a voter in its own list. */
+/** Returns whether a finding shows a server that is not a voter in its own server list. */
 function isMissingFromOwnList(one: Finding): boolean {
   return one.kind === "members-disagree" && one.sids.every((sid) => sid === one.stranger);
 }

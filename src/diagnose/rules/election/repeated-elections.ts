@@ -24,7 +24,7 @@ export const repeatedElectionsRule: Rule<"repeated-elections"> = {
   ],
 };
 
-/** More elections than this within `withinMs` are too many. */
+/** Maximum number of elections within ten minutes that counts as normal. */
 const maxElections = 3;
 
 const withinMs = 600_000;
@@ -60,7 +60,7 @@ function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-
   ];
 }
 
-/** Returns the most elections that began within `withinMs`. On a tie, the first window wins. */
+/** Returns the elections in the ten-minute window that has the most of them. On a tie, the first window wins. */
 function findDensestWindow(inOrder: readonly ElectionSummary[]): ElectionSummary[] {
   let [from, to, next] = [0, 0, 0];
   for (const [at, { start }] of inOrder.entries()) {

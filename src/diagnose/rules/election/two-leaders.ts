@@ -52,7 +52,7 @@ function addSecondMemberList(
   const differences = ofKind("members-differ", explained).filter((one) => hasSecondMemberList(one, finding));
   if (differences.length === 0) return finding;
   const files = [...new Set(differences.flatMap((one) => one.files))];
-  // If both lists are equally common, either may be the right one.
+  // Blame a leader only if its server list is in the minority. If both lists are equally common, either may be right.
   const isMinority = files.length * 2 < configs.length;
   const sids = isMinority ? finding.leaders.filter((sid) => differences.some((one) => one.sids.includes(sid))) : [];
   const evidence = [...finding.evidence.slice(0, 2), ...differences.flatMap((one) => one.evidence)].slice(0, 4);
@@ -91,8 +91,8 @@ function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
 }
 
 /**
- * Returns whether one leader was still logging when the other had its quorum. Timestamps in whole seconds need a
- * margin.
+ * Returns whether the first leader was still logging when the second got its quorum. Adds a margin of one second if
+ * timestamps have no milliseconds.
  */
 function overlaps({ log }: Leading, { from }: Leading): boolean {
   const { at, ms } = from;

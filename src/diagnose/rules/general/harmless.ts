@@ -16,7 +16,7 @@ export const harmlessRule: Rule<"harmless"> = {
   basis: "observed",
   stage: "late",
   check: (facts, { reported }) => {
-    // A client's own log says better what happened to its session.
+    // Add no note if there is a real problem, or if a client's log already shows what happened to its session.
     if (!areAllNotes(reported) || facts.clients.length > 0) return [];
     return findHarmlessLines(
       [...facts.logsWithoutElections, ...facts.logTails],
@@ -27,29 +27,30 @@ export const harmlessRule: Rule<"harmless"> = {
 };
 
 const patterns: readonly (readonly [Harmless, RegExp])[] = [
-  // NIOServerCnxn.doIO, handleFailedRead from 3.6.
+  // A client closed its connection (NIOServerCnxn.doIO, or handleFailedRead since 3.6).
   [
     "hang-up",
     /Unable to read additional data from client|Exception causing close of session\S* ?0x\S*(?: due to \S+)?: Connection reset by peer|caught end of stream exception/,
   ],
-  // PrepRequestProcessor.pRequest.
+  // A client's request failed, for example because a znode exists (PrepRequestProcessor.pRequest).
   ["refusal", /Got user-level KeeperException when processing/],
-  // ZooKeeperServer.expire.
+  // The session of a client that has gone expired (ZooKeeperServer.expire).
   ["expiry", /Expiring session 0x[\da-f]+, timeout of \d+ ?ms exceeded/],
-  // NIOServerCnxn.closeSock, up to 3.5.
+  // A connection closed without a session, as after a four-letter word (NIOServerCnxn.closeSock, up to 3.5).
   ["command", /\(no session established for client\)/],
-  // QuorumCnxManager.initiateConnection.
+  // A peer may not have started yet (QuorumCnxManager.initiateConnection).
   ["early", /Cannot open channel to \d+ at election address/],
-  // QuorumPeer.start and AdminServerFactory continue after this. A standalone server exits.
+  // The AdminServer did not start. A member of an ensemble continues without it (QuorumPeer.start, AdminServerFactory).
   ["admin", /Problem starting AdminServer(?! on address)|Unable to (?:start JettyAdminServer|load jetty)/],
 ];
 
-/** A single line worries nobody, unless it is one of a few that the user picked. */
+/** How often a harmless message must occur to get a note. In a short pasted excerpt, once is enough. */
 const minRepeats = 2;
 
 /**
- * Skips lines that a reported finding quotes. `isSeen` says whether a leader with a quorum is shown; then a single
- * line is skipped too.
+ * Returns one note for each kind of harmless message in short logs, unless a reported finding already quotes it.
+ *
+ * @param isSeen whether the input shows a leader with a quorum
  */
 function findHarmlessLines(
   logs: readonly LogTail[],
@@ -71,7 +72,8 @@ function findHarmlessLines(
     const sids = [...new Set(group.flatMap(({ sid }) => sid ?? []))];
     const [{ what, evidence: first }] = group;
     const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
-    // In a longer log, the unreachable peer may have been up before, and gone since.
+    // Call a failed election connection harmless only in a short excerpt. In a longer log, the peer may really have
+    // stopped.
     const shouldReport = isChosen || what === "admin" || (what !== "early" && group.length >= minRepeats);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));
     return !shouldReport || isShown ? [] : [{ ...finding, count: group.length }];

@@ -7,7 +7,9 @@ import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../phrase
 import type { Messages } from "../../phrases/messages.ts";
 
 interface MishapMessage {
-  /** @param who the subject of the sentence: "S1" or "A server" */
+  /**
+   * Returns the heading. `who` is its subject, "S1" or "A server"; `about` is the file or user that the error names.
+   */
   readonly what: (who: string, about: string) => string;
   readonly effect: string;
   readonly fix: string | ((sids: readonly number[]) => string);

@@ -29,12 +29,12 @@ export const mishapRule: Rule<"mishap"> = {
   ],
 };
 
-/** Errors that no longer matter once the server serves. */
+/** Errors that are only a note if the server leads or follows at the end of its log. */
 const startupErrors: ReadonlySet<RecoverableError> = new Set([
   ...(["log-damaged", "snapshot-damaged", "init-short", "syncs-limited", "members-stale", "vote-unread"] as const),
 ]);
 
-/** Errors that happen once or twice everywhere: a client experiment, or a snapshot under load. */
+/** Errors that also occur on healthy servers now and then, and so are only a note unless they repeat. */
 const commonErrors: ReadonlySet<RecoverableError> = new Set(["auth-refused", "snapshots-skipped"] as const);
 
 const fewTimes = 3;
@@ -49,12 +49,12 @@ function findRecoverableErrors(facts: Facts): FindingOf<"mishap">[] {
   return [...findLoggedErrors(facts), ...findUnreadSettings(facts), ...findOutdatedClients(facts)];
 }
 
-/** A client that misreads a response reconnects at once. Other clients of the same age read it correctly. */
+/** Maximum average time between reconnections, in ms, which shows that a client fails on each response. */
 const againMs = 10_000;
 
 const manyTimes = 5;
 
-/** Finds clients that are too old for the responses of these releases. */
+/** Reports old clients that connect to a ZooKeeper release whose responses they may misread. */
 function findOutdatedClients({ tallies }: Facts): FindingOf<"mishap">[] {
   const odd = tallies.of("odd-answers");
   const old = tallies.of("old-client").filter(({ stream }) => odd.some((one) => one.stream === stream));
@@ -70,7 +70,10 @@ function findOutdatedClients({ tallies }: Facts): FindingOf<"mishap">[] {
     : [findingFromLogs(severity, sidsOf(reported), [...reported, ...odd.slice(0, 1)], detail)];
 }
 
-/** Returns one finding per file. The first line that the shell rejects is the cause. */
+/**
+ * Reports environment files that the shell could not read, with one finding per file. The first error is given as the
+ * reason.
+ */
 function findUnreadSettings({ lostSettings }: Facts): FindingOf<"mishap">[] {
   return groupBy(lostSettings, ({ path }) => path).map((group) => {
     const [{ path, reason }] = group;
@@ -98,7 +101,7 @@ function innermostCause({ stream, first }: FailureCount, logs: Facts["logs"]): s
   return own?.errors.find(({ said }) => said.line === first.line)?.reason ?? null;
 }
 
-/** For each error, the findings that say more: how the server ended, or why no server follows it. */
+/** For each recoverable error, the kinds of finding that describe the same fault in more detail, and so hide it. */
 const moreSpecificKinds: Readonly<Record<RecoverableError, readonly Finding["kind"][]>> = {
   "members-unwritten": ["disk-failed"],
   "members-stale": ["members-differ", "members-disagree"],
@@ -131,7 +134,7 @@ function isRecoverableErrorExplained({ what }: FindingOf<"mishap">, other: Findi
   return (
     moreSpecificKinds[what].includes(other.kind) ||
     (what === "auth-refused" && other.kind === "mishap" && other.what === "auth-unloaded") ||
-    // The server's own login is what lacks a user.
+    // If the server's own JAAS or Kerberos login failed, the unknown user is the server's and not a client's.
     (what === "user-unknown" && other.kind === "aborted" && (other.problem === "jaas" || other.problem === "kdc"))
   );
 }

@@ -15,10 +15,13 @@ export const otherTimesRule: Rule<"other-times"> = {
   check: findSeparatePeriods,
 };
 
-/** A server may log nothing for this long, and clocks differ. In ms. */
+/**
+ * The gap between two logs, in ms, from which they count as covering different periods. It allows for quiet servers and
+ * clock differences.
+ */
 const quietMs = 600_000;
 
-/** Timestamps without a date are placed in the year 2000. */
+/** Times before this moment come from timestamps without a date, which the log reader places in the year 2000. */
 const undated = daysFromCivil(2001, 1, 1) * 86_400_000;
 
 /** Groups logs into periods that are separated by gaps. */
@@ -33,9 +36,12 @@ function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
   return all;
 }
 
-/** Returns each server's last log if some servers have no period in common, or else nothing. */
+/**
+ * Returns the last log of each server if the logs of any two servers do not overlap in time. Otherwise returns an empty
+ * list.
+ */
 function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
-  // A log with only warnings may be silent for hours.
+  // Skip logs without dates, and logs with only warnings, which may have no line for hours.
   const dated = logs.filter(({ sid, first, isFull }) => isKnownSid(sid) && isFull && (first.ms ?? 0) > undated);
   const together = groupByPeriod(dated);
   const last = groupBy(dated, ({ sid }) => String(sid)).map((group) => group.at(-1) ?? group[0]);

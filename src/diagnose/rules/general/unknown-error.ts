@@ -31,8 +31,8 @@ function findUnknownErrors(facts: Facts, { all, reported }: EarlierFindings): Fi
 }
 
 /**
- * Errors about single clients, or from a server that stops. A learner logs "Failed connect to" for a leader that is
- * gone.
+ * Matches errors that do not show a fault of the server: those about single clients, about a shutdown, or about a
+ * leader that is gone.
  */
 const unrelatedErrors =
   /\b(?:clients?(?! port| certificate)|sessions?|session 0x|handshake|selection key|command|purging|[Ii]nterrupted|socket)\b|^Unexpected [Ee]xception:? ?$|^Failed connect to \//;
@@ -63,10 +63,10 @@ const closingExceptions =
 
 /** Reports the first unknown error at the end of each log whose server never served. */
 function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
-  // A standalone server serves without logging that it does.
+  // Report nothing for a standalone server, because its log does not show whether it serves.
   if (tallies.of("stand-alone").length > 0) return [];
   const last = logs.flatMap(({ sid, lastErrors, service }) => {
-    // `cannot-follow` decides whether failed connections to a leader matter.
+    // Skip failed connections to a leader, which the `cannot-follow` rule handles.
     const isCounted = ({ said }: LastError) =>
       (service.failedFollows.size > 0 || service.refused !== undefined) && said.text.startsWith("Failed connect to ");
     const first = service.isDone ? undefined : lastErrors.find((error) => isUnknown(error) && !isCounted(error));
@@ -83,16 +83,20 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
   });
 }
 
-/** Maximum number of different errors per server. Further ones probably have the same cause. */
+/** Maximum number of different errors that are reported per server. Further ones probably have the same cause. */
 const maxPerServer = 3;
 
-/** Finds errors that servers logged after they joined a quorum. Errors during startup or an election are over. */
+/**
+ * Reports unknown errors that servers logged since they last found a leader. Earlier errors did not keep them from
+ * joining.
+ */
 function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, foundMs, exit }) => {
     if (state === undefined || looking || exit) return [];
     const late = errors.filter((one) => (one.said.ms ?? 0) >= foundMs);
     const isKnown = (line: number) => late.some(({ said }) => said.line === line);
-    // All errors at the end of a log are known. From the rest, only the lasting ones are kept.
+    // `errors` covers only the end of the log. From earlier lines, add the errors that are known to have a lasting
+    // effect.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
       return of !== stream || isOver ? [] : [{ said: first, reason: cause === "" ? null : cause, isOurs: true }];
@@ -128,7 +132,7 @@ const errorLevel = /^.{0,200}?\b(?:ERROR|FATAL|SEVERE)\b[\]:]?\s*(?:\[[^\]]*(?:\
 
 const exceptionLine = /^(?:Caused by: )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
 
-/** Reports the first unknown error of each short log that has no known message. */
+/** Reports the first unknown error in each short log that has no election messages. */
 export function errorsInLogsWithoutElections(quiet: readonly LogTail[]): FindingOf<"unknown-error">[] {
   return quiet.flatMap(({ file, tail, sid }): FindingOf<"unknown-error">[] => {
     const lines = tail.isWhole ? tail.text.split("\n") : [];

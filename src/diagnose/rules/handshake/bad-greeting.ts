@@ -24,7 +24,7 @@ export const badGreetingRule: Rule<"bad-greeting"> = {
   ],
 };
 
-/** QuorumCnxManager.PROTOCOL_VERSION_V1 and V2. */
+/** The version numbers with which an election connection begins (QuorumCnxManager.PROTOCOL_VERSION_V1 and V2). */
 const protocolVersions: ReadonlySet<string> = new Set(["-65536", "-65535"]);
 
 function findBadGreetings({ tallies, logs }: Facts): FindingOf<"bad-greeting">[] {
@@ -38,7 +38,7 @@ function findBadGreetings({ tallies, logs }: Facts): FindingOf<"bad-greeting">[]
   if (!first) return [];
   const version = first.args["version"] ?? /protocol version (\S+)/.exec(first.cause)?.[1] ?? null;
   const isAlone = logs.some((log) => log.looking !== undefined);
-  // QuorumCnxManager.PROTOCOL_VERSION_V2.
+  // -65535 is QuorumCnxManager.PROTOCOL_VERSION_V2, which servers with multiAddress.enabled send.
   const newer = version === "-65535" ? "newer" : detectProtocol(version ?? "", 8);
   // Up to 3.5.6, QuorumCnxManager.InitialMessage.parse splits an IPv6 address at its colons.
   const isOfIpv6 = all.some(({ args }) => /:.*:/.test(args["address"] ?? ""));

@@ -21,7 +21,10 @@ export const saslRefusedRule: Rule<"sasl-refused"> = {
   servers: { involved: ({ sids, peer }) => (peer === null ? sids : [...sids, peer]) },
 };
 
-/** The log identifies the rejected server only by its address. */
+/**
+ * Reports servers that reject a peer's SASL authentication. The peer's id is inferred, because the log shows only its
+ * address.
+ */
 function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const { tallies, logs, members } = facts;
   const refused = tallies.of("sasl-refused");
@@ -30,10 +33,11 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const odd = findOddServer(facts);
-  // It cannot authenticate to any other server either, which `sasl-failed` reports.
+  // If the rejecting server also fails to authenticate to its peers, it is at fault itself, and `sasl-failed` reports
+  // it.
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === odd);
   if (failed.length > 1 && refusing.every((sid) => sid === odd)) return [];
-  // The only server that is LOOKING, while those that reject it have a leader.
+  // If only one server is LOOKING and it rejects nobody, assume that it is the rejected one.
   const outside = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
   const only = new Set(sidsOf(outside)).size === 1 ? (outside[0]?.sid ?? null) : null;
   const peer = refusing.some((sid) => sid !== odd) ? (odd ?? only) : only;
@@ -43,12 +47,15 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const tried = refused.map(({ cause }) => cause).find((cause) => /GSS|DIGEST-MD5/.test(cause));
   const reason = tried === undefined ? null : (kerberosReason(tried) ?? exceptionMessageOf(tried));
   const detail = { kind: "sasl-refused", peer, addresses: hosts, observes, principal, reason } as const;
-  // The faulty server also rejects the others.
+  // Leave out the rejections that the faulty server logs itself.
   const theirs = refused.filter(({ sid }) => sid !== peer);
   return [findingFromLogs("error", sidsOf(theirs), [...strangers, ...theirs], detail)];
 }
 
-/** Returns the server that is part of every failed authentication, or the only one that is LOOKING. */
+/**
+ * Returns the server that is probably misconfigured: the one in every failed authentication, or else the only one that
+ * is LOOKING.
+ */
 function findOddServer({ tallies, logs }: Facts): number | undefined {
   const pairs = tallies
     .of("sasl-failed")

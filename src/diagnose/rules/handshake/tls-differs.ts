@@ -14,7 +14,7 @@ export const tlsDiffersRule: Rule<"tls-differs"> = {
   check: findMixedTls,
 };
 
-/** Servers that speak TLS to each other, and others that do not, without port unification. */
+/** Reports that only some configurations set `sslQuorum`, unless all of those also set `portUnification`. */
 function findMixedTls(facts: Facts): FindingOf<"tls-differs">[] {
   const whole = facts.configs.filter(({ settings }) => settings.has("dataDir"));
   const isOn = ({ settings }: ConfigFile, key: string) => settings.get(key)?.value.toLowerCase() === "true";

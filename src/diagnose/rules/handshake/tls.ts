@@ -62,10 +62,10 @@ export const tlsRule: Rule<"tls"> = {
 function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   const all = facts.logs.flatMap((log) => findCertificateRefusals(log).filter((one) => isOngoing(one, log, facts)));
   const named = all.filter(({ problem }) => problem === "name");
-  // This message names the host, not the server.
+  // Add failed host name verifications. Their message names the host, but not the id of its server.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (named.some(({ teller }) => teller === tally.sid)) return [];
-    // Since 3.9.4, client certificates can be verified too.
+    // Skip the message if it is about a client, whose host name can be verified too since 3.9.4.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ said }) => classifyTlsError(said) === "name")) return [];
     const { sid, args, cause } = tally;
@@ -78,7 +78,10 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   return groupBy(known, ({ problem }) => problem).map((group) => toTlsFinding(group, facts));
 }
 
-/** The log does not say which peer connected. If all peers were heard later, the problem is over. */
+/**
+ * Returns whether a certificate rejection still applies. If the peer is unknown, the rejection is over once all peers
+ * have voted since.
+ */
 function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { members }: Facts): boolean {
   if (by !== null && of !== null) return true;
   const others = members.participants.filter((one) => one !== sid);
@@ -86,8 +89,8 @@ function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { membe
 }
 
 /**
- * The rejected server only learns that it was rejected. The other one logs why, but may not know whose certificate it
- * was.
+ * Combines the two sides of each certificate rejection. The owner's log shows whose certificate it is, and the
+ * rejecting server's log shows why.
  */
 function addReasons(all: readonly Refusal[]): Refusal[] {
   const isReasonOf = (why: Refusal, one: Refusal) =>
@@ -120,7 +123,7 @@ function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): Fi
 function summarizeCertificate(group: readonly Refusal[]): Certificate {
   const isKnown = (sid: number | null): sid is number => sid !== null && isKnownSid(sid);
   const pairs = group.map(({ of, by }) => ({ of, by }));
-  // If all other servers have the same trouble with one server, that one is at fault, whichever side rejects.
+  // If one server takes part in every rejection, it is at fault, whether it rejects or is rejected.
   const inAll = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
     pairs.every(({ of, by }) => of === sid || by === sid),
   );
@@ -148,19 +151,19 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   const out = serversExcludedByCertificate(other.certificate);
   const areOut = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => out.includes(sid));
   if (one.kind === "unreachable") {
-    // A server whose certificate is rejected has started by then.
+    // Refused connections to a server with a rejected certificate are from before it started, so hide them.
     if (one.cause === "refused") return areOut(one.peers);
     return one.cause === "other" && (areOut(one.sids) || areOut(one.peers));
   }
   if (one.kind === "tls") return !one.certificate && one.problem === "other" && (areOut(one.sids) || areOut(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areOut(one.sids));
-  // If the owner is unknown, it is one of the servers that these do not hear.
+  // If the certificate's owner is unknown, the rejection explains any finding about the servers that reject it.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areOut(one.sids) || ("peers" in one && areOut(one.peers));
 }
 
-/** The log does not say which server opened these connections. */
+/** Reports failed TLS handshakes on incoming election connections. The log does not show which peer opened them. */
 function findFailedIncomingHandshakes({ tallies, members }: Facts): FindingOf<"tls">[] {
   const refused = tallies
     .of("challenge")

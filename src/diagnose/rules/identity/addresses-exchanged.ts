@@ -52,13 +52,18 @@ interface Listener extends Place {
   readonly seen: FailureCount;
 }
 
-/** If there are several addresses, the first counts. */
+/**
+ * Parses a logged address into its host name, IP address and port. If it lists several addresses, the first is used.
+ */
 function parsePlace(address: string): Place | undefined {
   const [, name = "", number = "", port = ""] = ipSocketAddress.exec(address.split("|")[0] ?? "") ?? [];
   return number === "" || isWildcard(number) ? undefined : { name, number, port };
 }
 
-/** Addresses get reassigned, so the same address under another host name is a different place. */
+/**
+ * Returns whether two addresses have the same IP address and port. Different host names never match, because IP
+ * addresses get reassigned.
+ */
 function isSame(one: Place, other: Place): boolean {
   if (one.name !== "" && other.name !== "" && one.name !== other.name) return false;
   return one.number === other.number && one.port === other.port;
@@ -79,9 +84,10 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
       const at = [...listeners.values()].find((one) => one.sid !== peer && one.sid !== sid && isSame(place, one));
       return at ? [{ peer, at, own, evidence }] : [];
     });
-    // Addresses get reassigned, so a single match may just be a server that has that address now.
+    // Look for two peers that are each contacted at the other's address. A single match may be a reassigned IP address.
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
-    // If one of the two has no log, it must be contacted elsewhere too. Otherwise one address is simply listed twice.
+    // If one of the two peers has no log, the other must be contacted at a wrong address too. Otherwise one address is
+    // just listed twice.
     const isElsewhere = (at: Listener) => {
       const place = parsePlace(called.get(at.sid)?.address ?? "");
       return place !== undefined && !isSame(place, at);

@@ -45,7 +45,7 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     const twins = [...new Set(pairs.flat())];
     const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
     const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
-    // Processes in the same file are identified by their line numbers.
+    // If the processes are in the same file, label them with their container name or line number.
     const isOne = new Set(twins.map(({ first }) => first.file)).size < twins.length;
     const files = twins.map(({ name }, at) => {
       const { file = "", line = 0 } = starts[at]?.first ?? {};
@@ -74,7 +74,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     ({ id }) => String(id),
   ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
   const inFiles = again.length === 0 ? [] : [toDuplicateFilesFinding(again.flat(), facts)];
-  // With 0.0.0.0 as a peer's address, a server connects to itself. `wildcard-address` reports that.
+  // Ignore connections from the server's own id if it keeps dropping connections. A peer then has the address 0.0.0.0,
+  // which `wildcard-address` reports.
   const calls = known.size + inFiles.length > 0 || logs.some(({ longest, looking }) => isDropped(longest, looking));
   const own = calls ? [] : groupBy(tallies.of("own-id"), ({ sid }) => String(sid));
   return [
@@ -87,7 +88,9 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
   ];
 }
 
-/** Returns whether this is the file that a container's image wrote, and the container is defined in the same input. */
+/**
+ * Returns whether a printed myid file belongs to a container that the same text defines, and so is not a second server.
+ */
 function isOfContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
   return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
 }
@@ -111,7 +114,7 @@ function isDropped(...stretches: ServerLog["longest"][]): boolean {
   return stretches.some((looking) => [...(looking?.dropped ?? [])].some(([, { count }]) => count >= 3));
 }
 
-/** Returns whether several server lines have this id. */
+/** Returns whether a finding shows that several server lines have this id. */
 function isSharedId(sid: number, other: Finding): boolean {
   if (other.kind === "id-twice") return other.id === sid;
   return other.kind === "members-differ" && other.how === "id" && other.ids.includes(sid);

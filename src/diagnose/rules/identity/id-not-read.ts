@@ -22,10 +22,7 @@ export const idNotReadRule: Rule<"id-not-read"> = {
 
 const halfYearMs = 183 * 86_400_000;
 
-/**
- * A server reads its myid file only at startup. The timestamps and the host name show whether the log or the file is
- * right.
- */
+/** Reports servers that run with another id than their myid file has. A server reads that file only at startup. */
 function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
   const { myids, logs, myidTimes } = facts;
   const given = myids.filter(({ id, setup }) => id !== undefined && !setup);
@@ -39,7 +36,8 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
     const [foreign] = facts.tallies
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
-    // If the address for the running id is not on this host, the file is right.
+    // The file has the right id if it is newer than the process, matches the server list, or the running id's address
+    // is not on this host.
     const isRight = isLater || isListed || foreign !== undefined;
     const how = isLater === false ? "elsewhere" : isRight ? "changed" : "unknown";
     const { isSeen, leader, following } = determineLeadership(facts);
@@ -52,8 +50,8 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
 }
 
 /**
- * Returns the log of the file's server: the one from the same host or folder, or the only log if there is only one
- * file.
+ * Returns the log that belongs to a myid file: the one from the same host or folder, or the only log if there is only
+ * one myid file.
  */
 function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
   const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));

@@ -67,7 +67,7 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
     const { sid: id, stream, args, first } = tally;
     const host = args["host"] ?? "";
     const wanted = idAt(host, facts) ?? idCalledAt(host, facts);
-    // All names of one machine may resolve to the first of them.
+    // Skip a host name that several servers log, because they may all run on one machine.
     const isShared = latest.some((one) => one !== tally && one.args["host"] === host && one.sid !== id);
     const serves = logs.some((log) => log.stream === stream && log.service.isDone);
     const isTwice = latest.some((one) => one !== tally && one.sid === id);
@@ -89,7 +89,10 @@ function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): Pl
   return known.map((one) => ({ host: one, id, evidence }));
 }
 
-/** Returns the id that all server lines give a host. A pod has a longer name there. */
+/**
+ * Returns the id of the server lines that name a host, or undefined unless there is exactly one. A short name matches
+ * its full DNS name.
+ */
 function idAt(host: string, { configs }: Facts): number | undefined {
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
   return idAmong(
@@ -112,7 +115,10 @@ function idAmong(all: readonly { readonly id: number; readonly host: string }[],
   return ids.size === 1 ? [...ids][0] : undefined;
 }
 
-/** By convention, a pod's id is its number plus one. Only applies if the pods together have exactly those ids. */
+/**
+ * Returns the usual id of a pod, which is its number plus one. Returns undefined unless the pods together have exactly
+ * those ids.
+ */
 function idOfPod(host: string, places: readonly Place[]): number | undefined {
   const numbers = places.map((place) => numberOf(place.host));
   const ids = new Set(places.map(({ id }) => id));

@@ -29,7 +29,10 @@ export const myidMissingRule: Rule<"myid-missing"> = {
   ],
 };
 
-/** Emptying /tmp deletes the myid file with the data, so a log without an id is from the server that lost the data. */
+/**
+ * Returns whether a cleanup of /tmp explains both findings: a missing myid file there, and a data folder that
+ * disappeared.
+ */
 function wasDeletedWithTmp(one: FindingOf<"myid-missing">, other: FindingOf<"disk-failed">): boolean {
   return one.swept === true && !one.sids.some(isKnownSid) && other.problem === "gone" && other.reason.includes("/tmp/");
 }

@@ -37,13 +37,13 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     ...(isChanged && { dynamic: true as const }),
     ...(isRefused && { refused: true as const }),
   } as const;
-  // If the exception follows a separate message, both say the same. Use only one.
+  // A log may have the error twice, as a message and in the exception that ends the process. Count it once.
   const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
   const alone = tallies.of("not-in-list").filter(({ stream }) => !byMain.some((other) => other.stream === stream));
-  // A server that had a leader under this id has the right id.
+  // An id was valid before if an older server list has it, or if the server once led or followed with it.
   const wasMember = (id: number) =>
     facts.formerMembers.has(id) || logs.some((log) => log.sid === id && Number.isFinite(log.foundMs));
-  // Ids that were never in a known list are one mistake.
+  // Report all ids that were never in the server list as one finding.
   const isStranger = (id: number) => members.sids.length > 0 && !members.has(id) && !wasMember(id);
   const keyOf = (tally: FailureCount) => (isStranger(Number(idIn(tally))) ? "strangers" : idIn(tally));
   const inLogs = groupBy([...byMain, ...alone], keyOf).map((group) => {
@@ -53,7 +53,7 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
   });
-  // Prefer the server's own log: a server that a reconfiguration removed keeps running.
+  // Skip myid files of servers whose own log is decisive. A server that a reconfiguration removed keeps running.
   const isKnownBy = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
   const strangers = configs.some(({ servers }) => servers.size > 0)

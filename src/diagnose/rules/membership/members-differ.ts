@@ -23,7 +23,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
   tags: ["link-broken", "config-line"],
   check: (facts) => {
     const listed = facts.configs.filter(({ servers }) => servers.size > 0);
-    // Dynamic files of different versions are a history, not a disagreement.
+    // Compare only server lists with the same version, because a reconfiguration changes the list on purpose.
     return groupBy(listed, (config) => String(versionOf(config))).flatMap((configs) => findDifferences(configs, facts));
   },
   servers: { involved: ({ sids, ids }) => [...sids, ...ids], absent: ({ standing }) => standing?.without ?? [] },
@@ -54,7 +54,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
   ],
 };
 
-/** Adds the effect on the quorum of servers that are isolated because they listen at a different address than the others use. */
+/** Adds the state of the quorum to the finding, if the differing addresses leave servers unreachable or LOOKING. */
 function addIsolatedServers(
   finding: FindingOf<"members-differ">,
   explained: readonly Finding[],
@@ -99,7 +99,7 @@ function findDifferences(configs: readonly ConfigFile[], facts: Facts): FindingO
   });
 }
 
-/** Detects that some files give the same servers different ids, if that accounts for all differences. */
+/** Returns a finding if the files differ only by giving the same servers different ids. Otherwise returns undefined. */
 function findRenumbering(
   configs: readonly ConfigFile[],
   all: readonly Difference[],
@@ -170,7 +170,7 @@ function findWrongAddress(
 ): Omit<Difference, "id" | "how"> {
   const { myids, configs, logs } = facts;
   const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
-  // A server that nobody connects back to disagrees with all others, even if not all their files were given.
+  // If the server receives no votes at all, its own file loses a tie, because all its peers must disagree with it.
   const isAlone = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
   const weightOf = (group: readonly Line[]) => group.length - (isAlone && hasOwn(group) ? 0.5 : 0);
   const [fewest = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
@@ -179,7 +179,8 @@ function findWrongAddress(
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
   const right = most[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(fewest) < weightOf(most);
-  // A server that has moved may be the only one that knows its address.
+  // Do not suggest a correction if only the server's own file has another host, because the server may have moved
+  // there.
   const isKnown = isClear && right !== undefined && (!hasOwn(fewest) || hostsOf(fewest) === hostsOf(most));
   return isKnown ? { ...odd, right } : odd;
 }

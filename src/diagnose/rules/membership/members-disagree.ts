@@ -25,7 +25,8 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
 
 /** Returns one finding for each server that others do not know. */
 function findUnknownMembers({ tallies, lists }: Facts): FindingOf<"members-disagree">[] {
-  // An observer votes for Long.MIN_VALUE, which is not a server. A joining server is unknown until the membership changes.
+  // Ignore negative ids, since an observer votes for Long.MIN_VALUE. Also ignore messages from before the last
+  // membership change.
   const all = tallies
     .of(...Object.keys(unknownMemberMessages))
     .filter((tally) => unknownSidOf(tally) >= 0 && (tally.last.ms ?? 0) >= lists.changedMs);

@@ -40,15 +40,19 @@ export const oldListRule: Rule<"old-list"> = {
   ],
 };
 
-/** Settings that were added in 3.5, the version since which servers pass their list on to each other. */
+/**
+ * Matches settings that exist only since 3.5. From that version on, servers pass their server list on to each other.
+ */
 const settingsSince35 = /^(?:reconfigEnabled|standaloneEnabled|dynamicConfigFile|4lw\.commands\.whitelist|admin\.\w+)$/;
 
-/** A server that was present this recently is missing from a file, not gone for good. In ms. */
+/**
+ * A peer that was active within this time, in ms, is assumed to be missing from the file by mistake, and not removed.
+ */
 const lateMs = 600_000;
 
 interface Caller {
   readonly log: ServerLog;
-  /** The peers that it cannot reach and that no configuration lists. */
+  /** The peers that the server cannot reach, and that no configuration lists. */
   readonly strangers: readonly number[];
 }
 
@@ -66,8 +70,8 @@ function findCallers({ answers, configs, logs }: Facts): Caller[] {
 }
 
 /**
- * Returns whether a server of 3.5 or later has read one of the given configurations. Its old list then came from a
- * peer.
+ * Returns whether a server is 3.5 or later and its own configuration is in the input. If it still uses an old server
+ * list, it got that list from a peer.
  */
 function hasReadConfig({ sid, isRecent }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);
@@ -93,7 +97,7 @@ function findOldLists(facts: Facts): FindingOf<"old-list">[] {
     const strangers = sortUnique(new Set(group.flatMap((one) => one.strangers)));
     const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
     const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
-    // A starting server may briefly see an old list.
+    // Ignore a brief use of the old list, which is normal while a server starts.
     if (seen.length === 0 || (how !== "unread" && Math.max(...times) - Math.min(...times) < graceMs)) return [];
     const sids = sidsOf(group.map(({ log }) => log));
     return [findingFromLogs(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];

@@ -16,11 +16,11 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   needs: ["server logs"],
   basis: "observed",
   check: findRefusedReconfigs,
-  // If too few servers are up, another finding may say why.
+  // Rank a refusal for lack of a quorum lower, because another finding may say why servers are down.
   rank: ({ why }) => (why === "quorum" ? "server" : "host"),
 };
 
-/** Reads the leader's log, or that of the client that asked. */
+/** Reports refused reconfigurations, from the log of the leader or of the client that requested them. */
 function findRefusedReconfigs({ tallies, kills, logs }: Facts): FindingOf<"reconfig-refused">[] {
   const whyOf = ({ args }: FailureCount) => reconfigRefusals.find((why) => args[why]) ?? "quorum";
   return groupBy(tallies.of("reconfig-refused"), whyOf).map((group) => {

@@ -38,10 +38,10 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
   ],
 };
 
-/** This many connections that close before a vote arrives are not a coincidence. */
+/** The number of connections that must close before any vote arrives for the rule to report them. */
 const minClosed = 3;
 
-/** If connections keep closing at once, what accepts them is not a server. */
+/** Reports peers whose election connections keep closing before a vote arrives. A proxy is probably accepting them. */
 function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-once">[] {
   const lost = logs
     .flatMap((log) => closedAtOnce(log).map(([peer, seen]) => ({ log, peer, seen })))
@@ -59,7 +59,7 @@ function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-onc
 function closedAtOnce(log: ServerLog): [number, Occurrence][] {
   const { looking } = log;
   if (!looking) return [];
-  // In an excerpt, one is enough if the server has been LOOKING for long.
+  // In a fragment, one closed connection is enough if the server has been LOOKING for a long time.
   const few = isFragment(log) && lookingDurationMs(looking) >= graceMs ? 1 : minClosed;
   return [...looking.lost].filter(([peer, { count }]) => count >= few && !looking.heard.has(peer));
 }

@@ -14,7 +14,8 @@ export const firewalledRule: Rule<"firewalled"> = {
   summary: "A firewall is on, and does not open the quorum or election port. It is a warning if no log shows any harm.",
   severities: ["error", "warning"],
   needs: ["host output"],
-  // Without its rules, a firewall is only the likeliest cause of the failed connections.
+  // If the input does not show the firewall's rules, the firewall is only the likeliest cause of the failed
+  // connections.
   basis: ({ ports }) => (ports.length > 0 ? "observed" : "inferred"),
   rank: "link",
   tags: ["seen-from-outside"],
@@ -29,7 +30,7 @@ interface Blocked {
   readonly ports: readonly number[];
   /** The servers whose connections to this host fail. */
   readonly callers: readonly number[];
-  /** All peers that those servers cannot reach for a similar reason. */
+  /** All peers that the `callers` cannot reach because of a timeout or a missing route. */
   readonly peers: readonly number[];
   readonly evidence: readonly Evidence[];
 }
@@ -43,7 +44,7 @@ function findBlockingFirewalls(facts: Facts): FindingOf<"firewalled">[] {
     const callers = sortUnique(new Set(group.flatMap((one) => one.callers)));
     const peers = sortUnique(new Set(group.flatMap((one) => one.peers)));
     const evidence = [...group.map((one) => one.wall.evidence), ...group.flatMap((one) => one.evidence)];
-    // Running servers without a leader also show harm.
+    // The firewall is an error if connections to the host fail, or if a server responds that it is not serving.
     const isHarmful = callers.length > 0 || facts.answers.some(({ mode }) => mode === "not-serving");
     return findingFromFiles(isHarmful ? "error" : "warning", sids, evidence, {
       kind: "firewalled",
@@ -58,10 +59,10 @@ function findBlockingFirewalls(facts: Facts): FindingOf<"firewalled">[] {
   });
 }
 
-/** Returns undefined if nothing shows that the firewall does harm, or something shows that it does none. */
+/** Returns the ports and servers that a firewall blocks, or undefined if the input does not show that it blocks any. */
 function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   const sids = serversOnHost(wall.host, facts);
-  // If the servers serve once it is off, it was the cause.
+  // If the servers work after the firewall was stopped, the firewall was the cause.
   const isMended = wall.isStopped && closingResponses(facts).length > 0;
   if (!wall.isOn || (!isMended && (wall.isGuessed || isHostServing(wall.host, sids, facts)))) return undefined;
   const all = peerPorts(sids, facts);
@@ -76,14 +77,14 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
       sids.includes(failed?.leader ?? -1) || (wall.host !== "" && failed?.reason.includes(` ${wall.host}/`));
     return failed && isThere ? [{ caller: sid, seen: failed.seen }] : [];
   });
-  // The elected server is heard, but its quorum port is blocked.
+  // Followers cannot reach the leader on this host although elections work, so only its quorum port is blocked.
   if (unled.length > 0 && ports.length > 0 && !failing.some(({ peer }) => sids.includes(peer))) {
     const callers = sortUnique(new Set(unled.map(({ caller }) => caller)));
     return { wall, sids, ports, callers, peers: [], evidence: unled.map(({ seen }) => seen.first) };
   }
-  // A firewall on an unnamed host may be on any of them, since virtual machines are usually clones.
+  // If the firewall's host is not named, it may explain failed connections to any peer.
   const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
-  // A refused connection passed the firewall, unless iptables is set to reject it.
+  // A firewall causes timeouts and "no route to host". A refused connection has usually passed it.
   const isShut = ({ cause }: Pick<Unreachable, "cause">) => cause === "timeout" || cause === "no-route";
   if (failed.some(isShut) && (ports.length > 0 || isUnknown)) {
     const callers = new Set(failed.filter(isShut).map(({ caller }) => caller));

@@ -98,7 +98,8 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const isHere = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
     if (!own || isOpen || others.length === 0 || !isHere(own) || others.some(isHere)) return [];
-    // The server with the larger id opens the connections, so it can follow anyway.
+    // Skip a server that leads or follows anyway. That works if it has the highest id, because it then opens the
+    // connections.
     if (isSeen && (own.id === leader || following.includes(own.id))) return [];
     return [own];
   });

@@ -30,10 +30,12 @@ const connectionErrors: Record<ConnectCause, string> = {
   other: "the connection cannot be opened",
 };
 
-/** Names what may block a server's port. */
+/**
+ * Returns what may block a port: "NetworkPolicy" for the address of a pod, and otherwise "firewall, security group".
+ */
 const firewallsFor = (address: string) => (isOfPod(address) ? "NetworkPolicy" : "firewall, security group");
 
-/** "S1 cannot reach S2 and S3", "S1, S2 and S3 cannot reach each other" */
+/** Returns a clause such as "S1 cannot reach S2 and S3", or "S1, S2 and S3 cannot reach each other". */
 function cannotReachText(sids: readonly number[], peers: readonly number[]): string {
   if (isMutual(sids, peers)) return `${servers(sids)} cannot reach each other`;
   const others = peers.filter((peer) => peer !== sids[0]);

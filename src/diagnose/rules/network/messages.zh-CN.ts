@@ -29,10 +29,12 @@ const connectionErrors: Record<ConnectCause, string> = {
   other: "无法建立连接",
 };
 
-/** Names what may block a server's port. */
+/**
+ * Returns what may block a port: NetworkPolicy for the address of a pod, and otherwise firewalls and security groups.
+ */
 const firewallsFor = (address: string) => (isOfPod(address) ? "NetworkPolicy" : "防火墙、安全组");
 
-/** 「S1 连不上 S2、S3」, 「S1、S2、S3 互相连不上」 */
+/** Returns a clause that says which servers cannot reach which peers, or that they cannot reach each other. */
 function cannotReachText(sids: readonly number[], peers: readonly number[]): string {
   if (isMutual(sids, peers)) return `${servers(sids)} 互相连不上`;
   const others = peers.filter((peer) => peer !== sids[0]);

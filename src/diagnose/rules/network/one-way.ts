@@ -78,13 +78,19 @@ export const oneWayRule: Rule<"one-way"> = {
 /** Maximum duration of an ensemble's first election that counts as normal, in ms. */
 const firstElectionMs = 60_000;
 
-/** Returns whether the silence was part of the first election. Hosts that have just booted are slow, and no client was served before. */
+/**
+ * Returns whether two servers only failed to hear each other briefly, before the first leader was elected. That is
+ * normal while hosts boot.
+ */
 function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): boolean {
   const firstLeaderMs = Math.min(...logs.flatMap(({ service: { terms } }) => terms[0]?.from.ms ?? []));
   return finding.mutual && (finding.last?.ms ?? 0) < firstLeaderMs && durationMs(finding) < firstElectionMs;
 }
 
-/** Returns whether the silent peers are a leader whose voters moved to another one, and its remaining followers. */
+/**
+ * Returns whether `other` reports a leader whose voters switched to another candidate, and the silent peers are that
+ * leader or its followers.
+ */
 function isDesertedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;
   return peers.every((peer) => other.sids.includes(peer) || other.late.includes(peer));

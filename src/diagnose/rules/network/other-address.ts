@@ -28,7 +28,7 @@ function findWrongHostAddresses(facts: Facts): FindingOf<"other-address">[] {
       return isWrong(name, number) ? [{ name, address: number, evidence: seen.first }] : [];
     }),
   );
-  // A public cloud address is correct although the host does not have it.
+  // Check only private addresses in /etc/hosts. A cloud host's public address is valid even though no interface has it.
   const listed = addresses.filter(
     ({ host, name, address }) => host !== name && privateAddress.test(address) && isWrong(name, address),
   );

@@ -18,7 +18,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   recovery: ["closing-status"],
   check: (facts) => findingsOf("unreachable", connectionFindings, facts),
   basis: "observed",
-  // A short outage only counts because no line shows that it ended.
+  // A brief failure is reported only because no later line shows a recovery, so it needs a log without gaps.
   needsWholeLog: (finding) => durationMs(finding) < graceMs,
   servers: { involved: sidsAndPeers, absent: peersOf },
   enrich: (finding, facts, all) => ({
@@ -90,7 +90,10 @@ export const unreachableRule: Rule<"unreachable"> = {
   ],
 };
 
-/** If a server is still contacted at an old address, servers that do not connect back have old addresses too. Adds those to the first such finding. */
+/**
+ * Returns extra fields for the first finding about an outdated IP address: the peers that never connect back, which
+ * probably use outdated addresses too.
+ */
 function missedCallbacks(
   finding: FindingOf<"unreachable">,
   all: readonly Finding[],
@@ -116,8 +119,8 @@ function isUnreachableAcrossPartition(
 }
 
 /**
- * Returns whether the other finding covers the same servers in the opposite direction. Of two equal ones, the earlier
- * is reported.
+ * Returns whether `other` reports the same broken link in the opposite direction, and should be shown instead of `one`.
+ * The finding with more servers, or else the earlier one, is shown.
  */
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
   const isBack =
@@ -127,7 +130,7 @@ function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"
   return isBack && one.cause === other.cause && isSmaller && !isLarger;
 }
 
-/** Returns whether most configurations no longer list the server. */
+/** Returns whether a finding shows that most configurations do not list the server. */
 function isMissingFromMostConfigs(sid: number, other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "missing" || !other.ids.includes(sid)) return false;
   return other.files.length > other.evidence.length;

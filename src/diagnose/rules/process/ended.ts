@@ -36,7 +36,7 @@ export const endedRule: Rule<"ended"> = {
   ],
 };
 
-/** A leader that shuts down starts an election or exits within this time. */
+/** A leader that shuts down starts an election or exits within this time, in ms. */
 const shutdownMs = 10_000;
 
 /** Finds leaders that keep leading after an exception ended the thread that processes requests. */

@@ -22,7 +22,7 @@ export const killedRule: Rule<"killed"> = {
   basis: "observed",
   tags: ["process-down"],
   check: findKills,
-  // That a process keeps exiting says nothing about the cause.
+  // Rank a process that exits by itself as a symptom, because the exit does not show the cause.
   rank: ({ by }) => (by === "itself" ? "symptom" : "server"),
   causedBy: [
     {
@@ -56,7 +56,7 @@ export const killedRule: Rule<"killed"> = {
   ],
 };
 
-/** A server comes back by itself after these. */
+/** Reasons for a kill that are only a warning if the container is running again. */
 const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
 
 /** Returns one finding for each way in which processes were ended. */
@@ -66,7 +66,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isBack = ({ by, name }: SystemKill) =>
     transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
   const reported = kills.map((kill) => {
-    // A line that names no server is about the one whose log is in the same file.
+    // If the line names no server, use the server whose log or crash is in the same file.
     const { file } = kill.evidence;
     const own = kill.name === "" ? logs.filter(({ first }) => first.file === file) : [];
     const listed =
@@ -77,7 +77,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isCrashed = reported.some(({ by }) => by === "crashed");
   const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
   const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
-  // A pod's description says nothing about the other pods, but a pod list does.
+  // Look the pod up in a pod list, because `kubectl describe` does not show the other pods of the ensemble.
   const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
   const placeOf = (kill: SystemKill) => {
     const pod = podOf(kill);
@@ -91,7 +91,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
     const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
     const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
     const [code = null] = codes.size === 1 ? codes : [];
-    // Most programs do run under emulation, only slowly.
+    // Emulation is only a note unless Java crashed, because an image for another CPU usually works, just slowly.
     const severity = by === "emulated" && !isCrashed ? "note" : isBack(group[0]) ? "warning" : "error";
     const [unit, ...others] = new Set(group.map((kill) => kill.unit));
     return findingFromFiles(severity, sids, evidence, {
@@ -101,20 +101,24 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
       code,
       ...(unit !== undefined && others.length === 0 && { unit }),
       pod: firstPodName(group),
-      // Servers that are shown to serve count for more than a pod list from another moment.
+      // Leave out the pod counts if the logs show a leader with a quorum, because the pod list may be from another
+      // time.
       ensemble: isSeen ? null : ensembleOf(podOf(group[0]), facts),
     });
   });
 }
 
-/** Uses the pod list. If the configurations name more voters, they count too. */
+/**
+ * Returns how many pods of an ensemble are ready. The total is the number of listed pods or of configured voters,
+ * whichever is larger.
+ */
 function ensembleOf(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
   const ensemble = pod?.ensemble;
   const voters = configs.some(({ servers }) => servers.size > 0) ? members.participants.length : 0;
   return ensemble ? { ...ensemble, of: Math.max(ensemble.of, voters) } : null;
 }
 
-/** Returns the first pod, as an argument for kubectl. */
+/** Returns the first affected pod as arguments for kubectl, such as "zk-1 -n kafka", or null if there is none. */
 function firstPodName(kills: readonly SystemKill[]): string | null {
   const pod = kills.find((kill) => kill.pod)?.pod;
   return pod ? `${pod.name}${pod.namespace === "" ? "" : ` -n ${pod.namespace}`}` : null;

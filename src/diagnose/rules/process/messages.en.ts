@@ -38,7 +38,7 @@ const exitCodeMeanings: Readonly<Record<ExitCode, string>> = {
   14: "that the election port could not be opened",
 };
 
-/** Describes the remaining ensemble from a pod list alone. */
+/** Returns two sentences on how many pods of an ensemble are ready, and what that means for the quorum. */
 function readyText({ namespace, ready, of }: PodEnsemble): string {
   const need = Math.floor(of / 2) + 1;
   const where = namespace === "" ? "" : ` in ${namespace}`;
@@ -97,7 +97,7 @@ export const messages: Messages<
   },
   killed: {
     what: ({ sids, by, restarts, severity, code }) => {
-      // The count includes restarts for any reason.
+      // Mention the restarts separately from the cause, because the count includes restarts for any reason.
       const often = (restarts ?? 1) > 1 ? `, and restarted ${restarts} times` : "";
       if (by === "memory")
         return `${Servers(sids)} ${verb(sids, "was", "were")} killed for using too much memory${often}.`;

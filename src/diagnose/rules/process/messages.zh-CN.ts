@@ -16,7 +16,7 @@ import {
 } from "../../phrases/zh-CN/common.ts";
 import { joinIfUsed, nameServers, resyncFromLeader } from "../../phrases/zh-CN/procedures.ts";
 
-/** Describes the remaining ensemble from a pod list alone. */
+/** Returns two sentences on how many pods of an ensemble are ready, and what that means for the quorum. */
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {
   const need = Math.floor(count / 2) + 1;
   const left = `${namespace === "" ? "" : `${namespace} 中的 `}${count} 台服务器只有 ${ready} 台就绪，${count === 2 ? "两台缺一不可" : `需要 ${need} 台`}`;

@@ -23,7 +23,7 @@ export const notRunningRule: Rule<"not-running"> = {
   ],
 };
 
-/** If this many servers run, they are a whole ensemble, and the other hosts have another purpose. */
+/** Returns whether this many running servers can be a complete ensemble. Further hosts then need not run ZooKeeper. */
 const isEnsemble = (running: number) => running >= 3 && running % 2 === 1;
 
 function findHostsWithoutServer(facts: Facts): FindingOf<"not-running">[] {

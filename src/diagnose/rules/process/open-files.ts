@@ -14,7 +14,7 @@ export const openFilesRule: Rule<"open-files"> = {
 };
 
 function findOpenFileErrors({ tallies, machines }: Facts): FindingOf<"open-files">[] {
-  // The limit in the systemd unit matters more than that of a shell.
+  // Also quote LimitNOFILE from the systemd unit, because that limit applies to the server and not the shell's ulimit.
   const limits = machines.units.flatMap(({ limit }) => limit ?? []);
   return groupBy(tallies.of("open-files"), ({ sid }) => String(sid)).map((group) => {
     const one = findingFromLogs("error", sidsOf(group), group, { kind: "open-files" });

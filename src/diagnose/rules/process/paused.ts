@@ -15,7 +15,7 @@ export const pausedRule: Rule<"paused"> = {
   check: (facts) => [...findLoggedPauses(facts.logs), ...findGcPauses(facts)],
 };
 
-/** A JVM that pauses for longer than this loses sessions, in ms. */
+/** The shortest pause of the JVM that is reported, in ms. From this length, client sessions can expire. */
 const longPauseMs = 4000;
 
 function findLoggedPauses(logs: readonly ServerLog[]): FindingOf<"paused">[] {

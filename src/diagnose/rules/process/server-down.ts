@@ -30,10 +30,14 @@ export const serverDownRule: Rule<"server-down"> = {
   ],
 };
 
-/** How long a server must be gone, in ms. */
+/** How long a server must be down before it is reported while the ensemble still has a leader, in ms. */
 const lastingMs = 60_000;
 
-/** @param reported servers that another finding already reports as absent */
+/**
+ * Reports voters that stopped or never ran.
+ *
+ * @param reported servers to skip, because another finding already reports them as absent
+ */
 function findMissingServers(facts: Facts, reported: ReadonlySet<number>): FindingOf<"server-down">[] {
   const gone = facts.members.participants.flatMap((sid) => {
     const found = reported.has(sid) ? undefined : findServerAbsence(sid, facts);
@@ -70,7 +74,7 @@ function reportGoneServers(
   const standing = facts.members.standing([...new Set([...gone.map(({ sid }) => sid), ...reported])]);
   const { have, need } = standing.support;
   const { leader } = determineLeadership(facts);
-  // Without a quorum, `no-quorum` reports it, and nothing more is known.
+  // If the remaining servers are not a quorum, the `no-quorum` rule reports the missing ones.
   if (have < need) return [];
   const failure = gone.filter(({ since }) => !since);
   const each = groupByDeparture(gone.filter(({ since }) => since));
@@ -79,11 +83,11 @@ function reportGoneServers(
   return [...each, ...(failure.length > 0 ? [others] : [])].flatMap(
     ({ sids, since, seen }): FindingOf<"server-down">[] => {
       const lastedMs = facts.endMs - (since?.ms ?? seen[0]?.first.ms ?? facts.endMs);
-      // A server that has just gone may be coming back. That only matters if there has been no leader since, which
-      // warnings alone do not show.
+      // A server that has just stopped may be restarting. Report it early only if INFO logs show that there is no
+      // leader now.
       const isServed = leader !== null || !facts.logs.some(({ isFull }) => isFull);
       const isNew = lastedMs < (isServed || facts.logs.every((log) => !sids.includes(log.sid)) ? lastingMs : graceMs);
-      // If there has been no leader since, the user will want to know which server went away.
+      // Skip a recent absence, unless the server was running before and there has been no leader since.
       if (isNew && (isServed || since === undefined)) return [];
       const severity = have === need && !isNew ? "warning" : "note";
       return [

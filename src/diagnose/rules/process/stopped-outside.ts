@@ -24,7 +24,7 @@ export const stoppedOutsideRule: Rule<"stopped-outside"> = {
   ],
 };
 
-/** More quick restarts than this get a note, because a person who experiments restarts less often. */
+/** Maximum number of quick restarts that are assumed to be a user's experiments. More get a note. */
 const maxManualRestarts = 6;
 
 function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outside">[] {
@@ -42,7 +42,7 @@ function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outsi
     kind: "stopped-outside",
     starts: starts.length,
     withinMs: Math.max(...times) - Math.min(...times),
-    // The first start of each server had no process before it.
+    // True if the server was the leader before most restarts. The first start of each server is not a restart.
     led: starts.filter(({ led }) => led).length * 2 > starts.length - again.length,
     mute: mute !== undefined,
   });

@@ -23,7 +23,10 @@ export const supervisedRule: Rule<"supervised"> = {
   ],
 };
 
-/** A name by which no other host knows a machine. */
+/**
+ * Matches an entry of Exhibitor's server list whose host is "unavailable" or a loopback address, which other hosts
+ * cannot use.
+ */
 const localName = /^(?:[A-Z]:)?\d+:(?:unavailable|localhost|127\.[\d.]+)$/;
 
 function checkSupervisorLogs({ supervised }: Facts): FindingOf<"supervised">[] {
@@ -78,7 +81,7 @@ interface Stop {
   readonly serves: SupervisorReport;
 }
 
-/** Returns the start and end of the time without a quorum. */
+/** Returns the log events that begin and end a period in which too many servers were stopped for a quorum. */
 function findQuorumGap(
   stops: readonly Stop[],
   servers: number,

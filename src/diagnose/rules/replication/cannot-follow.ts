@@ -32,7 +32,8 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
   needsWholeLog: ({ cause, reason, count, sids }) => {
-    // An excerpt may omit that the server had synchronized before, and one failure without an exception may be a stopped leader.
+    // These failures can also mean that a healthy leader stopped. Only a log without gaps shows that the server never
+    // synchronized.
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
@@ -125,7 +126,7 @@ function findOlderLeaderEpochs({ tallies }: Facts): FindingOf<"cannot-follow">[]
   );
 }
 
-/** Compares a server's own zxid with that of the leader it cannot follow, or with the votes for that leader. */
+/** Returns whether a server has a higher zxid than the leader that it cannot follow. */
 function hasNewerDataThanLeader(sid: number, leader: number | null, data: ReadonlyMap<number, ZxidTracker>): boolean {
   if (leader === null) return false;
   const own = data.get(sid);
@@ -136,7 +137,10 @@ function hasNewerDataThanLeader(sid: number, leader: number | null, data: Readon
 /** A follower that is loading a snapshot may notice this much later that its leader is gone, in ms. */
 const busyMs = 600_000;
 
-/** Returns whether the leader dropped these followers before they synchronized, until about their last failure. */
+/**
+ * Returns whether `other` shows the leader dropping the same followers during synchronization, at about the same time
+ * as their last failure.
+ */
 function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"follower-silent">): boolean {
   const isOfLeader = one.leader === null || other.sids.includes(one.leader);
   const lasts = (one.last?.ms ?? 0) - (other.last?.ms ?? 0) < busyMs;
@@ -172,13 +176,16 @@ function findAlternativeAddress(
   return other && { name, address: other.address, evidence: other.evidence };
 }
 
-/** A single failure only means that the leader was gone by then. A timeout or a repeated failure counts. */
+/**
+ * Reports servers that fail to follow their leader. Most errors must occur twice, because a single one may only mean
+ * that the leader had stopped.
+ */
 function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const { logs, data, configs, myids, tallies } = facts;
   const failed = logs.flatMap((log) => [
     ...[...log.service.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // The user picked these lines. Closed connections do not count, because any leader that exits closes them.
+      // In a fragment, one failure is enough, except for a closed connection, which any leader that exits causes.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
@@ -210,7 +217,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       newer: sids.some((sid) => hasNewerDataThanLeader(sid, leader, data)),
       wildcard: wildcards.length > 0,
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
-      // The message above an exception says nothing by itself.
+      // Leave the reason empty if the log has only "Exception when following the leader", without the exception.
       reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
     // Quote the line with the wildcard address, which a follower cannot use.
@@ -228,7 +235,10 @@ interface FailedFollow {
   readonly leaders: ReadonlySet<number>;
 }
 
-/** If every elected leader is unreachable, the fault is in the network and not in one of them. */
+/**
+ * Returns one finding if several servers were elected in turn and none could be reached. The network is then at fault,
+ * not one leader.
+ */
 function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): FindingOf<"cannot-follow"> | undefined {
   const all = failed.filter(({ cause }) => cause === "unreachable");
   const deserted = sidsOf(facts.logs.filter(({ service }) => service.neverSynchronised !== undefined));
@@ -247,7 +257,7 @@ function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): 
   return findingFromLogs("error", sids, seen, { kind: "cannot-follow", ...detail });
 }
 
-/** Returns the attempted address that is on the leader's host. */
+/** Returns the leader's quorum address among the addresses that followers tried, or else the last address tried. */
 function findLeaderAddress(leader: number | null, tried: readonly FailureCount[], logs: readonly ServerLog[]): string {
   const all = tried.map(({ args }) => args["address"] ?? "");
   const hostIn = (address: string) => address.replace(/[/:].*$/, "");
@@ -256,8 +266,8 @@ function findLeaderAddress(leader: number | null, tried: readonly FailureCount[]
 }
 
 /**
- * Returns the address from the exception, or else from the last attempt. For an unresolved name, returns only the
- * name.
+ * Returns the leader's address for the finding, from the exception or else from the last attempt. Returns only the host
+ * name if it does not resolve.
  */
 function leaderAddress(cause: FollowCause, reason: string, tried: string): string {
   const named = /Failed connect to (\S+:\d+)/.exec(reason)?.[1] ?? tried;
@@ -268,13 +278,13 @@ function leaderAddress(cause: FollowCause, reason: string, tried: string): strin
 /** A leader opens its quorum port within this time, in ms. */
 const openingMs = 2000;
 
-/** Covers a log that ends before the attempts do, as pasted logs often do. */
+/** Returns the failed connections of a follower that is still trying to reach its leader when its log ends. */
 function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const { refused, leader, isDone } = log.service;
   if (!refused || refused.count < 2) return [];
   const triedMs = (refused.last.ms ?? 0) - (refused.first.ms ?? 0);
   const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isDone && triedMs >= openingMs;
-  // Next to long logs, a short one is not a selection of the lines that worried the user.
+  // In a fragment, even brief failures count, but only if all logs are fragments that the user selected.
   const isChosen = isFragment(log) && (triedMs >= openingMs || logs.every(isFragment));
   if (!isChosen && !(isTrying && log.until - (refused.last.ms ?? 0) < partitionWindowMs)) return [];
   const { reason, address } = refused;

@@ -28,10 +28,10 @@ export const followerReturnsRule: Rule<"follower-returns"> = {
   ],
 };
 
-/** A follower does not leave a stable leader this often by chance. */
+/** How often a follower must join and at once leave the same leader to be reported. */
 const minRejoins = 3;
 
-/** Uses the followers' own logs, or the leader's if those are missing. */
+/** Reports followers that reconnect repeatedly, from their own logs, or from the leader's log if they have none. */
 function findRejoiningFollowers(logs: readonly ServerLog[]): FindingOf<"follower-returns">[] {
   return [...logs.flatMap(findInFollowerLog), ...findInLeaderLogs(logs)];
 }

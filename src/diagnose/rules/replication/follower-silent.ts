@@ -23,11 +23,14 @@ export const followerSilentRule: Rule<"follower-silent"> = {
   ],
 };
 
-/** Skips leaders that then lost their quorum or never had one, because those findings cover it. */
+/**
+ * Reports the followers that timed out in a leader's log. Skips a leader that lost its quorum or never had one, which
+ * other rules report.
+ */
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
   const { sid, service } = log;
   const { followerSilent, quorumLost, neverSynchronised, lost } = service;
-  // A complete log shows what happened to followers that disconnected.
+  // Count closed connections only in a fragment. A complete log shows better what happened to those followers.
   const ended = isFragment(log) ? lost.together : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();
@@ -41,12 +44,12 @@ function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): Findin
       const isSame = other === follower && leaderSilent?.leader === sid;
       return isSame && Math.abs((leaderSilent.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
     });
-  // The follower's own log may show that it had all the data by then.
+  // A follower was not still synchronizing if its own log shows that it finished.
   const isWell = (follower: number) => logs.some(({ sid: other, service: own }) => other === follower && own.isDone);
   const strange = hosts.filter((host) => service.learnerAt(host) === undefined);
   const isLoading = strange.length === 0 && followers.every((one) => silent.loading.has(one) && !isWell(one));
   const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
-  // The follower's own log shows that it has not managed to follow since.
+  // It is an error if a follower's own log shows that it has failed to follow ever since.
   const isOut = isLoading && logs.some((other) => followers.includes(other.sid) && other.service.failures > 0);
   return [
     findingFromLogs(isOut ? "error" : "warning", [sid], [silent, ...others], {

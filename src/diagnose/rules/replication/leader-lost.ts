@@ -27,10 +27,13 @@ export const leaderLostRule: Rule<"leader-lost"> = {
 /** Followers notice the loss of a leader within this time of each other, in ms. */
 const simultaneousMs = 2000;
 
-/** A leader can be lost this often by chance. */
+/** Maximum number of times that a follower may lose its leader without being reported. */
 const maxChanceLosses = 2;
 
-/** Reads logs with only warnings, which do not show that the follower found a leader again each time. */
+/**
+ * Reports followers that lost their leader repeatedly, for logs that have only warnings and so do not show the
+ * elections.
+ */
 function findLostLeaders(logs: readonly ServerLog[]): FindingOf<"leader-lost">[] {
   const lost = logs.flatMap((log) => {
     const { sid, service } = log;
@@ -55,10 +58,7 @@ interface Loss extends Occurrence {
   readonly isChosen: boolean;
 }
 
-/**
- * Returns whether two servers repeatedly lost their leader at the same moments, so the leader is what went away. Twice
- * is enough in an excerpt.
- */
+/** Returns whether the fragments of two servers show them losing their leader at the same moments, at least twice. */
 function isSameLoss(one: Loss, other: Loss): boolean {
   const isAt = (a: Evidence, b: Evidence) => Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < simultaneousMs;
   const isAgain = one.count > 1 && other.count > 1 && one.isChosen && other.isChosen;

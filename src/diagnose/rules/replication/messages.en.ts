@@ -34,7 +34,10 @@ const syncedText = (synced: readonly number[] | null) =>
       ? "no server was synchronized"
       : `only ${servers(synced)} ${pluralForm(synced, "was", "were")} synchronized`;
 
-/** Omits the quorum size if that many servers were synchronized, because then there are more members than are known. */
+/**
+ * Returns a sentence with the size of the quorum. Returns "" if that many servers were synchronized, because the known
+ * member list must then be incomplete.
+ */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers` : "";
 

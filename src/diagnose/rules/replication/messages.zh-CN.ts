@@ -30,7 +30,10 @@ const syncedText = (synced: readonly number[] | null) => {
   return synced.length === 0 ? "没有一台完成同步" : `只有 ${servers(synced)} 完成了同步`;
 };
 
-/** Omits the quorum size if that many servers were synchronized, because then there are more members than are known. */
+/**
+ * Returns a sentence with the size of the quorum. Returns "" if that many servers were synchronized, because the known
+ * member list must then be incomplete.
+ */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；需要 ${need} 台` : "";
 

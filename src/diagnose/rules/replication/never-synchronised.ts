@@ -54,7 +54,7 @@ function checkLeader(
   if (!failure) return [];
   const deaf = silent.flatMap((one) => (one.kind === "one-way" ? unheardPeers(sid, one.sids, one.peer) : []));
   const synced = parseSyncedSids(failure.reason);
-  // The servers that the message names are synchronized. Any others that connected were too slow.
+  // The late followers are those that connected, but that the leader's shutdown message does not list as synchronized.
   const late = failure.came.filter((one) => one !== sid && !synced?.includes(one));
   const [to] = failure.deserters.values();
   const deserted = to === undefined ? {} : { deserted: { by: sortUnique(failure.deserters.keys()), to } };
@@ -63,7 +63,10 @@ function checkLeader(
   ];
 }
 
-/** If the silence is mutual, `sids` contains both servers. */
+/**
+ * Returns the peer that the server `sid` does not hear, given the `sids` and `peer` of a `one-way` finding. Returns an
+ * empty list if the finding is about other servers.
+ */
 function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
   if (sids[0] === sid) return [peer];
   return sids.slice(0, 1).filter(() => sids.includes(sid));

@@ -14,11 +14,11 @@ export const lineEndsRule: Rule<"line-ends"> = {
 
 function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
   const { configs, strayFolders, isFromWindows } = facts;
-  // If the logs have them too, the files were copied to Windows later.
+  // If the logs have Windows line ends too, all files were probably converted when they were copied, so ignore them.
   const lines = isFromWindows ? [] : configs.flatMap(({ windowsLine }) => windowsLine ?? []);
   const evidence = [...strayFolders, ...lines];
   if (evidence.length === 0) return [];
-  // If the script is never used, they do no harm.
+  // It is only a note if the ensemble works and zkServer.sh has created no wrongly named folder.
   const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
   return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
 }

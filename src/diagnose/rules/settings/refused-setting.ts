@@ -40,10 +40,12 @@ export const refusedSettingRule: Rule<"refused-setting"> = {
   ],
 };
 
-/** The problems that may not apply to the server that really runs. */
+/**
+ * Problems that are only warnings, because another version, a JVM option or an omitted line could make the file valid.
+ */
 const uncertainProblems: readonly RefusedProblem[] = ["election-algorithm", "several-addresses", "no-data-dir"];
 
-/** The first version that rejects a problem, if 3.4 accepts it. */
+/** The first ZooKeeper version that rejects each problem. Problems that all versions reject are not listed. */
 const rejectedSince: Partial<Record<RefusedProblem, string>> = {
   "election-algorithm": "3.6",
   "session-timeouts": "3.5",
@@ -59,7 +61,10 @@ interface Refusal {
   readonly evidence: readonly (Evidence | undefined)[];
 }
 
-/** Follows QuorumPeerConfig.parse of ZooKeeper 3.8. The other settings rules cover the syntax of single lines. */
+/**
+ * Reports the settings that QuorumPeerConfig.parse of ZooKeeper 3.8 rejects. Other rules check the syntax of single
+ * lines.
+ */
 function findRefusedSettings(
   config: ConfigFile,
   sids: readonly number[],
@@ -115,7 +120,8 @@ function checkValues(config: ConfigFile): Refusal[] {
 /** Finds settings that are only allowed together with another one. */
 function checkPrerequisites(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
-  // A pasted excerpt may leave the other setting out.
+  // Returns whether an absent setting is really missing, which is not certain in an excerpt. Returns undefined if it is
+  // present.
   const lacks = (key: string) => (settings.has(key) ? undefined : !isPartial && !shown);
   const needs = (key: string, other: string): Refusal[] => [
     { problem: "needs", key, other, evidence: [settings.get(key)?.evidence, settings.get(other)?.evidence] },
@@ -137,7 +143,7 @@ function checkPrerequisites(config: ConfigFile): Refusal[] {
 
 const defaultTickMs = 3000;
 
-/** The timeouts default to 2 and 20 ticks. */
+/** Checks that minSessionTimeout is not above maxSessionTimeout. They default to 2 and 20 ticks. */
 function checkSessionTimeouts(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
   const tickMs = settings.has("tickTime") || isPartial || shown ? numberOf(config, "tickTime") : defaultTickMs;
@@ -149,13 +155,16 @@ function checkSessionTimeouts(config: ConfigFile): Refusal[] {
   return [{ problem: "session-timeouts", key: "minSessionTimeout", value: String(min), other: String(max), evidence }];
 }
 
-/** The server's own line must agree with `clientPort` and `clientPortAddress`. If the server is unknown, all lines must disagree. */
+/**
+ * Checks that the client address in the server's own line agrees with `clientPort` and `clientPortAddress`. If its id
+ * is unknown, it reports a conflict only if every line has one.
+ */
 function checkClientAddress(config: ConfigFile, owner: number | undefined): Refusal[] {
   const { settings, servers } = config;
   const port = numberOf(config, "clientPort");
   const host = settings.get("clientPortAddress")?.value ?? "0.0.0.0";
   const isIpv4 = (name: string) => /^[\d.]+$/.test(name);
-  // A host name may resolve to the other address.
+  // Compare only IP addresses, because a host name may resolve to the other address.
   const isOtherHost = (other = "0.0.0.0") =>
     !isWildcard(host) &&
     !host.includes(":") &&
@@ -176,12 +185,13 @@ function checkMembers(config: ConfigFile): Refusal[] {
   const { settings, servers, isPartial, shown, container } = config;
   const all = [...servers.values()];
   const several = all.find(({ endpoints }) => endpoints.length > 1);
-  // The parser reads only the system property. `multiAddress.enabled=true` in zoo.cfg does not set that.
+  // Several addresses need the system property zookeeper.multiAddress.enabled. The parser does not take it from
+  // zoo.cfg.
   const refusals: Refusal[] =
     several && settings.has("dataDir") && !container
       ? [{ problem: "several-addresses", key: `server.${several.id}`, evidence: [several.evidence] }]
       : [];
-  // `standaloneEnabled` is in the static file, and the server lines may be in a dynamic one.
+  // Count the voters only in a complete zoo.cfg that has no separate dynamic file.
   if (!settings.has("dataDir") || settings.has("dynamicConfigFile") || isPartial) return refusals;
   const voters = all.filter(({ role }) => role === "participant").length;
   const standalone = settings.get("standaloneEnabled");
@@ -197,7 +207,10 @@ function checkMembers(config: ConfigFile): Refusal[] {
   return refusals;
 }
 
-/** Follows QuorumHierarchical.parse and computeGroupWeight. With an oracle, groups and weights are not read. */
+/**
+ * Finds servers that are in two groups, and group members that are not voters (QuorumHierarchical.parse,
+ * computeGroupWeight). With `oraclePath`, groups are ignored.
+ */
 function checkGroups({ groups, servers, weights, settings, isPartial, shown }: ConfigFile): Refusal[] {
   const mayLackServers = servers.size === 0 && (shown !== undefined || !settings.has("dataDir"));
   if (settings.has("oraclePath") || isPartial || mayLackServers) return [];

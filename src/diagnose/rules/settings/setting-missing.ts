@@ -17,19 +17,22 @@ export const settingMissingRule: Rule<"setting-missing"> = {
   perFileFields: ["key", "keys"],
 };
 
-/** Follows QuorumPeerConfig.checkValidity. */
+/**
+ * Reports a missing initLimit or syncLimit, which a member of an ensemble requires (QuorumPeerConfig.checkValidity).
+ */
 function findMissingLimits(
   config: ConfigFile,
   sids: readonly number[],
   { tallies }: Facts,
 ): FindingOf<"setting-missing">[] {
   const { file, settings, lines, isPartial } = config;
-  // A dynamic file has neither `dataDir` nor limits.
+  // Skip files without `dataDir`, such as dynamic configuration files, which never contain the limits.
   const dataDir = settings.get("dataDir");
   if (!dataDir || isPartial || !isEnsembleConfig(config)) return [];
   // A misspelled key counts as present, because `misread-key` reports it.
   const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
-  // People who paste a configuration often omit the usual lines. A server's complaint shows that they really are missing.
+  // A pasted configuration often omits the usual lines, so report it only if it has tickTime or a server logs the
+  // error.
   const isConfirmed = tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
   if (!isConfirmed && !hasKey("tickTime") && !/\.(?:cfg|conf|properties)$/.test(file)) return [];
   const keys = ["initLimit", "syncLimit"].filter((key) => !hasKey(key));

@@ -20,14 +20,14 @@ export const shortTicksRule: Rule<"short-ticks"> = {
   ],
 };
 
-/** No server can keep answering within this time, in ms. */
+/** The shortest workable value of tickTime × syncLimit, in ms. */
 const minSyncMs = 500;
 
-/** A tick is in ms, not seconds. After `syncLimit` ticks of silence, the leader and a follower disconnect. */
+/** Reports a tickTime that is so short that it was probably meant as seconds instead of ms. */
 function checkTickTime({ settings, servers }: ConfigFile, sids: readonly number[]): FindingOf<"short-ticks">[] {
   const tick = settings.get("tickTime");
   const [tickMs, ticks] = [Number(tick?.value), Number(settings.get("syncLimit")?.value)];
-  // `refused-setting` reports a value of 0.
+  // Skip a value of 0, which the `refused-setting` rule reports.
   if (!tick || servers.size < 2 || !(tickMs * ticks > 0 && tickMs * ticks < minSyncMs)) return [];
   return [findingFromFiles("error", sids, [tick.evidence], { kind: "short-ticks", tickMs, ms: tickMs * ticks })];
 }

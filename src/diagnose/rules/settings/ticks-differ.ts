@@ -22,7 +22,10 @@ export const ticksDifferRule: Rule<"ticks-differ"> = {
   ],
 };
 
-/** A leader pings twice per tick (Leader.lead), and a follower waits `syncLimit` of its own ticks (Learner.syncWithLeader). */
+/**
+ * Reports different values of tickTime. It is an error if a follower times out between two pings: a leader pings twice
+ * per tick (Leader.lead), and a follower waits `syncLimit` of its own ticks.
+ */
 function compareTickTimes(facts: Facts): FindingOf<"ticks-differ">[] {
   const all = checkEachConfig(facts, ({ settings, servers }, sids) => {
     const tick = settings.get("tickTime");

@@ -89,9 +89,9 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
   const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
   const nameless = new Set(all.filter(isUnresolved).map(placeOf));
-  // An unresolved name is one cause, however many servers have it. So is the address of another host.
+  // Servers that try to listen on another host's address share one finding, as do servers with an unresolved name.
   const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
-  // Listeners that stop without a logged reason are also reported together.
+  // Listeners that stop without a logged reason share one finding too.
   const reported = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
   const groups = groupBy(all, (tally) => {
     const place = placeOf(tally);
@@ -113,7 +113,10 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   });
 }
 
-/** Returns whether each log is named after another server, which suggests that its host is too. */
+/**
+ * Returns whether each log file is named after a different server than the one that wrote it, which suggests swapped
+ * myid files.
+ */
 function isSwapped(group: readonly FailureCount[], logs: readonly ServerLog[]): boolean {
   const isFromZero = areNamesZeroBased(logs.map(({ first }) => first.file));
   const named = group.map(({ sid, first }) => ({ sid, name: sidFromName(first.file, isFromZero) }));
@@ -125,8 +128,7 @@ function isUnresolved({ cause, args }: FailureCount): boolean {
 }
 
 /**
- * Adds the containers without a log to the logged failures, because all containers with this setup fail in the same
- * way.
+ * Adds containers that have no log, but are configured to listen on their host's address and so must fail to bind it.
  */
 function addHostAddressBindings(
   findings: readonly FindingOf<"cannot-bind">[],
@@ -183,16 +185,17 @@ function isPortAssignedTwice({ port, sids }: FindingOf<"cannot-bind">, { uses }:
   return uses.some(({ what, id }) => what === port && id !== null && sids.includes(id));
 }
 
-/** Returns whether servers are shown to have other servers' ids, and therefore their addresses. */
+/** Returns whether a finding shows that servers run with the ids of other hosts. */
 function showsSwappedIds(other: Finding): boolean {
   return other.kind === "ids-moved" || (other.kind === "id-not-read" && other.severity === "error");
 }
 
-/** Used if the log does not say which port is in use. */
+/** The default number of each port, for errors that do not say which port is in use. */
 const defaultPorts = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
 
 /**
- * If another log of the same server shows a standalone process, someone started it by hand with another configuration.
+ * Adds a standalone server as the owner of a client port that is in use, if another log shows the same server starting
+ * standalone earlier.
  */
 function addStandaloneOwner(one: FindingOf<"cannot-bind">, findings: readonly Finding[]): FindingOf<"cannot-bind"> {
   const loner = findings.find(

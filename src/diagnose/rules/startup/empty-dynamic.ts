@@ -12,7 +12,10 @@ export const emptyDynamicRule: Rule<"empty-dynamic"> = {
   check: findEmptyDynamicFiles,
 };
 
-/** The file is rewritten at each reconfiguration. A server that is killed at that moment leaves it empty. */
+/**
+ * Reports dynamic configuration files without server lines. A server that is killed while it rewrites the file leaves
+ * it empty.
+ */
 function findEmptyDynamicFiles({ configs, myids, lives }: Facts): FindingOf<"empty-dynamic">[] {
   const empty = configs.filter((config) => isDynamic(config) && config.servers.size === 0);
   const ends = lives.flatMap((one) => [...one.ends.values()]);

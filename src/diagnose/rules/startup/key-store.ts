@@ -23,7 +23,7 @@ export const keyStoreRule: Rule<"key-store"> = {
   ],
 };
 
-/** These key stores are read when the first client connects, not at startup. */
+/** Reports unusable key stores for client TLS. A server reads them when the first client connects, not at startup. */
 function findClientStoreErrors(facts: Facts): FindingOf<"key-store">[] {
   return groupBy(facts.tallies.of("client-store"), ({ stream }) => String(stream)).flatMap((group) => {
     const reason = describeKeyStoreError(group[0].cause, group[0].stream, facts);

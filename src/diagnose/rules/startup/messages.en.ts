@@ -61,7 +61,7 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return "None needed if you want a single server.";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
-    // The other servers may be a working ensemble, which should stay up.
+    // Offer procedure A first, because it keeps the other servers running if they are already an ensemble.
     return `If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use B.\nA: ${resyncFromLeader(sids, { hosts, change })}\nB: ${joinServers(change)}`;
   },
 };

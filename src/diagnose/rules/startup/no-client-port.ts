@@ -22,7 +22,10 @@ export const noClientPortRule: Rule<"no-client-port"> = {
   ],
 };
 
-/** Since 3.5.5, a thread's name shows it. A standalone server has no such thread, but logs that no port is set. */
+/**
+ * Reports servers without a client port. The evidence is the QuorumPeer thread's name (since 3.5.5), a standalone
+ * server's startup lines, or the configuration.
+ */
 function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"no-client-port">[] {
   const isIn = (signature: string, stream: number) => tallies.of(signature).some((one) => one.stream === stream);
   const isAlone = ({ stream, isStarting }: ServerLog) =>

@@ -11,7 +11,7 @@ export const notStartedRule: Rule<"not-started"> = {
   check: findFailedStartCommand,
 };
 
-/** Reports only the last attempt, which usually got furthest. */
+/** Reports the last start command that started nothing. The user has usually corrected the earlier ones. */
 function findFailedStartCommand(facts: Facts): FindingOf<"not-started">[] {
   return facts.vainStarts
     .slice(-1)

@@ -62,15 +62,15 @@ function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
 type StandAlone = FindingOf<"stand-alone">;
 
 /**
- * A server is meant to be in an ensemble if it has a myid file, if there are other servers, or if a client has a list
- * of servers.
+ * Reports servers that log that they run standalone. It is an error if a myid file, other servers or a client's connect
+ * string show that an ensemble was intended.
  */
 function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const { tallies, myids, members, configs, logs, readConfigs } = facts;
   const alone = tallies.of("stand-alone");
   if (alone.length === 0) return [];
   const streams = new Set(alone.map(({ stream }) => stream));
-  // Images require an id even for a standalone server.
+  // A container's id 1 does not suggest an ensemble, because images set an id even for a standalone server.
   const hasId = myids.length > 1 || myids.some(({ id, setup }) => !setup || id !== 1);
   const isKnown = streams.size > 1 || hasId || members.sids.length > 1;
   const list = longestConnectString(facts);
@@ -85,7 +85,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : bare.map(({ top }) => top);
   const seen = [...alone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // A standalone server has no id. If the next process in the same text takes part in elections, it is another server.
+  // A standalone server logs no id, so ignore an id that comes from the election messages of another process in the
+  // same text.
   const isOther = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.saysState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(alone.filter((one) => !isOther(one))).filter(isKnownSid);
@@ -100,7 +101,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
 }
 
 /**
- * Returns the only server that refuses the others' connections. A standalone server opens no peer port and logs no id.
+ * Returns the only peer that refuses connections and has no log. It is probably the standalone server, which opens no
+ * election port and logs no id.
  */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>

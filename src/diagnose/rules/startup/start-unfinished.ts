@@ -14,14 +14,18 @@ export const startUnfinishedRule: Rule<"start-unfinished"> = {
   check: (facts, earlier) => findUnfinishedStarts(facts, findServersReportedAbsent(earlier)),
 };
 
-/** @param reported servers that another finding already reports as absent */
+/**
+ * Reports servers whose log ends during startup.
+ *
+ * @param reported servers to skip, because another finding already reports them as absent
+ */
 function findUnfinishedStarts(facts: Facts, reported: ReadonlySet<number>): FindingOf<"start-unfinished">[] {
   const current = lastLogs(facts.logs);
-  // If no log gets further, they were all cut at that point.
+  // If every log ends during startup, the logs were simply collected at that point.
   if (current.every(({ state, exit }) => state === undefined && !exit)) return [];
-  // If no log covers that long by its own clock, the difference may be one between clocks.
+  // If every log is shorter than the required delay, the delay may only be a difference between clocks.
   if (current.every(({ first, until }) => until - (first.ms ?? until) < graceMs)) return [];
-  // Logs of equal length were all cut to a number of lines.
+  // If all logs have the same number of lines, they were cut off, for example with `head`.
   const [length, ...lengths] = new Set(current.map((log) => log.length));
   if (current.length > 1 && length !== undefined && lengths.length === 0) return [];
   return current.flatMap(({ sid, start, state, exit, until, last, isFull, isCut }): FindingOf<"start-unfinished">[] => {

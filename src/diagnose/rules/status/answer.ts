@@ -42,10 +42,10 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
   return [findingFromResponses("note", responses, { kind: "answer", answers })];
 }
 
-/** Returns whether the responses are what shows the leader. If the logs show it, they say more. */
+/** Returns whether the status responses are worth showing, because the logs alone do not show the leader. */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
-  // Responses that show a left-out server are quoted with that finding.
+  // Do not count the responses that a `left-out` finding already quotes.
   return (
     currentResponses(facts).length > responsesOfServingPeers(facts).length &&
     !determineLeadership({ ...facts, answers: [] }).isSeen

@@ -31,7 +31,9 @@ function findRefusalsByStatus(facts: Facts): FindingOf<"command-blocked">[] {
     : [findingFromResponses("note", refused, { kind: "command-blocked", probed: false, commands })];
 }
 
-/** Skipped if a server's log reports the same. */
+/**
+ * Reports four-letter words that a monitoring tool says are not whitelisted, unless a server's log reports the same.
+ */
 function findRefusalsInClientOutput(facts: Facts): FindingOf<"command-blocked">[] {
   const { refusedCommands, configs, tallies } = facts;
   if (refusedCommands.length === 0 || tallies.of("command-blocked").length > 0) return [];
@@ -47,7 +49,9 @@ function findRefusalsInClientOutput(facts: Facts): FindingOf<"command-blocked">[
   return [findingFromFiles(severityOf(probed, facts), sids, lines, detail)];
 }
 
-/** A server that serves does so whatever its monitoring is told. */
+/**
+ * Returns "error" if a liveness probe uses the blocked command, "note" if the ensemble works, and otherwise "warning".
+ */
 function severityOf(probed: boolean, facts: Facts): Severity {
   if (probed) return "error";
   return determineLeadership(facts).isSeen ? "note" : "warning";

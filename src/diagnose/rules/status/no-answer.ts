@@ -55,7 +55,7 @@ function findUnansweredRequests(facts: Facts): FindingOf<"no-answer">[] {
   ];
 }
 
-/** Returns the members that remain without those that do not answer, if they are not a quorum. */
+/** Returns the remaining voters if the unresponsive servers leave too few for a quorum. Otherwise returns undefined. */
 function findRemainingMinority(
   away: readonly StatusResponse[],
   { members, configs }: Facts,

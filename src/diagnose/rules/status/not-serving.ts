@@ -87,7 +87,10 @@ function findNonServingByStatus(facts: Facts): FindingOf<"not-serving">[] {
   );
 }
 
-/** `zkServer.sh` prints the same error for a server that is not running and for one without a leader. */
+/**
+ * Returns whether the server is known to be running. The error of `zkServer.sh status` does not show that, because it
+ * is the same for a stopped server and one without a leader.
+ */
 function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
   return !evidence.text.startsWith("Error contacting service") || (host !== "" && isRunningOnHost(host, facts));
 }
@@ -114,7 +117,7 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   const { tallies, logs } = facts;
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
-    // The user gave only these lines, and so saw no others.
+    // A fragment that consists only of these rejections counts, however short the time is.
     if (log && isFragment(log) && log.records === count) return true;
     const isServing = log?.service.isDone === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
@@ -134,7 +137,7 @@ function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | u
   return !hasFailed && Number.isFinite(servedMs) && servedMs < (start?.ms ?? servedMs) ? start : undefined;
 }
 
-/** Returns whether every server that does not serve has no process, or no disk space. */
+/** Returns whether a finding about missing processes or full disks covers every server that does not serve. */
 function coversAllNonServing(
   { sids, hosts }: FindingOf<"not-serving">,
   gone: FindingOf<"not-running" | "disk-full">,

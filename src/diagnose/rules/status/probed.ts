@@ -13,11 +13,13 @@ export const probedRule: Rule<"probed"> = {
   needs: ["server logs"],
   basis: "inferred",
   stage: "late",
-  // Next to a real fault, this note would only distract.
+  // Report health checks only if there is no real problem, from which this note would distract.
   check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),
 };
 
-/** A single connection may be a person, or a server that is starting. */
+/**
+ * The number of empty connections from which they count as a health check. Fewer may be a user or a starting server.
+ */
 const minProbes = 3;
 
 interface Probed extends Occurrence {
@@ -29,7 +31,7 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // Without stack traces, a log with only warnings cannot tell followers from other callers.
+  // In a log with only warnings, only a stack trace shows that a connection to the quorum port was not from a follower.
   const quorums = logs.flatMap(({ sid, service: { strangers }, saysState }) =>
     strangers && (saysState || strangers.areSure) ? [{ ...strangers, sid }] : [],
   );
@@ -37,7 +39,7 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
     seen.map((one) => ({ ...one, port }));
   const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];
   const many = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
-    // The exception on the client port is a bug in the server, so one is enough.
+    // One connection is enough on the client port, because it triggers a NullPointerException that users ask about.
     (group) => group[0].port === "client" || group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
   );
   const isOfClients = ({ port }: Probed) => port === "client";

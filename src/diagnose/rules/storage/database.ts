@@ -29,7 +29,10 @@ export const databaseRule: Rule<"database"> = {
   merge: mergeEmptyLogs,
 };
 
-/** The server only logs that some transaction log is empty; a directory listing shows which. Reports both as one finding. */
+/**
+ * Merges the logged error about an empty transaction log with the finding from a directory listing, which names the
+ * file.
+ */
 function mergeEmptyLogs(
   finding: FindingOf<"database">,
   all: readonly FindingOf<"database">[],
@@ -44,7 +47,10 @@ function mergeEmptyLogs(
   return { ...finding, evidence, empty: listed.flatMap((one) => one.empty ?? []) };
 }
 
-/** Problems that are identified exactly. All others mean damaged files, which a log may describe differently. */
+/**
+ * Problems that logs and data files both identify exactly. Findings with any other problems may describe the same
+ * damaged file.
+ */
 const epochProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",
   "accepted-epoch",
@@ -59,10 +65,13 @@ interface DataProblem {
   readonly empty?: readonly string[];
 }
 
-/** A zxid is signed, so a larger epoch would sort before all others. */
+/** The epoch from which a new election overflows the signed 64-bit zxid. */
 const maxEpoch = 2 ** 31 - 1;
 
-/** Applies the checks of QuorumPeer.loadDataBase and FileTxnSnapLog.restore to each folder. */
+/**
+ * Checks the epoch files, snapshots and logs of each data folder, as QuorumPeer.loadDataBase and FileTxnSnapLog.restore
+ * do.
+ */
 function checkDataDirectories({ epochs, dataFiles, myids }: Facts): FindingOf<"database">[] {
   return groupBy([...epochs, ...dataFiles], ({ evidence }) => folderOf(evidence.file)).flatMap(
     (group): FindingOf<"database">[] => {
@@ -81,7 +90,7 @@ function checkDataDirectories({ epochs, dataFiles, myids }: Facts): FindingOf<"d
 function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[]): DataProblem | undefined {
   const of = (which: EpochFile["which"]) => epochs.find((one) => one.which === which);
   const [current, accepted] = [of("currentEpoch"), of("acceptedEpoch")];
-  // QuorumPeer.readLongFromFile.
+  // QuorumPeer.readLongFromFile rejects an epoch file that does not contain a number.
   const unread = epochs.find(({ evidence }) => !/^[+-]?\d+$/.test(evidence.text));
   if (unread) return { problem: "epoch-file", reason: unread.evidence.text, evidence: [unread.evidence] };
   const large = epochs.filter(({ epoch }) => epoch >= maxEpoch);
@@ -89,7 +98,7 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
     const reason = `${large[0].which} ${large[0].epoch}`;
     return { problem: "epoch-large", reason, evidence: large.map(({ evidence }) => evidence) };
   }
-  // The current epoch cannot be later than the accepted one, or earlier than the last write.
+  // currentEpoch must not be above acceptedEpoch, or below the epoch of the newest data file.
   if (current && accepted && current.epoch > accepted.epoch) {
     const reason = `currentEpoch ${current.epoch} > acceptedEpoch ${accepted.epoch}`;
     return { problem: "accepted-epoch", reason, evidence: [current.evidence, accepted.evidence] };
@@ -106,7 +115,8 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
       ...{ problem: "cut-short", reason: empty.evidence.file, evidence: [empty.evidence] },
       ...(empty.which === "log" && { empty: [empty.name] }),
     };
-  // If the epoch files were given, the whole folder was.
+  // Report a missing snapshot only if the epoch files were given too, which suggests that the input is the whole
+  // folder.
   const isWhole = epochs.length > 0 && files.every(({ which }) => which === "log");
   return isWhole ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] } : undefined;
 }

@@ -22,7 +22,7 @@ export const diskFullRule: Rule<"disk-full"> = {
   ],
 };
 
-/** A server with its data on a full disk exits. One that still serves is about to. */
+/** Reports full disks. It is a warning if the host's server still leads or follows, and otherwise an error. */
 function findFullDisks(facts: Facts): FindingOf<"disk-full">[] {
   const full = facts.machines.disks.map((one) => {
     const sids = serversOnHost(one.host, facts);

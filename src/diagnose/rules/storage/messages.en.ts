@@ -37,7 +37,7 @@ const databaseProblems: Record<DatabaseProblem, string> = {
   other: "the files cannot be read",
 };
 
-/** Problems whose message quotes the exception. */
+/** The database problems whose heading also quotes the exception. */
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
 /** Returns the fix for a stand-alone server, which has no peer to copy data from. */

@@ -19,12 +19,12 @@ export const noDatabaseRule: Rule<"no-database"> = {
 };
 
 /**
- * FileTxnSnapLog.restore returns -1. FastLeaderElection.lookForLeader ignores votes with this zxid, and a server that
- * has it ignores all votes.
+ * The zxid -1 as an unsigned number, which a server without a database has (FileTxnSnapLog.restore). Such a server
+ * neither counts votes nor has its vote counted (FastLeaderElection.lookForLeader).
  */
 const noZxid = 0xffff_ffff_ffff_ffffn;
 
-/** Reports them only if they prevent a quorum. A server that finds a leader copies the data from it. */
+/** Reports servers that may not vote because they have no database, but only if the other servers are not a quorum. */
 function findEmptyDatabases(facts: Facts): FindingOf<"no-database">[] {
   const { data, tallies, members, configs, logs } = facts;
   const said = tallies.of("no-database");

@@ -15,7 +15,7 @@ export const slowDiskRule: Rule<"slow-disk"> = {
   check: ({ logs }) => findSlowDisks(logs),
 };
 
-/** A single write of this length is reported, in ms. Shorter ones are reported if they repeat. */
+/** The fsync time from which a single slow write is reported, in ms. Shorter ones are reported if they repeat. */
 const longFsyncMs = 2000;
 
 const manyFsyncs = 3;

@@ -16,14 +16,15 @@ export const standstillRule: Rule<"standstill"> = {
   servers: { cutOff: ({ sids }) => sids },
 };
 
-/** Shorter times are normal with a lot of data. */
+/** The shortest stall that is reported, in ms. Shorter ones are normal with a lot of data. */
 const minStandstillMs = 60_000;
 
 function findStandstills({ logs }: Facts): FindingOf<"standstill">[] {
   return logs.flatMap((log): FindingOf<"standstill">[] => {
     const { sid, standstill, hasGaps } = log;
     const { data, leaving } = standstill;
-    // An excerpt may omit the lines in between, so the data messages must show the delay.
+    // A gap between two lines proves a stall only if no lines are missing. In a fragment, a message about slow data
+    // must confirm it.
     const isWhole = !hasGaps && (data !== undefined || !isFragment(log));
     const own = leaving && isWhole && leaving.ms >= minStandstillMs ? leaving : undefined;
     const longest = own ?? (data && data.ms >= minStandstillMs ? data : undefined);

@@ -57,7 +57,7 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
       // 0.0.0.0 is a different host for each server.
       const where = isWildcard(host) ? `${host} ${id}` : host;
       const use = (what: PortUse["what"], port: number): AssignedPort => ({ id, what, host: where, port, evidence });
-      // Each container has its own client port, however the host maps it.
+      // Skip the client ports of containers, because each container has its own ports.
       const client = clientPort === null || config.neighbours ? [] : [use("client", clientPort)];
       return [use("quorum", quorumPort), use("election", electionPort), ...client];
     }),
@@ -67,7 +67,8 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
   for (const use of all) places.set(`${use.host} ${use.port}`, [...(places.get(`${use.host} ${use.port}`) ?? []), use]);
   const sids = owner === undefined ? [] : [owner];
   const twice = [...places.values()].filter((group) => new Set(group.map(({ id, what }) => `${id} ${what}`)).size > 1);
-  // This mistake is usually repeated in every line.
+  // Lines whose quorum port equals their election port share one finding, because that mistake is usually in every
+  // line.
   const isOfLine = (group: readonly AssignedPort[]) =>
     group.map(({ id, what }) => `${id} ${what}`).join() === peerPortsKey(group[0]);
   return groupBy(twice, (group) => (isOfLine(group) ? String(group[0]?.port) : placeOf(group))).map((groups) => {
@@ -95,8 +96,8 @@ function placeOf([first]: readonly AssignedPort[]): string {
 }
 
 /**
- * Returns the file's `clientPort` on its server's host. If that host is unknown, only a port that collides on every
- * host counts.
+ * Returns the `clientPort` setting as a port on the host of the server that reads the file. If that server is unknown,
+ * it returns the port only if it collides on every host.
  */
 function ownClientPort(
   { settings, servers }: ConfigFile,
@@ -119,7 +120,7 @@ function ownClientPort(
 
 /** Finds servers on one host with the same `clientPort`. */
 function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
-  // Each container has its own ports, however the host maps them.
+  // Skip containers, because each container has its own ports.
   const own = settingsByHost("clientPort", facts).filter(({ config }) => config.neighbours === undefined);
   const ports = own.map((one) => ({ ...one, port: Number(one.value) }));
   return groupBy(ports, ({ host, port }) => `${host} ${port}`).flatMap((group): FindingOf<"port-collision">[] => {

@@ -29,7 +29,7 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
 
 /** Finds servers on one host that keep their data, and therefore their ids, in one folder. */
 function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
-  // Containers have their own file systems, and a relative path differs per process.
+  // Skip containers, which have their own file systems, and relative paths, which depend on the working directory.
   const own = settingsByHost("dataDir", facts).filter(
     ({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value),
   );
@@ -37,7 +37,7 @@ function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
     (group): FindingOf<"shared-folder">[] => {
       const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
       const evidence = group.map((one) => one.evidence);
-      // One server's configuration may be given twice, once without a known owner.
+      // Tell configurations without a known id apart by their client port, because the same file may be given twice.
       const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
       const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
       const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));

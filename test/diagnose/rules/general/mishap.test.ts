@@ -1,4 +1,4 @@
-/** Errors after which a server goes on: each is told with its fix, and not where something says more. */
+/** Errors after which a server keeps running. Each is reported with its fix, unless another finding says more. */
 import { expect, test } from "vitest";
 import { findingsOf, logOf, type Said } from "../../support/log-builder.ts";
 import { diagnosed } from "../../support/rule-tester.ts";

@@ -1,4 +1,4 @@
-/** What keeps a process from its start is told with a fix of its own, whoever says it: Java, a script, Docker, systemd. */
+/** Startup failures that Java, a script, Docker or systemd reports. Each has its own fix. */
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../../src/diagnose/model/finding.ts";
 import { run } from "../../../cli/fake-io.ts";
