@@ -211,7 +211,7 @@ function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): n
 /** Returns the leader that peers report to the LOOKING servers, unless that leader is down or LOOKING itself. */
 function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): number | undefined {
   const leads = (sid: number) => !isServerGone(sid, facts) && !looking.some((log) => log.sid === sid);
-  return looking.flatMap(({ toldLeader }) => toldLeader ?? []).find(leads);
+  return looking.flatMap(({ reportedLeader }) => reportedLeader ?? []).find(leads);
 }
 
 /** Returns whether the LOOKING servers try to reach a peer at a loopback address, and are refused there. */

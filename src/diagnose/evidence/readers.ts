@@ -45,7 +45,7 @@ const readers = {
   /** Processes that Kubernetes, Docker, systemd or the kernel ended or could not start. */
   kills: { read: readSystemKills },
   /** Servers that a user killed at a terminal. */
-  handKills: { read: readManualKills },
+  manualKills: { read: readManualKills },
   /** Exceptions that were pasted without their log message. */
   thrown: { read: readStackTraces, seesLogLines: true },
   /** Log lines of Exhibitor, Supervisor and Monit. */
@@ -71,13 +71,13 @@ const readers = {
   /** Containers whose start script was written for another image. */
   unfitImages: { read: readImageMismatches },
   /** Start commands that started nothing. */
-  vainStarts: { read: readFailedStartCommands },
+  failedStarts: { read: readFailedStartCommands },
   /** Rolling updates that stopped a server before the previous one was back. */
   hastyUpdates: { read: readUnsafeRollingUpdates },
   /** Istio proxies that are injected next to the servers. */
   sidecars: { read: readSidecars },
   /** Connect strings of clients. */
-  callLists: { read: readConnectStrings },
+  connectStrings: { read: readConnectStrings },
   /** Entries of /etc/hosts, except those for loopback addresses. */
   hostEntries: { read: readHostEntries },
   /** The configuration file that a server loaded at startup. */

@@ -38,7 +38,7 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
  * leader, which rules out a partition of one ensemble.
  */
 function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefined {
-  if (!logs.every(({ callsAll }) => callsAll)) return undefined;
+  if (!logs.every(({ hasElectionStart }) => hasElectionStart)) return undefined;
   const sets: ServerLog[][] = [];
   for (const log of logs) {
     const isKnown = (other: ServerLog) =>
@@ -106,7 +106,7 @@ interface Summary {
 function summarize(logs: readonly ServerLog[]): Summary {
   const sids = sortUnique([...new Set(logs.map(({ sid }) => sid))]);
   // A server contacts all members when it begins an election, so its log then names them all.
-  const isKnown = sids.length > 1 && logs.some(({ callsAll }) => callsAll);
+  const isKnown = sids.length > 1 && logs.some(({ hasElectionStart }) => hasElectionStart);
   return {
     sids,
     hosts: new Map(logs.flatMap(({ hosts }) => [...hosts])),

@@ -350,7 +350,7 @@ function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean
   const untilMs = Math.max(...current.map(({ until }) => until));
   return (
     others.length === 0 ||
-    others.some((log) => log.wouldMiss(sid)) ||
+    others.some((log) => log.wouldNoticeExit(sid)) ||
     current.some((log) => log.sid === sid && log.until === untilMs)
   );
 }

@@ -80,7 +80,7 @@ export function determineMembers(
   // Keep observers even if no server tried to contact them, because servers only contact voters in an election.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
   // The member list counts as complete only if a log has the start of an election and at least three servers are named.
-  const isSure = named.size > 2 && logs.some(({ callsAll }) => callsAll);
+  const isSure = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);
   const inferred = isSure || isWeighted ? unsaid : ["role"];
   const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);
   const roleOf = (sid: number) => (observes(sid) ? "observer" : (lists.roleOf(sid) ?? "participant"));

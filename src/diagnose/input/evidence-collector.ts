@@ -201,7 +201,7 @@ export class Collector {
     this.#isFromWindows ||= tail.text.includes("\r\n");
     if (logs.length === 0) return;
     for (const { log, signs } of await summarizeTail(file, tail, zone, logs)) {
-      log.addSigns(signs);
+      log.addTailSummary(signs);
       log.isCut = isCut;
       this.#endMs = Math.max(this.#endMs, signs.ms);
     }
@@ -223,7 +223,7 @@ export class Collector {
     const copied = new Set(copies.map(({ copy }) => copy));
     const logs = [...this.#logs.values()].filter((log) => !copied.has(log));
     // If every log looks like grep output, assume that lines are missing from all of them.
-    if (logs.every(({ isSought }) => isSought)) for (const log of logs) log.leavesOut();
+    if (logs.every(({ isGrepOutput }) => isGrepOutput)) for (const log of logs) log.markAsFiltered();
     const ensembles = groupLogsByEnsemble(logs);
     const repeated = new Set(copies.map(({ copy }) => copy.stream));
     const misnamed = this.#misnamedIn(logs);
@@ -279,7 +279,7 @@ export class Collector {
         ...besides.kills,
         ...besides.supervised,
         ...besides.processes,
-        ...besides.vainStarts,
+        ...besides.failedStarts,
         ...besides.refusedCommands,
       ].map(fileOf),
       ...sourceFilesOf(facts.machines),

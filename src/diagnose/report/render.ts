@@ -48,14 +48,14 @@ function isQuoted(block: Block): boolean {
 }
 
 /** Maximum number of leader changes to list. More changes are summarized in one line. */
-const mostChanges = 10;
+const maxChanges = 10;
 
 function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): Block[] {
   const [first, last] = [changes[0], changes.at(-1)];
   if (!first || !last) return [];
   const isOneDay = dayOf(first.at) === dayOf(last.at);
   const when = (at: string) => (isOneDay ? timeOf(at) : sanitize(at).replace(/(\d{2}:\d{2}:\d{2}).*$/, "$1"));
-  if (changes.length <= mostChanges) {
+  if (changes.length <= maxChanges) {
     return changes.map((change) => ({ kind: "entry", text: words.change(when(change.at), change) }));
   }
   const longest = Math.max(...changes.map(({ recoveryMs }) => recoveryMs ?? 0));

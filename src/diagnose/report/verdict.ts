@@ -112,8 +112,8 @@ function doubtOf({ logs }: Facts, { leader, following }: Leadership): Doubt {
     const isAlike = pieces.every(({ length }) => length === first.length);
     return { why: "few-lines", lines: isAlike ? (first.length ?? null) : null };
   }
-  const isNew = ({ state, service, saysState }: ServerLog) =>
-    saysState && (state === "LEADING" || state === "FOLLOWING") && !service.isDone;
+  const isNew = ({ state, service, logsState }: ServerLog) =>
+    logsState && (state === "LEADING" || state === "FOLLOWING") && !service.isDone;
   if (current.some((log) => log.looking !== undefined || isNew(log))) return { why: "election" };
   if (current.every(({ start, state, exit }) => start && state === undefined && !exit)) return { why: "starting" };
   if (following.length > 0) {

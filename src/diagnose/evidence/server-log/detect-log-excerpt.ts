@@ -8,6 +8,6 @@ export const maxFragmentLines = 60;
  * Returns whether a log is a fragment: a few lines without the start of an election. Rules accept a single occurrence
  * of an error in a fragment, because the user chose its lines.
  */
-export function isFragment({ callsAll, length }: ServerLog): boolean {
-  return !callsAll && length !== undefined && length <= maxFragmentLines;
+export function isFragment({ hasElectionStart, length }: ServerLog): boolean {
+  return !hasElectionStart && length !== undefined && length <= maxFragmentLines;
 }

@@ -57,7 +57,7 @@ export interface TailSummary {
   /** When the server last established a client session, in ms since 1970. */
   readonly servedMs: number;
   /** Whether all messages share a word, as in the output of grep. */
-  readonly isSought: boolean;
+  readonly isGrepOutput: boolean;
 }
 
 /** Keeps the end of a log while its bytes are streamed. */
@@ -211,7 +211,7 @@ export async function summarizeTail<K extends KnownLog>(
           length: isWhole ? lengthOf(logs.length, lines, own) : undefined,
           servedMs: lastMs(sessionEstablished),
           begins: isWhole && beginsAbove(own[0]?.line ?? 0, lines),
-          isSought: shareWord(own.map((one) => one.text)),
+          isGrepOutput: shareWord(own.map((one) => one.text)),
         },
       },
     ];
@@ -238,7 +238,7 @@ function summarizeBareMessages({ ms }: Evidence, lines: readonly string[]): Tail
     length,
     begins: false,
     servedMs: Number.NEGATIVE_INFINITY,
-    isSought: false,
+    isGrepOutput: false,
   };
 }
 

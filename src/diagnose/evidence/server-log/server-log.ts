@@ -69,14 +69,14 @@ export class ServerLog {
   until: number;
   start: Evidence | undefined;
   /** Whether the log contains the start of an election, when a server connects to all peers. */
-  callsAll = false;
+  hasElectionStart = false;
   exit: Evidence | undefined;
   /** A line whose thread name shows that no client port is open. */
   closed: Evidence | undefined;
   /** Whether the log has lines below level WARN. Only then does a missing line show that something did not happen. */
   isFull = true;
   /** Whether the log has the INFO lines that show the server's state. Otherwise the state is inferred from warnings. */
-  saysState = false;
+  logsState = false;
   /** Whether the server is 3.6 or later, according to the format of its notifications. */
   isRecent = false;
   /** Whether lines are missing in the middle of the log. */
@@ -84,7 +84,7 @@ export class ServerLog {
   /** Whether the end of the log is missing, so that its last line is not the last event. */
   isCut = false;
   /** Whether all messages share a word, as in the output of grep. */
-  isSought = false;
+  isGrepOutput = false;
   /** Whether the server left a leader because of an exception that is missing from the log. */
   lacksCause = false;
   /** The name of the container or pod, if the file mixes several. */
@@ -113,7 +113,7 @@ export class ServerLog {
   /** The longest finished period in which the server was LOOKING. */
   longest: LookingPeriod | undefined;
   /** The leader that a follower, or the leader itself, reported while this server was LOOKING. */
-  toldLeader: number | undefined;
+  reportedLeader: number | undefined;
   /** The peers that already had a leader during this server's last election, each with its leader. */
   together: LookingPeriod["found"] = new Map();
   /** When the server last established a client session, in ms since 1970. */
@@ -162,7 +162,7 @@ export class ServerLog {
       this.observes = before.observes;
       this.#hasStates = before.#hasStates;
       this.looking = before.looking;
-      this.toldLeader = before.toldLeader;
+      this.reportedLeader = before.reportedLeader;
       before.looking = undefined;
     }
     this.stream = record.stream;
@@ -172,31 +172,31 @@ export class ServerLog {
   }
 
   /** Adds what the tail of the log shows, including lines that no pattern recognizes. */
-  addSigns(signs: TailSummary): void {
-    const { ms, isSought, beganMs } = signs;
+  addTailSummary(signs: TailSummary): void {
+    const { ms, isGrepOutput, beganMs } = signs;
     this.isStarting = signs.isStarting;
     this.servedMs = signs.servedMs;
-    this.callsAll ||= signs.begins;
+    this.hasElectionStart ||= signs.begins;
     this.name = signs.name;
     // Do not judge the length of a rolled log by its last file, which may be short.
     const isRolled = this.first.file !== this.last.file;
     this.length = isRolled ? undefined : signs.length;
     this.until = Math.max(this.until, ms);
-    this.isFull = signs.isFull || this.saysState;
+    this.isFull = signs.isFull || this.logsState;
     this.lastErrors = signs.lastErrors;
     this.errors = signs.errors;
     // The log ended before the state line, so accept the state that the notifications showed.
     if (this.#inferred && this.#inferred.state !== "LOOKING") this.#stopLooking(this.#inferred.state);
     const said = [this.start?.ms, this.looking?.since.ms, this.foundMs];
     if (this.state && said.every((at) => beganMs > (at ?? Number.NEGATIVE_INFINITY))) this.#recordRestart(beganMs);
-    this.isSought = isSought && !isRolled;
+    this.isGrepOutput = isGrepOutput && !isRolled;
   }
 
   /**
    * Marks a log that looks like grep output as having gaps, because the lines about a new leader may have been filtered
    * out. A long timeout or a failed connection is still trusted.
    */
-  leavesOut(): void {
+  markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
     this.hasGaps ||= longestWaitMs < longWaitMs && this.unreachable.size === 0;
   }
@@ -247,7 +247,7 @@ export class ServerLog {
    * Returns whether this log would show it if a peer stopped. That needs an election connection to the peer since the
    * last reconfiguration.
    */
-  wouldMiss(sid: number): boolean {
+  wouldNoticeExit(sid: number): boolean {
     return this.#calls.reaches(sid);
   }
 
@@ -282,7 +282,7 @@ export class ServerLog {
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.heard.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
       // Each timeout doubles the previous one. If the log starts during an election, it may already be at the maximum.
-      const waitMs = timeouts || this.callsAll ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
+      const waitMs = timeouts || this.hasElectionStart ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
       if (ms - until > waitMs + silentMs) this.hasGaps = true;
     }
     if (entry.kind === "state" || entry.kind === "look" || entry.kind === "start") {
@@ -291,10 +291,10 @@ export class ServerLog {
   }
 
   #trackState(entry: Entry, evidence: Evidence): void {
-    this.saysState ||= infoLevelKinds.has(entry.kind);
+    this.logsState ||= infoLevelKinds.has(entry.kind);
     switch (entry.kind) {
       case "start":
-        this.callsAll = true;
+        this.hasElectionStart = true;
         this.start = evidence;
         this.exit = undefined;
         this.unreachable.clear();
@@ -304,7 +304,7 @@ export class ServerLog {
       case "look":
         // A record without a zxid is the plain LOOKING line, which the "state" case handles.
         if (entry.zxid === null) break;
-        this.callsAll = true;
+        this.hasElectionStart = true;
         // In a log with gaps, forget earlier failed connections, because the lines that show their recovery may be
         // missing.
         if (this.hasGaps) this.unreachable.clear();
@@ -312,7 +312,7 @@ export class ServerLog {
         break;
       case "timeout":
         // The shortest timeout occurs only at the start of an election, when the server contacts all peers.
-        this.callsAll ||= waitBefore(entry.next) <= defaultTiming.minNotificationInterval;
+        this.hasElectionStart ||= waitBefore(entry.next) <= defaultTiming.minNotificationInterval;
         // Only a LOOKING server logs this, so it has been LOOKING at least for the timeout that just expired.
         if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - waitBefore(entry.next) });
         break;
@@ -330,7 +330,7 @@ export class ServerLog {
         this.observes = entry.role === "OBSERVING";
         // Leaving a leader proves that the server had one, even at level WARN. Earlier failed connections are therefore
         // over.
-        if (!this.saysState) this.unreachable.clear();
+        if (!this.logsState) this.unreachable.clear();
         break;
       case "exit":
         this.exit = evidence;
@@ -351,7 +351,7 @@ export class ServerLog {
     const isFirst = this.state === undefined;
     const before = isFirst ? [...this.broken] : [];
     this.state = "LOOKING";
-    if (!this.looking) this.toldLeader = undefined;
+    if (!this.looking) this.reportedLeader = undefined;
     this.looking ??= {
       since: evidence,
       until: evidence.ms ?? 0,
@@ -393,7 +393,7 @@ export class ServerLog {
         if (!this.#isPeer(entry.from)) break;
         this.#recordMessage(entry.from, ms, entry);
         if (this.looking && entry.state !== "LOOKING") {
-          this.toldLeader = entry.vote.leader ?? undefined;
+          this.reportedLeader = entry.vote.leader ?? undefined;
           this.looking.found.set(entry.from, { leader: entry.vote.leader, round: entry.vote.electionEpoch });
           this.looking.answered.add(entry.from);
         } else this.looking?.found.delete(entry.from);
@@ -422,7 +422,7 @@ export class ServerLog {
         break;
       case "failure":
         if (entry.signature === "begins") {
-          this.callsAll = true;
+          this.hasElectionStart = true;
           this.unreachable.clear();
           this.broken.clear();
         }

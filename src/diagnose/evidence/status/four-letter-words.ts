@@ -214,7 +214,7 @@ export function assignResponsesToServers(
   // Names count from 0 if one of them has the number 0, or if a log's file name has its server's id minus 1.
   const isZero =
     (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
-    logs.some(({ sid, first, saysState }) => saysState && sid > 0 && sidFromName(first.file, false) === sid - 1);
+    logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
     // Add 1 only to ids that were taken directly from a host name. Ids from a pod list already count from 1.

@@ -15,7 +15,7 @@ export const killedByHandRule: Rule<"killed-by-hand"> = {
 
 function findManualKills(facts: Facts): FindingOf<"killed-by-hand">[] {
   const severity = determineLeadership(facts).isSeen ? "warning" : "error";
-  return facts.handKills.map(({ sid, pid, port, evidence }) =>
+  return facts.manualKills.map(({ sid, pid, port, evidence }) =>
     findingFromFiles(severity, sid === undefined ? [] : [sid], [evidence], { kind: "killed-by-hand", pid, port }),
   );
 }

@@ -13,7 +13,7 @@ export const notStartedRule: Rule<"not-started"> = {
 
 /** Reports the last start command that started nothing. The user has usually corrected the earlier ones. */
 function findFailedStartCommand(facts: Facts): FindingOf<"not-started">[] {
-  return facts.vainStarts
+  return facts.failedStarts
     .slice(-1)
     .map(({ evidence, ...detail }) => findingFromFiles("error", [], [evidence], { kind: "not-started", ...detail }));
 }

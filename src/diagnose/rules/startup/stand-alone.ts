@@ -88,7 +88,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   // A standalone server logs no id, so ignore an id that comes from the election messages of another process in the
   // same text.
   const isOther = ({ sid, last }: FailureCount) =>
-    logs.some((log) => log.sid === sid && log.saysState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
+    logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(alone.filter((one) => !isOther(one))).filter(isKnownSid);
   const sids = named.length === 0 && streams.size === 1 ? findRefusingServer(logs) : named;
   const detail = {
@@ -112,8 +112,8 @@ function findRefusingServer(logs: readonly ServerLog[]): number[] {
   return silent.length === 1 ? silent : [];
 }
 
-function longestConnectString({ callLists }: Facts): ConnectString | undefined {
-  return callLists.toSorted((a, b) => b.servers.length - a.servers.length)[0];
+function longestConnectString({ connectStrings }: Facts): ConnectString | undefined {
+  return connectStrings.toSorted((a, b) => b.servers.length - a.servers.length)[0];
 }
 
 /** Returns lines that show several numbered pods or containers, or a StatefulSet with several replicas. */

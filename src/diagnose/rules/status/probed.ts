@@ -32,8 +32,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
   // In a log with only warnings, only a stack trace shows that a connection to the quorum port was not from a follower.
-  const quorums = logs.flatMap(({ sid, service: { strangers }, saysState }) =>
-    strangers && (saysState || strangers.areSure) ? [{ ...strangers, sid }] : [],
+  const quorums = logs.flatMap(({ sid, service: { strangers }, logsState }) =>
+    strangers && (logsState || strangers.areSure) ? [{ ...strangers, sid }] : [],
   );
   const at = (port: ProbedPort, seen: readonly (Occurrence & { sid: number })[]): Probed[] =>
     seen.map((one) => ({ ...one, port }));
