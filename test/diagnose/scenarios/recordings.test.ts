@@ -84,7 +84,7 @@ const ill: Record<string, readonly Expected[]> = {
     one("members-differ", [1, 2], "zoo-4.cfg", notListed),
   ],
   "unresolved-host": [
-    one("unresolved", [1], "zookeeper-1.log", "Cannot open channel to 3 at election address no-such-host.invalid"),
+    one("unresolved", [1, 2], "zookeeper-1.log", "Cannot open channel to 3 at election address no-such-host.invalid"),
   ],
   "wiped-majority": [
     one("data-lost", [1, 2], "zookeeper-1.log", "New election. My id = 1, proposed zxid=0x0"),
