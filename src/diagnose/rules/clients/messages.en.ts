@@ -162,7 +162,7 @@ export const messages: Messages<
       ({
         "too-long": numberSteps([
           "Set the system property jute.maxbuffer of the client above that length. Use the same value on the servers.",
-          "Find the znode that has so much data or so many children.",
+          "Find the znode whose data or list of children is that large.",
         ]),
         "unknown-user":
           "Compare the Client section of the client's JAAS file (java.security.auth.login.config) with the Server section on the servers. With Kerberos, also check the keytab, the clocks, and that the server's principal is zookeeper/HOST.",

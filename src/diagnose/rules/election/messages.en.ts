@@ -85,7 +85,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         case "old-list":
           return `S${sids[0]} has an outdated member list.${numberSteps([`Back up the dynamic configuration file of S${sids[0]}.`, `Copy the server lines from the newest dynamic file of a working server into the dynamic file of S${sids[0]}.`, `Restart S${sids[0]}.`])}`;
         case "few":
-          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election resolves the rest. A large initLimit delays that election, and 10 is usually enough.`;
+          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve this. A large initLimit delays that election, and 10 is usually enough.`;
         case "leads":
           return `Wait for initLimit ticks. S${sids[0]} then steps down and follows ${leaderName(leader)}. If that does not happen, restart S${sids[0]}.`;
         case "rounds":
@@ -169,7 +169,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
   "repeated-elections": {
     what: ({ elections, withinMs, triggers: why }) => {
       const reasons = why.map(({ reason, times }) => `${electionTriggers[reason] ?? reason} (${times})`);
-      return `${elections} elections within ${duration(withinMs)}${reasons.length === 0 ? "" : `: ${list(reasons)}`}.`;
+      return `There were ${elections} elections within ${duration(withinMs)}${reasons.length === 0 ? "" : `: ${list(reasons)}`}.`;
     },
     effect: () => "No client is served during an election, and sessions may expire.",
     fix: ({ slowDisks }) =>

@@ -115,7 +115,8 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
       `${who} cannot remove ${about || "a transaction log"}, which has transactions that the leader discarded`,
     effect:
       "After a restart, the server loads those transactions again, and its data differs from that of the other servers.",
-    fix: (sids) => resyncFromLeader(sids, { change: "Give dataLogDir to the user that runs ZooKeeper (chown)." }),
+    fix: (sids) =>
+      resyncFromLeader(sids, { change: "Make the user that runs ZooKeeper the owner of dataLogDir (chown)." }),
   },
   "log-short": {
     what: (who) => `The transaction logs of ${inSentence(who)} end before its last snapshot`,

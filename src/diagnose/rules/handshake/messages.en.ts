@@ -230,7 +230,7 @@ export const messages: Messages<
     fix: () =>
       numberSteps([
         "Set the system property jute.maxbuffer above that length. Use the same value on all servers and clients.",
-        "Find the znode that has so much data or so many children.",
+        "Find the znode whose data or list of children is that large.",
       ]),
   },
 };

@@ -228,7 +228,7 @@ export const messages: Messages<
           "If both are set, check that the name ends with the cluster's domain (/etc/resolv.conf in a pod).",
         ]);
       const lines = peers.length === 0 ? "the server line" : list(peers.map((peer) => `server.${peer}`));
-      const correct = `Correct ${lines} in zoo.cfg on ${servers(sids)}, or ${pluralForm(peers, "its entry", "their entries")} in /etc/hosts or DNS.`;
+      const correct = `Correct ${lines} in zoo.cfg on ${servers(sids)}, or ${pluralForm(peers, "its entry", "their entries")} in /etc/hosts or DNS. Any other server with the same line needs the same correction.`;
       // Names without a domain may be those of Docker containers.
       return hosts.every((host) => /^[a-z][\w-]*$/i.test(host))
         ? `${correct} A container's name resolves only while that container is running, and only within the same network.`
@@ -241,7 +241,7 @@ export const messages: Messages<
         ? `${Servers(sids)} ${verb(sids, "has", "have")} 0.0.0.0 as ${verb(sids, "its", "their")} own election address.`
         : proven
           ? `${first(sids)} has 0.0.0.0 as its own address, so ${servers(peers)} cannot connect back.`
-          : `${first(sids)} repeatedly drops its connections to ${servers(peers)}, as the smaller id must, but ${servers(peers)} never ${pluralForm(peers, "connects", "connect")} back.`,
+          : `${first(sids)} repeatedly drops its connections to ${servers(peers)}, as a server with a lower id must do, but ${servers(peers)} never ${pluralForm(peers, "connects", "connect")} back.`,
     effect: ({ sids, peers }) =>
       peers.length === 0
         ? "In 3.5.0 to 3.5.7 and in 3.6.0, servers with larger ids cannot connect back to that address. Later releases are not affected."

@@ -21,10 +21,10 @@ const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(notStar
 
 const notStartedReasons: Readonly<Record<NotStartedCause, (its: string, areMany: boolean) => string>> = {
   pending: (its, areMany) => `no node can schedule ${its} ${areMany ? "pods" : "pod"}`,
-  forbidden: (its, areMany) => `${its} ${areMany ? "pods" : "pod"} ${areMany ? "are" : "is"} forbidden`,
+  forbidden: (its, areMany) => `a quota or policy forbids ${its} ${areMany ? "pods" : "pod"}`,
   image: (its) => `${its} image cannot be pulled`,
   volume: (its, areMany) => `${its} ${areMany ? "volumes" : "volume"} cannot be attached or mounted`,
-  unit: (its, areMany) => `systemd cannot run what ${its} ${areMany ? "units name" : "unit names"}`,
+  unit: (its, areMany) => `systemd cannot run the command in ${its} ${areMany ? "units" : "unit"}`,
   setup: (its, areMany) => `${its} ${areMany ? "containers" : "container"} cannot be created as configured`,
 };
 
@@ -138,7 +138,7 @@ export const messages: Messages<
           "Correct the image's name, tag or pull secret. Old Bitnami images have moved to docker.io/bitnamilegacy.",
         volume:
           "Find what holds the volume (kubectl get pod -o wide, kubectl get volumeattachment). A failed node or an old pod must release the volume first.",
-        setup: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""} for a missing ConfigMap, Secret, volume or command, and create or correct that.`,
+        setup: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""} for a missing ConfigMap, Secret, volume or command, and create or correct the missing item.`,
         unit: "Correct the unit (systemctl cat). Its command, user or working directory does not exist, or is not accessible.",
         evicted:
           "Set suitable requests for the pod (memory, ephemeral-storage), put data and logs on a volume, and free up space on the node.",
@@ -205,17 +205,18 @@ export const messages: Messages<
       severity === "warning" ? servedAfterRestart : "The server exits, often after repeated long pauses.",
     fix: ({ reason, heapVariable = "-Xmx in SERVER_JVMFLAGS or ZK_SERVER_HEAP" }) =>
       /thread/i.test(reason)
-        ? "Raise the number of threads that its user or container may have (ulimit -u, pids limit). With EPERM in a container, update Docker to 20.10.10 or later: older ones refuse threads to new images."
+        ? "Raise the thread limit of the server's user or container (ulimit -u, pids limit). If a container reports EPERM, update Docker to 20.10.10 or later, because older versions do not let newer images create threads."
         : /insufficient memory|reserve enough|[Cc]annot allocate/.test(reason)
-          ? `Its machine or container has less free memory than its JVM wants: lower the heap (${heapVariable}), or give it more memory.`
-          : `Give its JVM a larger heap (${heapVariable}, below the limit of its container), and see what made the data grow.`,
+          ? `The host or container has less free memory than the JVM needs. Reduce the heap size (${heapVariable}), or add memory.`
+          : `Give the server a larger heap (${heapVariable}), but stay below the memory limit of its container. Then find out why the data grew.`,
   },
   paused: {
     what: ({ sids, longestMs, count }) =>
       `The JVM or host of ${sids.length === 0 ? "a server" : first(sids)} paused for ${pluralForm(count, "", "up to ")}${duration(longestMs)}.`,
     effect: () =>
       "If a pause is longer than syncLimit ticks, the leader and its followers disconnect, and sessions may expire.",
-    fix: () => "Check the GC log for too small a heap. Check whether the host was swapping, paused or overloaded.",
+    fix: () =>
+      "Check in the GC log whether the heap is too small. Also check whether the host was swapping, paused or overloaded.",
   },
   "server-down": {
     what: ({ sids, since, until, standing: { support } }) => {

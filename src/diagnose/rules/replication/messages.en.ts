@@ -45,8 +45,10 @@ const neededText = ({ need, synced }: { readonly need: number; readonly synced: 
 function chooseSide(sids: readonly number[]): string {
   const name = nameServers(sids);
   const [only] = sids.length === 1 ? sids : [];
-  const rebuild = rebuildFrom(only ?? `Of ${name}, choose the server with the newest data. This is the source server.`);
-  return `Do not restart the other servers yet: ${name} could win the election and overwrite their data. If the other servers were emptied or set back by mistake, use procedure A. If their data is right, use B.\nA: Rebuild the ensemble from the data of ${name}:${rebuild}\nB: ${resyncFromLeader(sids)}`;
+  const rebuild = rebuildFrom(
+    only ?? `Choose the server with the newest data among ${name}. This is the source server.`,
+  );
+  return `Do not restart the other servers yet: ${name} could win the election and overwrite their data. If the other servers were emptied or restored from an old copy by mistake, use procedure A. If their data is right, use B.\nA: Rebuild the ensemble from the data of ${name}:${rebuild}\nB: ${resyncFromLeader(sids)}`;
 }
 
 const portsInBrackets = (ports: readonly number[] | undefined) =>
@@ -88,7 +90,7 @@ export const messages: Messages<
         ? "No leader gets a quorum of followers, so elections repeat and no client is served."
         : observes
           ? `${Servers(sids)} ${verb(sids, "serves", "serve")} no clients. Observers have no vote, so the other servers are not affected.`
-          : `${Servers(sids)} ${verb(sids, "returns", "return")} to LOOKING. If too few followers remain, so does the leader.`,
+          : `${Servers(sids)} ${verb(sids, "returns", "return")} to LOOKING. If too few followers remain, the leader steps down too.`,
     fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
       if (elected)
         return `Open ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers (firewall, security group, network policy). Check that each server listens on the address in its server line.`;
@@ -110,7 +112,7 @@ export const messages: Messages<
       if (cause === "other" && reason === "")
         return `The exception below that line is missing from the input. Add the full log of ${servers(sids)}, and the log of ${leaderName(leader)} for the same time.`;
       if (cause === "other")
-        return "Fix the problem that the exception names, and check the leader's log at the same time.";
+        return "Fix the problem that the exception names, and check what the leader logged at that time.";
       if (cause === "leader-older" && newer)
         return `The data of ${nameServers(sids)} is newer than that of ${leaderName(leader)}. ${chooseSide(sids)}`;
       if (cause === "unreachable" && anywhere.test(address))
@@ -146,10 +148,10 @@ export const messages: Messages<
       if (loading)
         return `Raise initLimit in zoo.cfg on all servers, because a large snapshot, a slow network or a slow disk needs more time. Restart S${sids[0]}, then the other servers, ${oneAtATime}.`;
       if (mutual)
-        return `Check the network between S${sids[0]} and ${whom} for packet loss, or a firewall or VPN that drops connections. Or raise syncLimit.`;
+        return `Check the network between S${sids[0]} and ${whom} for packet loss, or a firewall or VPN that drops connections. You can also raise syncLimit.`;
       return followers.length + hosts.length > 1
         ? `First check the network between S${sids[0]} and ${whom}. Drops at regular intervals suggest a network policy, firewall or NAT that forgets open connections. Then check whether S${sids[0]} had GC pauses, or the followers were restarted.`
-        : `Check ${whom} for long pauses (GC, a stopped process), a slow disk or network problems. Or raise syncLimit.`;
+        : `Check ${whom} for long pauses (GC, a stopped process), a slow disk or network problems. You can also raise syncLimit.`;
     },
   },
   "leader-lost": {
@@ -170,7 +172,7 @@ export const messages: Messages<
         ? "The observers serve no clients until they reconnect. The other servers are not affected."
         : `${verb(sids, "The follower disconnects and starts", "The followers disconnect and start")} a new election.`,
     fix: ({ leader, ticks }) =>
-      `Check ${leaderName(leader)} for long pauses (GC, a stopped process), a slow disk or network problems. Or raise syncLimit${ticks === undefined ? "" : `, which is ${ticks}. The usual value is 5, or more between distant sites`}.`,
+      `Check ${leaderName(leader)} for long pauses (GC, a stopped process), a slow disk or network problems. You can also raise syncLimit${ticks === undefined ? "" : `, which is ${ticks}. The usual value is 5, or more between distant sites`}.`,
   },
   "never-synchronised": {
     what: ({ sids, synced, count, deserted, late }) => {
@@ -187,7 +189,7 @@ export const messages: Messages<
       deserted
         ? "The next election resolves this. To shorten the wait, keep initLimit no larger than a full synchronization needs (usually 10). From 3.6 on, you can also set the system property zookeeper.leader.maxTimeToWaitForEpoch=5000 (in ms)."
         : deaf.length > 0
-          ? `First find out why S${sids[0]} receives no votes from ${servers(deaf)}. Without them, S${sids[0]} learns of its election too late.`
+          ? `First find out why S${sids[0]} receives no votes from ${servers(deaf)}. Without those votes, S${sids[0]} learns of its election too late.`
           : late.length > 0
             ? `${servers(late)} connected, but did not finish synchronizing in time. Check for a large snapshot, a slow disk or a slow network, and raise initLimit if needed.`
             : "Check whether the quorum port is blocked, or a follower's disk is slow. If the snapshot is large, raise initLimit.",
@@ -202,6 +204,6 @@ export const messages: Messages<
     fix: ({ late }) =>
       late
         ? "The followers did not acknowledge writes within syncLimit ticks. Check their disks and their network."
-        : "Check the followers' logs for the reason: a shutdown, long GC pauses, network problems, or too small a syncLimit.",
+        : "Check the followers' logs for the reason: a shutdown, long GC pauses, network problems, or a syncLimit that is too small.",
   },
 };

@@ -140,7 +140,7 @@ export const messages: Messages<
         : `The server behaves as if ${list(keys)} were not set.`,
     fix: ({ key, keys, read }) =>
       /^[\x21-\x7e]+$/.test(read)
-        ? `Write ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? ". Keys are case-sensitive" : ""}.`
+        ? `Write ${list(keys)} exactly as shown here${read.toLowerCase() === key.toLowerCase() ? ". Keys are case-sensitive" : ""}.`
         : `Retype the ${pluralForm(keys, "line", "lines")} of ${list(keys)} to remove the invisible characters. Save the file as UTF-8 without a byte-order mark (BOM).`,
   },
   "misread-value": {

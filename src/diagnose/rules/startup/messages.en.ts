@@ -187,7 +187,7 @@ const cannotBind: Messages["cannot-bind"] = {
         `Start ${name} again.`,
       ]);
     if (why === "other")
-      return `A server does not reopen the port by itself, so ${restart(sids)}. If the problem returns, correct what the exception names. If there is no exception and sslQuorum=true is set, check that the Netty jars are installed.`;
+      return `A server does not reopen the port by itself, so ${restart(sids)}. If the problem returns, fix the problem that the exception names. If there is no exception and sslQuorum=true is set, check that the Netty jars are installed.`;
     return why === "in-use"
       ? numberSteps([
           "Find the process that uses the port (ss -ltnp). It may be another server on that host, or one with the same id.",

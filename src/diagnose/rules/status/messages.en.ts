@@ -48,7 +48,7 @@ export const messages: Messages<
       const parts = [...(told.length > 0 ? [list(told)] : []), ...(alive.length > 0 ? [run] : [])];
       return `According to the status output, ${parts.join("; ")}.`;
     },
-    effect: () => "This describes only the moment of the query.",
+    effect: () => "The status output shows only the moment of the query.",
     fix: () => "To see what happened earlier, provide the logs of all servers.",
   },
   "command-blocked": {

@@ -142,7 +142,7 @@ export const messages: Messages<"database" | "disk-failed" | "disk-full" | "no-d
     },
     "no-database": {
       what: ({ sids }) =>
-        `${Servers(sids)} cannot vote: ${pluralForm(sids, "its database is", "their databases are")} empty, and db.autocreate=false does not allow that.`,
+        `${Servers(sids)} cannot vote: ${pluralForm(sids, "its database is", "their databases are")} empty, and db.autocreate=false forbids voting without data.`,
       effect: () => "Without these votes no leader is elected, although the servers can reach each other.",
       fix: () =>
         `If the servers should have data, do not initialize anything. Check that dataDir is the right folder, and that its disk is mounted. Only for a new ensemble:${initializeEnsemble()}`,
