@@ -39,7 +39,8 @@ for (const folder of ["dist/cli", "dist/lib"]) rmSync(folder, { recursive: true,
 
 const [program, library] = await Promise.all([
   buildProgram(common),
-  // The library uses nothing of Node.js, so it also runs in a browser. It is not minified, to keep stack traces readable.
+  // The library uses nothing of Node.js, so it also runs in a browser. It is not minified, to keep stack traces
+  // readable.
   build({
     ...common,
     platform: "browser",

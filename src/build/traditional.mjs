@@ -29,11 +29,14 @@ export function traditional(text) {
   return convert(text).replace(unspaced, " ");
 }
 
-/** Matches the path of a module of simplified Chinese messages: a file in a `zh-CN` folder, or one named `*.zh-CN.ts`. */
+/**
+ * Matches the path of a module of simplified Chinese messages: a file in a `zh-CN` folder, or one named `*.zh-CN.ts`.
+ */
 export const isSimplified = /[\\/](?:zh-CN[\\/][\w-]+|[\w-]+\.zh-CN)\.ts$/;
 
 /**
- * Converts the source of a message module to traditional Chinese, and makes it import the converted form of other such modules.
+ * Converts the source of a message module to traditional Chinese, and makes it import the converted form of other such
+ * modules.
  *
  * @param path of the module; its relative imports are resolved against it
  */

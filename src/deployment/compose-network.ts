@@ -19,7 +19,9 @@ export interface HostPortConnection {
  */
 const minNumbered = 3;
 
-/** Returns whether containers are meant as one ensemble: a client lists several of them, or their names are numbered. */
+/**
+ * Returns whether containers are meant as one ensemble: a client lists several of them, or their names are numbered.
+ */
 export function looksLikeEnsemble(names: readonly string[], settings: readonly Variable[]): boolean {
   const isList = ({ value }: Variable) => names.filter((name) => findPortsOfHost(value, name).length > 0).length > 1;
   const stems = new Set(names.map((name) => name.replace(/\d+$/, "")));

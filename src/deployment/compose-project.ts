@@ -1,4 +1,7 @@
-/** Loads the services of a Compose project as the Compose Specification describes: interpolated, merged, and with their env files. */
+/**
+ * Loads the services of a Compose project as the Compose Specification describes: interpolated, merged, and with their
+ * env files.
+ */
 
 import { fieldsOf } from "../parsers/plain-data.ts";
 import { readYaml } from "../parsers/yaml.ts";

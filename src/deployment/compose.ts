@@ -36,7 +36,7 @@ export type Neighbours = readonly string[] | "untold";
 export interface ComposeServer extends ContainerServer {
   /** The host names that the container can resolve. Undefined if it may use its host's network. */
   readonly neighbours: Neighbours | undefined;
-  /** The names of containers in the same file that share no network with this one. */
+  /** The names of the other containers in the Compose file that share no network with this container. */
   readonly onOtherNetworks?: readonly string[];
   /**
    * The container's ports that other hosts can reach. Undefined if they are not known, or the container has its own

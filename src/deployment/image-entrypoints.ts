@@ -20,9 +20,9 @@ export const serverListVariables: readonly string[] = [
  */
 export interface Unevaluated {
   /**
-   * What was not evaluated. "variable": a variable whose value comes from outside the file. "file": a file with
-   * variables or an id. "config": a mounted configuration. "image": an image whose entry point is not known. "script":
-   * a container's start command.
+   * The part of a container's definition that could not be evaluated. "variable": a variable whose value comes from
+   * outside the file. "file": a file with variables or an id. "config": a mounted configuration. "image": an image
+   * whose entry point is not known. "script": a container's start command.
    */
   readonly kind: "variable" | "file" | "config" | "image" | "script";
   /**

@@ -54,7 +54,10 @@ export interface ImageVersion {
   readonly line: number;
 }
 
-/** Reads the ZooKeeper version from a tag such as `zookeeper:3.8.0-debian-10`. Confluent's tags are not ZooKeeper versions. */
+/**
+ * Reads the ZooKeeper version from a tag such as `zookeeper:3.8.0-debian-10`. Confluent's tags are not ZooKeeper
+ * versions.
+ */
 export function parseImageVersion(image: string, line: () => number): ImageVersion | undefined {
   const [, text] = /(?:^|\/)zookeeper:(\d+\.\d+(?:\.\d+)?)(?![\d.])/.exec(image) ?? [];
   return text === undefined ? undefined : { text, line: line() };

@@ -48,7 +48,9 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
     });
 }
 
-/** Returns whether a container runs a known image, and neither a variable nor anything else can give it a server list. */
+/**
+ * Returns whether a container runs a known image, and neither a variable nor anything else can give it a server list.
+ */
 function cannotGetServerList({ image, variables, isScripted, isOpen }: Container): boolean {
   return (
     !isScripted &&

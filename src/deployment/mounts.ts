@@ -9,7 +9,9 @@ export function mayHoldConfig(volumes: unknown): boolean {
 
 const configFile = /\/(?:zoo\.cfg|zookeeper\.properties\.template)$/;
 
-/** Returns whether a volume supplies zoo.cfg: as a file, or in a folder of the host. The image then does not write it. */
+/**
+ * Returns whether a volume supplies zoo.cfg: as a file, or in a folder of the host. The image then does not write it.
+ */
 export function suppliesConfig(volumes: unknown): boolean {
   return (Array.isArray(volumes) ? volumes : []).some((volume) => {
     const [, from = "", to = ""] = /^(.*):(\/[^:]*)(?::[\w,]+)?$/.exec(String(volume)) ?? [];

@@ -5,7 +5,9 @@ import { fieldsOf } from "../parsers/plain-data.ts";
 /** Maximum number of ports that are read from one range. */
 const maxPorts = 10_000;
 
-/** Returns the container ports in `2181:2181`, `127.0.0.1:2181:2181`, `2888-2890:2888-2890/tcp` or `{ target: 2181 }`. */
+/**
+ * Returns the container ports in `2181:2181`, `127.0.0.1:2181:2181`, `2888-2890:2888-2890/tcp` or `{ target: 2181 }`.
+ */
 export function parsePublishedPorts(ports: unknown): number[] {
   return (Array.isArray(ports) ? ports : []).flatMap((port) => {
     const target = String(fieldsOf(port)["target"] ?? port).replace(/^.*:|\/\w+$/g, "");

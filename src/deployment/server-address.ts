@@ -26,8 +26,8 @@ const address = /^(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):(\d+):(\d+)(?::(\w+))?$/;
 const client = /^(?:(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):)?(\d+)$/;
 
 /**
- * Parses `host:2888:3888:observer;2181`, or returns undefined if the value is malformed. The default role is participant.
- * Several addresses of one server are separated by `|`, and must not name different roles.
+ * Parses `host:2888:3888:observer;2181`, or returns undefined if the value is malformed. The default role is
+ * participant. Several addresses of one server are separated by `|`, and must not name different roles.
  */
 export function parseServerAddress(value: string): ServerAddress | undefined {
   // Split the value at ";". Trailing semicolons are removed first, because Java's `split` drops empty parts at the end.

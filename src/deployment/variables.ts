@@ -29,7 +29,9 @@ export class Variables {
   }
 }
 
-/** Returns the variables and template expressions in a value that a shell, Kubernetes, Swarm or Helm has yet to replace. */
+/**
+ * Returns the variables and template expressions in a value that a shell, Kubernetes, Swarm or Helm has yet to replace.
+ */
 export function findPlaceholders(value: string): string[] {
   return Array.from(value.matchAll(/\$[{(]?(\w*)|\{\{[^{}]*(?:\}\})?/g), ([whole, name]) => name || whole);
 }

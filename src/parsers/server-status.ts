@@ -3,8 +3,8 @@
 export type ServerRole = "leader" | "follower" | "observer" | "standalone" | "read-only";
 
 /**
- * What a server's response to a status command shows: its role, or "not-serving", "refused" (the command is not
- * whitelisted), or "alive" (it runs, but its role is not shown).
+ * A server's state according to its response to a status command: its role, or "not-serving", "refused" (the command is
+ * not whitelisted), or "alive" (it runs, but its role is not shown).
  */
 export type ServerMode = ServerRole | "not-serving" | "refused" | "alive";
 

@@ -1,4 +1,6 @@
-/** The parts of shell syntax that can be evaluated without running anything: words, variables, and loops over a list. */
+/**
+ * The parts of shell syntax that can be evaluated without running anything: words, variables, and loops over a list.
+ */
 
 /** Maximum number of loop iterations. No ensemble has more servers. */
 const maxItems = 100;

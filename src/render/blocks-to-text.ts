@@ -198,7 +198,8 @@ function columnWidths(table: Table, short: boolean): number[] {
  * narrower if they must wrap.
  */
 function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
-  // Keep the natural width if there is too little room to shrink only this column. `narrowColumns` then narrows all columns.
+  // Keep the natural width if there is too little room to shrink only this column. `narrowColumns` then narrows all
+  // columns.
   if (room < minFlexible) return natural;
   if (room < natural) {
     return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, minColumnWidth(table, column, false));

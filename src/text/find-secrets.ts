@@ -1,6 +1,6 @@
 /**
- * Finds passwords and other secrets in text. The scan is linear: it looks only a fixed distance around a key, and resumes after
- * each value.
+ * Finds passwords and other secrets in text. The scan is linear: it looks only a fixed distance around a key, and
+ * resumes after each value.
  */
 
 /** A range of offsets; `to` is exclusive. */
@@ -152,7 +152,9 @@ function inlineValue(text: string, from: number, terminator: RegExp): Span {
   return { from: start, to: search(closingQuotes[quote] ?? terminator, text, start) };
 }
 
-/** Returns the rest of a line, with the lines that continue it: after a backslash, or indented by more than `indent`. */
+/**
+ * Returns the rest of a line, with the lines that continue it: after a backslash, or indented by more than `indent`.
+ */
 function blockValue(text: string, from: number, indent: number): Span {
   let to = search(lineEnd, text, from);
   for (let next = matchAt(nextLine, text, to); next; next = matchAt(nextLine, text, to)) {

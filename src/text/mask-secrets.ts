@@ -1,6 +1,6 @@
 /**
- * Masks passwords and other secrets in input that is quoted in a result, an error or a note. Mask a text before shortening or
- * escaping it, because both can separate a value from its key.
+ * Masks passwords and other secrets in input that is quoted in a result, an error or a note. Mask a text before
+ * shortening or escaping it, because both can separate a value from its key.
  */
 import { findSecrets, type Span } from "./find-secrets.ts";
 

@@ -65,8 +65,8 @@ function isManifest(file: string): boolean {
 }
 
 /**
- * Returns whether a file in a directory should be read although it is not a log: a configuration, myid, an epoch or data
- * file, a Compose file, or saved output of srvr, stat or mntr.
+ * Returns whether a file in a directory should be read although it is not a log: a configuration, myid, an epoch or
+ * data file, a Compose file, or saved output of srvr, stat or mntr.
  */
 function isCompanionFile(name: string, beginning: () => string): boolean {
   if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;

@@ -49,7 +49,8 @@ export function describesCluster({ seed, latency, loss, ...others }: ScenarioFla
 const pipeTimeoutMs = 2000;
 
 /**
- * Chooses the input: the named one, else a pipe, else the default example. Returns undefined if the flags describe the cluster.
+ * Chooses the input: the named one, else a pipe, else the default example. Returns undefined if the flags describe the
+ * cluster.
  *
  * @param needsPipe read a pipe even if it is empty, so that a failure of the previous command is reported
  */

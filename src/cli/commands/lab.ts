@@ -29,7 +29,9 @@ type LabOptions = TraceOutputOptions &
   ScenarioOptions &
   ProtocolOptions & { keep?: string; stay?: true; zookeeper?: string };
 
-/** `zk-elect lab [scenario]`: runs a scenario on real ZooKeeper servers, and compares the result with the simulation. */
+/**
+ * `zk-elect lab [scenario]`: runs a scenario on real ZooKeeper servers, and compares the result with the simulation.
+ */
 export const labCommand: CommandDefinition<string | undefined, LabOptions> = {
   define: () => {
     const command = new Command("lab")

@@ -141,7 +141,7 @@ function parseNumber(text: string): number {
   throw optionValueError("election", ["electionNumber"], text);
 }
 
-/** What `trace` needs to print its output: the open logs, which of their elections to print, and where. */
+/** The inputs for printing the output of `trace`: the open logs, which of their elections to print, and where. */
 interface PrintJob {
   readonly logs: OpenLogs;
   readonly wanted: ElectionFilter;

@@ -1,4 +1,7 @@
-/** Tunes V8's garbage collector for long logs and large ensembles. By default, V8 uses twice the memory and is no faster. */
+/**
+ * Tunes V8's garbage collector for long logs and large ensembles. By default, V8 uses twice the memory and is no
+ * faster.
+ */
 
 /**
  * The total input size in bytes above which the garbage collector is tuned. Smaller input needs little memory anyway.

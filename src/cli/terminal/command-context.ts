@@ -3,7 +3,7 @@ import type { Context } from "../../app/input/use-case-context.ts";
 import type { Language } from "../../locales/languages.ts";
 import { resolveLanguage } from "../options/language.ts";
 import { formatNotice } from "./notices.ts";
-/** What every command receives: I/O, the output language, and a callback that prints notes for the user. */
+/** The context that every command receives: I/O, the output language, and a callback that prints notes for the user. */
 export interface CommandContext extends Context {
   /** The language from `--lang`, or else from the environment. */
   readonly language: Language;

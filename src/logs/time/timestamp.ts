@@ -171,8 +171,8 @@ function onDayOf(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;
-  // Of the difference between the server's and the forwarder's time, whole quarter hours come from time zones, and the
-  // rest is the forwarding delay.
+  // Split the difference between the server's and the log forwarder's timestamps: whole quarter hours come from time
+  // zones, and the rest is the forwarding delay.
   const zones = Math.round(nearest / quarterMs) * quarterMs;
   return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
 }

@@ -6,7 +6,7 @@ interface PendingRecords {
   readonly log: number;
   readonly records: readonly LogRecord[];
   readonly at: number;
-  /** The same server's records from its next log file, as with rolled logs. */
+  /** The records from this server's next log file, if its log was rolled. */
   readonly next?: PendingRecords | undefined;
 }
 

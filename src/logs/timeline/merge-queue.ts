@@ -28,7 +28,7 @@ interface Stream {
   /** The time of the next log record to merge, in ms, corrected for clock skew. Computed on first use. */
   ms: number | undefined;
   claimant: number | undefined;
-  /** The same server's records from its next log file, as with rolled logs. */
+  /** The records from this server's next log file, if its log was rolled. */
   next?: Stream;
 }
 

@@ -180,8 +180,8 @@ export class StateInference {
     const isLater = record.ms >= (this.#last?.ms ?? record.ms) + finalizeMs;
     if (electionEpoch > this.#round && isLater) unsaid.push(...this.#decide(record));
     if (this.#isOwn(heard)) {
-      // The same vote again is a resend, not a new election: its zxid or an epoch would have changed if the server had
-      // found a leader in between.
+      // A server that sends its previous vote again is resending it, not starting a new election: its zxid or an epoch
+      // would have changed if it had found a leader in between.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
       if (isSame && isLater) this.#wait();
       // A server's vote for itself starts a new election, unless it only raised its electionEpoch to match a vote that

@@ -3,7 +3,8 @@ import { maskFaultsBySource } from "../../errors/mask-errors.ts";
 import type { Description } from "../model/description.ts";
 
 /**
- * Reads a scenario in any of the formats of `importers.ts`. Only the syntax is checked, so that flags can still change it.
+ * Reads a scenario in any of the formats of `importers.ts`. Only the syntax is checked, so that flags can still change
+ * it.
  *
  * @param text the whole file; CRLF and a byte order mark are allowed
  * @param file its name for messages, `-` for standard input

@@ -56,7 +56,10 @@ function blanked(text: string): string {
   return " ".repeat(text.length);
 }
 
-/** Matches a line that starts with the error value of a formula: `#DIV/0!`, `#N/A`, `#NAME?`, `#REF!`, or `####` in a narrow column. */
+/**
+ * Matches a line that starts with the error value of a formula: `#DIV/0!`, `#N/A`, `#NAME?`, `#REF!`, or `####` in a
+ * narrow column.
+ */
 const spreadsheetError = /^\s*(?:#(?:N\/A\b|[A-Z][A-Z/0_]+[!?])|#{3,}[,;\t])/;
 
 /**

@@ -23,7 +23,9 @@ export class ParserState {
   hasPredicate = false;
   /** True after a negation such as "not", until a verb uses it or the clause ends. */
   isNot = false;
-  /** What the next list of servers in the sentence means: the observers (after "observers are"), or the start order. */
+  /**
+   * The meaning of the next list of servers in the sentence: the observers (after "observers are"), or the start order.
+   */
   awaits: "observers" | "order" | undefined;
   /** True if the current clause is a question, so it states nothing about the servers. */
   asksHere = false;
