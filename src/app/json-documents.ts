@@ -22,17 +22,17 @@ import type { RulesDocument } from "./teaching/rules.ts";
 
 /** A document without `type` and `version`, as `--json` prints it for compatibility with release 0.1. */
 type Untyped<T> = Omit<T, "type" | "version">;
-type Told<F extends Fact> = ProtocolExplanationDocument<F> | ProtocolExplanationJson<F>;
+type ExplanationOf<F extends Fact> = ProtocolExplanationDocument<F> | ProtocolExplanationJson<F>;
 
 export interface Documents {
   /** The output of explain: why an election ended as it did */
   readonly explanation:
     | ExplanationDocument
-    | Told<RaftFact>
-    | Told<ZenFact>
-    | Told<CuratorFact>
-    | Told<RaceFact>
-    | Told<KafkaFact>;
+    | ExplanationOf<RaftFact>
+    | ExplanationOf<ZenFact>
+    | ExplanationOf<CuratorFact>
+    | ExplanationOf<RaceFact>
+    | ExplanationOf<KafkaFact>;
   /** The output of diagnose: the problems found in an ensemble */
   readonly diagnosis: DiagnosisDocument;
   /** The output of compare: the same failure under several protocols */

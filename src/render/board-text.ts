@@ -157,11 +157,11 @@ function drawCandidate(candidate: Candidate, { chalk, width }: TextStyle): strin
   // If a single column is too wide for the line, the line overflows and the labels stay readable.
   const labels = Math.min(labelWidth(board) + margin - gap, Math.max(minLabelWidth, width - bodyWidth(candidate)));
   const pad = (text: string, to: number) => text + " ".repeat(Math.max(0, to - widthOf(text)));
-  const blanks = " ".repeat(gap);
+  const spaces = " ".repeat(gap);
   const heads = headLines(candidate);
   const head = Array.from({ length: Math.max(1, ...heads.map(({ length }) => length)) }, (_, line) => {
-    const columns = heads.map((texts, column) => blanks + pad(texts[line] ?? "", widths[column] ?? 0));
-    const counts = board.counts === undefined || line > 0 ? "" : blanks + board.counts;
+    const columns = heads.map((texts, column) => spaces + pad(texts[line] ?? "", widths[column] ?? 0));
+    const counts = board.counts === undefined || line > 0 ? "" : spaces + board.counts;
     return chalk.dim(`${" ".repeat(labels)}${columns.join("")}${counts}`.trimEnd());
   });
   const body = board.rows.flatMap((row) => {
@@ -177,7 +177,7 @@ function drawCandidate(candidate: Candidate, { chalk, width }: TextStyle): strin
       const space = " ".repeat(gap - 1);
       return `${space}${mark}${colourCell(cell, chalk)}${" ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell.text)))}`;
     });
-    const count = row.count === undefined ? "" : blanks + (row.decides ? chalk.green(row.count) : row.count);
+    const count = row.count === undefined ? "" : spaces + (row.decides ? chalk.green(row.count) : row.count);
     const line = `${pad(indent + first, labels)}${cells.join("")}${count}`;
     return [...above.map((text) => indent + text), line.trimEnd(), ...rest.map((more) => `${indent}${more}`)];
   });

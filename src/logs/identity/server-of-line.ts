@@ -69,7 +69,7 @@ export interface LoggingServer {
 interface PrefixGroup {
   readonly prefix: string;
   readonly pod: boolean;
-  readonly writers: LoggingServer[];
+  readonly servers: LoggingServer[];
   current: LoggingServer;
   /** The servers with this line prefix that appeared later in the log and whose id is still unknown. */
   nameless: LoggingServer[];
@@ -140,32 +140,32 @@ export class ServerAttribution {
       this.name(group, sid);
       return group.current;
     }
-    const known = group.writers.find((writer) => writer.sid === sid);
+    const known = group.servers.find((server) => server.sid === sid);
     if (!known && this.count >= maxServersPerLog) return group.current;
     group.current = known ?? this.add(sid);
-    if (!known) group.writers.push(group.current);
+    if (!known) group.servers.push(group.current);
     return group.current;
   }
 
   /**
    * Detects that another server's log may begin at this line, because a process starts or the time goes backwards, as
    * in concatenated logs. If so, returns a new server without an id; a later line shows whether it really is another
-   * server. Otherwise returns `writer`.
+   * server. Otherwise returns `server`.
    *
-   * @param writer the server that `of` returned for this line
+   * @param server the result of `of` for this line
    * @param ms the line's time, if it has one
    */
-  next(writer: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
-    if (line.myid !== undefined) return writer;
-    const backMs = ms === undefined ? 0 : writer.latestMs - ms;
+  next(server: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
+    if (line.myid !== undefined) return server;
+    const backMs = ms === undefined ? 0 : server.latestMs - ms;
     const isBegin = line.message.startsWith(firstMessage);
     const isOther = isBegin && backMs > 0;
-    if (!isOther && !(writer.sid !== undefined && (isBegin || backMs > maxClockJitterMs))) return writer;
-    if (this.count >= maxServersPerLog) return writer;
+    if (!isOther && !(server.sid !== undefined && (isBegin || backMs > maxClockJitterMs))) return server;
+    if (this.count >= maxServersPerLog) return server;
     const group = this.groupOf(line);
-    const latestMs = backMs > 0 ? Number.NEGATIVE_INFINITY : writer.latestMs;
+    const latestMs = backMs > 0 ? Number.NEGATIVE_INFINITY : server.latestMs;
     const fresh = { stream: undefined, sid: undefined, called: new Set<number>(), same: undefined };
-    group.current = { ...writer, ...fresh, latestMs, before: writer, isOther };
+    group.current = { ...server, ...fresh, latestMs, before: server, isOther };
     group.nameless.push(group.current);
     return group.current;
   }
@@ -174,7 +174,7 @@ export class ServerAttribution {
   nobody(): LoggingServer {
     if (!this.loose) {
       this.loose = this.add(undefined);
-      this.groups.set("\n", { prefix: "", pod: false, writers: [this.loose], current: this.loose, nameless: [] });
+      this.groups.set("\n", { prefix: "", pod: false, servers: [this.loose], current: this.loose, nameless: [] });
     }
     return this.loose;
   }
@@ -185,7 +185,7 @@ export class ServerAttribution {
    */
   private name(group: PrefixGroup, sid: number): void {
     const { current } = group;
-    const known = group.writers.find((writer) => writer.sid === sid);
+    const known = group.servers.find((server) => server.sid === sid);
     group.nameless = group.nameless.filter((one) => one !== current);
     if (known) this.unite(group, current, known);
     else {
@@ -195,19 +195,19 @@ export class ServerAttribution {
     }
   }
 
-  private number(group: PrefixGroup, writer: LoggingServer): void {
+  private number(group: PrefixGroup, server: LoggingServer): void {
     this.count++;
-    writer.stream = this.nextStream();
-    group.writers.push(writer);
+    server.stream = this.nextStream();
+    group.servers.push(server);
   }
 
-  private unite(group: PrefixGroup, writer: LoggingServer, known: LoggingServer): void {
-    writer.same = known;
-    known.last = writer.last;
+  private unite(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
+    server.same = known;
+    known.last = server.last;
     // If the server's clock was set back, continue from the new time.
-    known.latestMs = known === writer.before ? writer.latestMs : Math.max(known.latestMs, writer.latestMs);
-    known.repeatedMs = Math.max(known.repeatedMs, writer.repeatedMs);
-    if (group.current === writer) group.current = known;
+    known.latestMs = known === server.before ? server.latestMs : Math.max(known.latestMs, server.latestMs);
+    known.repeatedMs = Math.max(known.repeatedMs, server.repeatedMs);
+    if (group.current === server) group.current = known;
   }
 
   /**
@@ -216,17 +216,17 @@ export class ServerAttribution {
    */
   settle(): void {
     for (const group of this.groups.values()) this.settleIn(group);
-    const all = [...this.groups.values()].flatMap(({ writers }) => writers).filter((writer) => writer !== this.loose);
+    const all = [...this.groups.values()].flatMap(({ servers }) => servers).filter((server) => server !== this.loose);
     // If the log has only one server, the unattributed lines belong to it.
     if (this.loose && all.length === 1) this.loose.same = all[0];
   }
 
   private settleIn(group: PrefixGroup): void {
-    for (const writer of group.nameless) {
-      const before = writer.before?.same ?? writer.before;
-      const isSame = !writer.isOther && before && !(before.sid !== undefined && writer.called.has(before.sid));
-      if (isSame) this.unite(group, writer, before);
-      else this.number(group, writer);
+    for (const server of group.nameless) {
+      const before = server.before?.same ?? server.before;
+      const isSame = !server.isOther && before && !(before.sid !== undefined && server.called.has(before.sid));
+      if (isSame) this.unite(group, server, before);
+      else this.number(group, server);
     }
     group.nameless = [];
   }
@@ -251,8 +251,8 @@ export class ServerAttribution {
     const resolved = [];
     // If any line prefix has the number 0 (zk-0), assume that all prefixes are numbered from 0, like pods.
     const isZero = [...this.groups.values()].some(({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0);
-    const all = [...this.groups.values()].flatMap((group) => group.writers.map((writer) => ({ ...group, writer })));
-    for (const { prefix, pod, writers, writer: current } of all) {
+    const all = [...this.groups.values()].flatMap((group) => group.servers.map((server) => ({ ...group, server })));
+    for (const { prefix, pod, servers, server: current } of all) {
       if (current.sid !== undefined || !said.has(current)) continue;
       const name = prefix === "" ? file : prefix;
       const isPod = pods.has(serverLabelFromName(name) ?? "");
@@ -263,7 +263,7 @@ export class ServerAttribution {
       const sid = isNext ? shown + 1 : isCalled ? undefined : shown;
       // A file name identifies only one of the servers in the file, so use its sid only if no other server there has
       // it.
-      const isFree = !writers.some((writer) => writer.sid === sid);
+      const isFree = !servers.some((server) => server.sid === sid);
       current.sid = isFree ? (sid ?? unnamed) : unnamed;
       resolved.push({ name, sid: isFree ? sid : undefined });
     }
@@ -278,7 +278,7 @@ export class ServerAttribution {
     if (this.count >= maxServersPerLog) return [...this.groups.values()].at(-1) as PrefixGroup;
     const current = this.add(undefined);
     const isPod = pod || prefix.startsWith("pod/");
-    const group = { prefix, pod: isPod, writers: [current], current, nameless: [] };
+    const group = { prefix, pod: isPod, servers: [current], current, nameless: [] };
     this.groups.set(prefix, group);
     return group;
   }

@@ -92,7 +92,7 @@ export async function* readLog(source: LogSource, options: ReadOptions): AsyncGe
 
 /** A parsed log line that is buffered because its server or time may not be known yet. */
 interface PendingRecord {
-  readonly writer: LoggingServer;
+  readonly server: LoggingServer;
   readonly line: number;
   time: LineTime | undefined;
   readonly entry: Entry;
@@ -123,7 +123,7 @@ const noNeighbouringLines = { ended: true, before: () => undefined, after: () =>
 class LogReader {
   private readonly file: string;
   private readonly options: ReadOptions;
-  private readonly writers: ServerAttribution;
+  private readonly attribution: ServerAttribution;
   private readonly finder: LineScanner;
   private readonly patterns: KeywordIndex;
   private readonly lines: LineReader;
@@ -140,10 +140,10 @@ class LogReader {
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
   /**
-   * The log lines at which the time goes backwards. `known` is the server that wrote the line before, and `writer` the
+   * The log lines at which the time goes backwards. `known` is the server that wrote the line before, and `server` the
    * one that wrote this line.
    */
-  private readonly backwards: { known: LoggingServer; writer: LoggingServer; line: number; backMs: number }[] = [];
+  private readonly backwards: { known: LoggingServer; server: LoggingServer; line: number; backMs: number }[] = [];
 
   /** @param numberOf maps a line number in the repaired log to its number in the original file */
   constructor(file: string, options: ReadOptions, parser: LineParser, numberOf: (line: number) => number) {
@@ -152,7 +152,7 @@ class LogReader {
     this.known = parser.known;
     this.options = options;
     const { year = 2000 } = options;
-    this.writers = new ServerAttribution(options.nextStream, options.zone ?? 0, year);
+    this.attribution = new ServerAttribution(options.nextStream, options.zone ?? 0, year);
     this.noTime = { at: "", ms: daysFromCivil(year, 1, 1) * 86_400_000, tickMs: Number.POSITIVE_INFINITY };
     this.patterns = parser.patterns;
     this.finder = new LineScanner(
@@ -190,8 +190,8 @@ class LogReader {
   /** Removes and returns the records up to the first one whose server or time is still unknown. */
   take(): LogRecord[] {
     const records: LogRecord[] = [];
-    for (const { writer, line, time, entry, cause } of this.held) {
-      const { stream, sid } = resolveMergedServer(writer);
+    for (const { server, line, time, entry, cause } of this.held) {
+      const { stream, sid } = resolveMergedServer(server);
       if (stream === undefined || sid === undefined || time === undefined) break;
       const { at, ms, tickMs } = time;
       records.push({
@@ -236,8 +236,8 @@ class LogReader {
     if (isGuessed && !this.guessed && !isStackTraceLine(text()) && (entry || line.stamp))
       this.guessed = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
     const isLoose = !line.stamp && isInSortedExceptions(text(), found.after(1));
-    const { writer, time } = isLoose ? this.writtenByNobody(line) : this.writtenBy(line, number, text);
-    if (time && time.ms <= writer.repeatedMs) return;
+    const { server, time } = isLoose ? this.writtenByNobody(line) : this.writtenBy(line, number, text);
+    if (time && time.ms <= server.repeatedMs) return;
     if (!ended && this.lines.isHalf(line, entry)) this.warnings.count("half-line", number);
     else if (entry) {
       this.found++;
@@ -247,7 +247,7 @@ class LogReader {
           ? (below ?? (found.throws(line.prefix) ? found.after : undefined))
           : undefined;
       const threw = lines && this.lines.causeBelow(below ? "" : line.prefix, isGuessed, lines);
-      this.held.push({ writer, line: number, time, entry: addJoinProgress(entry, lines), cause: cause ?? threw });
+      this.held.push({ server, line: number, time, entry: addJoinProgress(entry, lines), cause: cause ?? threw });
     } else if (/\bNotification: /.test(line.message)) {
       this.warnings.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
     }
@@ -255,49 +255,49 @@ class LogReader {
       // Parse each line of a stack trace embedded in this log line, because it may hold a known message such as "Caused
       // by".
       const { entry: more } = this.lines.read(sanitizeLine(below(count) ?? ""));
-      if (more) this.held.push({ writer, line: number, time, entry: more, cause: undefined });
+      if (more) this.held.push({ server, line: number, time, entry: more, cause: undefined });
     }
   }
 
   /** Determines which server wrote a log line and when, and detects duplicated logs and backward clock jumps. */
-  private writtenBy(line: Line, number: number, text: () => string): Pick<PendingRecord, "writer" | "time"> {
-    const known = this.writers.of(line);
+  private writtenBy(line: Line, number: number, text: () => string): Pick<PendingRecord, "server" | "time"> {
+    const known = this.attribution.of(line);
     const isPart = known.headed && !line.headed;
     const time = line.stamp && !isPart ? timeIn(line.stamp, known) : undefined;
     const backMs = time ? known.latestMs - time.ms : 0;
     const isBack = backMs > maxClockJitterMs && time !== undefined && time.ms > known.repeatedMs;
     const isRepeated = isBack && known.early.has(text());
-    const writer = isRepeated ? known : this.writers.next(known, line, time?.ms);
-    if (!time) return { writer, time: writer.last };
-    if (!writer.last) for (const held of this.held) if (held.writer === writer) held.time ??= time;
-    writer.last = time;
-    writer.headed ||= line.headed;
+    const server = isRepeated ? known : this.attribution.next(known, line, time?.ms);
+    if (!time) return { server, time: server.last };
+    if (!server.last) for (const held of this.held) if (held.server === server) held.time ??= time;
+    server.last = time;
+    server.headed ||= line.headed;
     if (isRepeated) {
-      writer.repeatedMs = writer.latestMs;
+      server.repeatedMs = server.latestMs;
       this.warnings.count("repeated", number);
-    } else if (writer.early.size < maxRememberedLines) writer.early.add(text());
+    } else if (server.early.size < maxRememberedLines) server.early.add(text());
     const last = this.backwards.at(-1);
-    if (isBack && !isRepeated && !(last?.known === known && last.writer === writer)) {
-      this.backwards.push({ known, writer, line: number, backMs });
+    if (isBack && !isRepeated && !(last?.known === known && last.server === server)) {
+      this.backwards.push({ known, server, line: number, backMs });
     }
-    writer.latestMs = Math.max(writer.latestMs, time.ms);
-    return { writer, time };
+    server.latestMs = Math.max(server.latestMs, time.ms);
+    return { server, time };
   }
 
   /**
    * Returns a placeholder server and a time for an exception line in a log that went through `sort`. Sorting separates
    * exceptions from their messages, so their server is unknown.
    */
-  private writtenByNobody(line: Line): Pick<PendingRecord, "writer" | "time"> {
-    return { writer: this.writers.nobody(), time: this.writers.of(line).last };
+  private writtenByNobody(line: Line): Pick<PendingRecord, "server" | "time"> {
+    return { server: this.attribution.nobody(), time: this.attribution.of(line).last };
   }
 
   /** Warns once per server about a clock that went backwards. A jump between different servers is not reported. */
   private noteClocks(): void {
     const told = new Set<LoggingServer>();
-    for (const { known, writer, line, backMs } of this.backwards) {
+    for (const { known, server, line, backMs } of this.backwards) {
       const own = resolveMergedServer(known);
-      if (resolveMergedServer(writer) !== own || told.has(own)) continue;
+      if (resolveMergedServer(server) !== own || told.has(own)) continue;
       told.add(own);
       this.warnings.add("clock-backwards", line, backMs);
     }
@@ -307,9 +307,9 @@ class LogReader {
    * Guesses a server's sid from the first notification in its log, if that is a vote of the sender for itself. A server
    * normally receives its own vote first, because that bypasses the network (FastLeaderElection.WorkerSender).
    */
-  private ownVoteOf(writer: LoggingServer): number | undefined {
-    for (const { entry, writer: other } of this.held) {
-      if (resolveMergedServer(other) !== writer || entry.kind !== "notification") continue;
+  private ownVoteOf(server: LoggingServer): number | undefined {
+    for (const { entry, server: other } of this.held) {
+      if (resolveMergedServer(other) !== server || entry.kind !== "notification") continue;
       const { from, vote, state, myState } = entry;
       return myState === "LOOKING" && state === "LOOKING" && vote.leader === from ? from : undefined;
     }
@@ -321,22 +321,22 @@ class LogReader {
    * or time.
    */
   private resolve(): void {
-    this.writers.settle();
-    const said = new Set(this.held.map(({ writer }) => resolveMergedServer(writer)));
-    for (const { name, sid } of this.writers.resolve(
+    this.attribution.settle();
+    const said = new Set(this.held.map(({ server }) => resolveMergedServer(server)));
+    for (const { name, sid } of this.attribution.resolve(
       this.file,
       this.options.isFromZero ?? false,
       this.options.pods ?? new Set(),
       this.options.unnamed,
       said,
     )) {
-      const writer =
+      const server =
         sid === undefined && this.options.takesOwnVote
           ? [...said].find((one) => one.sid === this.options.unnamed)
           : undefined;
-      const own = writer && this.ownVoteOf(writer);
-      if (writer && own !== undefined) {
-        writer.sid = own;
+      const own = server && this.ownVoteOf(server);
+      if (server && own !== undefined) {
+        server.sid = own;
         this.warnings.add("voted-server", undefined, own);
       }
       const shown =
@@ -346,20 +346,20 @@ class LogReader {
     // Script output before the server's first line gets the time of that line.
     const next = new Map<LoggingServer, LineTime>();
     for (const held of this.held.toReversed()) {
-      const writer = resolveMergedServer(held.writer);
-      if (held.time) next.set(writer, held.time);
-      else held.time = next.get(writer);
+      const server = resolveMergedServer(held.server);
+      if (held.time) next.set(server, held.time);
+      else held.time = next.get(server);
     }
     // Input with only `server.N=` lines is a configuration file, not a log.
     const isLog = this.held.some(({ entry }) => entry.kind !== "member");
     for (const held of isLog ? this.held : []) {
-      if (held.writer.last || held.time) continue;
+      if (held.server.last || held.time) continue;
       held.time = this.noTime;
       if (held.entry.kind !== "failure" || !neverTimed.has(held.entry.signature))
         this.warnings.first("no-time", held.line);
     }
     const known = this.held.filter(
-      ({ writer, time }) => resolveMergedServer(writer).sid !== undefined && time !== undefined,
+      ({ server, time }) => resolveMergedServer(server).sid !== undefined && time !== undefined,
     );
     this.dropped += this.held.length - known.length;
     this.held = known;
@@ -370,8 +370,8 @@ function timeIn(stamp: Timestamp, { clock }: LoggingServer): LineTime {
   return { at: stamp.at, ms: clock.ms(stamp), tickMs: stamp.tickMs };
 }
 
-function resolveMergedServer(writer: LoggingServer): LoggingServer {
-  return writer.same ?? writer;
+function resolveMergedServer(server: LoggingServer): LoggingServer {
+  return server.same ?? server;
 }
 
 const exceptionName = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
