@@ -16,6 +16,8 @@ interface World {
   env?: Record<string, string>;
   /** If set, standard output is a terminal of this width. */
   columns?: number;
+  /** The height of the terminal. */
+  rows?: number;
   /** The error that writing to standard output throws. */
   stdoutError?: Error;
   /** The errors that creating a file (`createError`) and writing to it (`writeError`) throw. */
@@ -78,6 +80,7 @@ export function fakeIo(world: World = {}, ran: Ran = { code: -1, out: "", err: "
     stdout: {
       isTTY: columns !== undefined,
       columns,
+      rows: world.rows,
       write: (text) => {
         if (world.stdoutError) throw world.stdoutError;
         ran.out += text;

@@ -50,11 +50,27 @@ export async function buildLesson(number: number, format: "table" | "markdown", 
   const id = lessonIds[number - 1];
   if (id === undefined) throw new RangeError(`no lesson ${number}`);
   const { language } = style.messages;
-  const { shows, more, asks } = getLesson(id);
+  const { shows, more, asks, answers } = getLesson(id);
   const { title, lines } = lessonMessagesOf(language).lessons[id];
-  const questions = await Promise.all(asks.map((ask) => questionsFor(ask, style)));
+  const asked = await Promise.all(asks.map((ask) => questionsFor(ask, style)));
+  const questions = asked.flat().map((question, at) => placeAnswer(question, answers[at]));
   const board = await boardOf(shows, format, style);
-  return { number, id, title, lines, shows, board, more, questions: questions.flat() };
+  return { number, id, title, lines, shows, board, more, questions };
+}
+
+/** Reorders a question's choices so that the right one has the given letter, if there are enough choices. */
+function placeAnswer(question: QuizQuestion, letter: string | undefined): QuizQuestion {
+  const { choices, answer } = question;
+  const position = choices.findIndex(({ key }) => key === letter);
+  if (position < 0) return question;
+  const wrong = choices.filter(({ key }) => key !== answer);
+  const ordered = wrong.toSpliced(position, 0, ...choices.filter(({ key }) => key === answer));
+  const keyAt = (at: number) => choices[at]?.key ?? "";
+  return {
+    ...question,
+    choices: ordered.map((choice, at) => ({ ...choice, key: keyAt(at) })),
+    answer: keyAt(position),
+  };
 }
 
 /** Returns the heading and text that precede a lesson's board. */

@@ -16,15 +16,9 @@ import { renderBlocks } from "../../render/render-blocks.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import type { CommandContext } from "../terminal/command-context.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
-import {
-  askQuestions,
-  isQuitInput,
-  type PromptSession,
-  printBlocks,
-  readInputLine,
-  readTypedLines,
-} from "../terminal/prompt.ts";
+import { askQuestions, type PromptSession, printBlocks } from "../terminal/prompt.ts";
 import { exitCode } from "../terminal/report-error.ts";
+import { Screen } from "../terminal/screen.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";
 
@@ -133,23 +127,23 @@ function endBlocks({ number, more }: Lesson, language: Language): Block[] {
 async function teach(first: number | undefined, options: Options, context: CommandContext): Promise<void> {
   const style = resolveStyle(options, context);
   const { io, language } = context;
-  const session: PromptSession = { io, style, texts: new QuizFormatter(language), typed: readTypedLines(io.stdin()) };
+  const screen = new Screen(io, language);
+  const session: PromptSession = { screen, style, texts: new QuizFormatter(language) };
   let progress = loadProgress(io);
   const save = (now: LessonProgress) => {
     progress = now;
     if (options.save && !saveProgress(now, io)) io.notes.write(`zk-elect: ${loadLessonMessages(language).notSaved}\n`);
   };
-  if (first === undefined) printBlocks(session, listBlocks(progress, language));
+  if (first === undefined) await printBlocks(session, listBlocks(progress, language));
   let number = first ?? (await askForLesson(nextAfter(progress), session));
   while (number !== undefined) {
     const taught = await buildLesson(number, "table", style);
     save({ ...progress, at: number });
-    printBlocks(session, buildLessonBlocks(taught, language));
-    io.stdout.write(`\n${taught.board}\n`);
+    await printLesson(renderBlocks(buildLessonBlocks(taught, language), "text", style), taught.board, screen);
     const { right, asked, stopped } = await askQuestions(taught.questions, taught.questions.length, session);
     if (stopped) return;
     save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });
-    printBlocks(session, endBlocks(taught, language));
+    await screen.print(`\n${renderBlocks(endBlocks(taught, language), "text", style)}`);
     number = number < lessonIds.length ? await askForLesson(number + 1, session) : undefined;
   }
 }
@@ -172,15 +166,21 @@ function listBlocks(progress: LessonProgress, language: Language): Block[] {
 }
 
 /** Asks which lesson to open. Returns undefined if the user quits. */
-async function askForLesson(next: number, session: PromptSession): Promise<number | undefined> {
-  const { io, texts } = session;
+async function askForLesson(next: number, { screen, texts }: PromptSession): Promise<number | undefined> {
   const { prompt, unknown } = loadLessonMessages(texts.language);
-  io.stdout.write(`\n${prompt(next)}`);
-  for (;;) {
-    const line = await readInputLine(session);
-    if (isQuitInput(line)) return undefined;
+  for (let text = `\n${prompt(next)}`; ; text = `${unknown(lessonIds.length)} `) {
+    const line = await screen.ask(text);
+    if (line === undefined) return undefined;
     const number = line === "" ? next : Number(line);
     if (lessonIds[number - 1] !== undefined) return number;
-    io.stdout.write(`${unknown(lessonIds.length)} `);
   }
+}
+
+/** Prints a lesson's text on one screen with its table. The legend moves below the table if there is no room above. */
+async function printLesson(text: string, board: string, screen: Screen): Promise<void> {
+  const [legend = "", table = "", ...footer] = board.trimEnd().split("\n\n");
+  const toText = (paragraphs: readonly string[]) => paragraphs.map((paragraph) => `\n${paragraph}\n`).join("");
+  const hasRoom = screen.heightOf(text + toText([legend, table])) <= screen.capacity;
+  await screen.print(text + toText(hasRoom ? [legend, table] : [table]));
+  await screen.printParagraphs(toText(hasRoom ? footer : [legend, ...footer]));
 }

@@ -1,4 +1,5 @@
 import { Command, Option } from "commander";
+import type { Io } from "../../app/files/io.ts";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
 import { clusterToArguments } from "../../app/input/rerun-arguments.ts";
 import type { NoElection } from "../../app/run/logs-to-trace.ts";
@@ -8,6 +9,7 @@ import { QuizFormatter } from "../../app/teaching/quiz-format.ts";
 import { createWhatIfQuestion, tryChange, type WhatIfQuestion } from "../../app/teaching/what-if-question.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
+import type { Block } from "../../render/blocks.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
@@ -15,15 +17,9 @@ import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import type { CommandContext } from "../terminal/command-context.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/log-notices.ts";
-import {
-  askQuestions,
-  isQuitInput,
-  type PromptSession,
-  printBlocks,
-  readInputLine,
-  readTypedLines,
-} from "../terminal/prompt.ts";
+import { askQuestions, type PromptSession, printBlocks } from "../terminal/prompt.ts";
 import { exitCode, reportError } from "../terminal/report-error.ts";
+import { Screen } from "../terminal/screen.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";
 
@@ -87,7 +83,7 @@ async function run(scenario: string | undefined, options: QuizOptions, context: 
     return exitCode.negative;
   }
   if (isInteractive && options.answers === undefined) {
-    await runSession(asked, { io, style, texts, typed: readTypedLines(io.stdin()) });
+    await runSession(asked, { screen: new Screen(io, language), style, texts }, io);
     return exitCode.done;
   }
   const questions = await firstOf(asked.questions, options.questions ?? asked.of ?? questionsPerSheet);
@@ -181,32 +177,33 @@ function parseAnswers(text: string, questions: readonly QuizQuestion[]): (string
 }
 
 /** Asks each question, and then the what-if question, whose answer is checked by simulating it. */
-async function runSession({ questions, of, cluster, open }: QuizPlan, session: PromptSession): Promise<void> {
+async function runSession({ questions, of, cluster, open }: QuizPlan, session: PromptSession, io: Io): Promise<void> {
   const { texts } = session;
   const { right, asked, stopped } = await askQuestions(questions, of, session);
-  if (asked > 0) printBlocks(session, [{ kind: "line", text: texts.words.score(right, asked), tone: "strong" }]);
-  else if (!stopped) printBlocks(session, [{ kind: "line", text: texts.words.nothing }]);
+  // The score is printed directly, because the screen prints nothing after the user has quit.
+  const score: Block = { kind: "line", text: texts.words.score(right, asked), tone: "strong" };
+  if (asked > 0) io.stdout.write(`\n${renderBlocks([score], "text", session.style)}`);
+  else if (!stopped) await printBlocks(session, [{ kind: "line", text: texts.words.nothing }]);
   if (stopped || !cluster) return;
-  if (open) await askOpen(cluster, open, session);
-  printBlocks(session, [{ kind: "line", text: texts.words.more, tone: "quiet" }]);
+  if (open) await askOpen(cluster, open, session, io);
+  await printBlocks(session, [{ kind: "line", text: texts.words.more, tone: "quiet" }]);
 }
 
-async function askOpen(cluster: Cluster, open: WhatIfQuestion, session: PromptSession): Promise<void> {
-  const { io, style, texts } = session;
+async function askOpen(cluster: Cluster, open: WhatIfQuestion, session: PromptSession, io: Io): Promise<void> {
+  const { screen, style, texts } = session;
   const { words } = texts;
-  printBlocks(session, [{ kind: "line", text: words.open(open.sid, open.other), tone: "strong" }]);
+  await printBlocks(session, [{ kind: "line", text: words.open(open.sid, open.other), tone: "strong" }]);
   for (;;) {
-    io.stdout.write(words.openPrompt);
-    const typed = await readInputLine(session);
-    if (isQuitInput(typed)) return;
+    const typed = await screen.ask(words.openPrompt);
+    if (typed === undefined) return;
     if (typed === "") {
-      printBlocks(session, [{ kind: "line", text: words.openSmallest(open.sid, open.smallest) }]);
+      await printBlocks(session, [{ kind: "line", text: words.openSmallest(open.sid, open.smallest) }]);
       return;
     }
     try {
       const { isRight, leader, changes } = await tryChange(cluster, open, typed, { style: () => style });
       const wrong = changes > 1 ? words.openSeveral(changes) : words.openWrong(typed, leader);
-      printBlocks(session, [{ kind: "line", text: isRight ? words.openRight(open.sid, typed) : wrong }]);
+      await printBlocks(session, [{ kind: "line", text: isRight ? words.openRight(open.sid, typed) : wrong }]);
       if (isRight) return;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;

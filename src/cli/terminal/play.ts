@@ -1,62 +1,75 @@
 import type { Io } from "../../app/files/io.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
+import { Screen } from "./screen.ts";
+
+/** The parts of a rendered board. Each part ends with a newline. */
+interface BoardParts {
+  /** The first sentence, which names the winner. */
+  readonly headline: string;
+  readonly legend: string;
+  readonly columnHeadings: string;
+  readonly rows: readonly string[];
+  /** The text below the board, which starts with an empty line. */
+  readonly footer: string;
+}
 
 /**
- * Shows a rendered board one row at a time, and then the text below it one paragraph at a time. Enter advances, a
- * number jumps to that row, and `q` quits.
+ * Shows a rendered board one row at a time, and the result at the end. Enter advances, a number jumps to that row, and
+ * `q` quits. Text without a board is shown one screen at a time.
  */
-export async function playBoard(text: string, language: Language, { stdin, stdout }: Io): Promise<void> {
+export async function playBoard(text: string, language: Language, io: Io): Promise<void> {
+  const screen = new Screen(io, language);
   const parts = splitBoard(text);
-  let next = 1;
-  const show = (part: string) => stdout.write(`${part}\n`);
-  show(parts[0] ?? "");
-  stdout.write(noticeMessagesOf(language).play);
-  for await (const typed of stdin()) {
-    for (const line of typed.replace(/\n$/, "").split("\n")) {
-      const wish = line.trim();
-      if (/^q/i.test(wish)) return;
-      if (/^\d+$/.test(wish)) {
-        next = Math.max(1, Math.min(parts.length, Number(wish) + 1));
-        show(["", ...parts.slice(0, next)].join("\n"));
-      } else {
-        // Move the cursor up and erase the empty line that Enter added.
-        stdout.write("\u001b[1A\u001b[2K");
-        show(parts[next++] ?? "");
-      }
-      if (next >= parts.length) return;
-    }
+  if (!parts) return screen.printParagraphs(text);
+  const total = parts.rows.length;
+  for (let shown = 0; shown <= total; ) {
+    await screen.print(renderFrame(parts, shown, screen));
+    const reply = await screen.ask(`\n${noticeMessagesOf(language).play(shown, total)}`);
+    if (reply === undefined) return;
+    screen.erase();
+    shown = /^\d+$/.test(reply) ? Math.min(Number(reply), total) : shown + 1;
   }
+  await screen.print(renderFrame(parts, total, screen));
+  await screen.printParagraphs(`\n${parts.headline}${parts.footer}`);
+}
+
+/** Renders the board up to a row. If it is too tall, the legend is dropped first, and then the oldest rows. */
+function renderFrame({ legend, columnHeadings, rows }: BoardParts, shown: number, screen: Screen): string {
+  // Enter adds a line. The frame must still be in view then, or it could not be erased.
+  const fits = (frame: string) => screen.heightOf(frame) < screen.capacity;
+  const from = (first: number) => columnHeadings + rows.slice(first, shown).join("");
+  if (fits(legend + from(0))) return legend + from(0);
+  let first = Math.max(0, shown - screen.capacity);
+  while (first < shown - 1 && !fits(from(first))) first++;
+  return from(first);
 }
 
 /** Matches ANSI colour escape sequences. */
 const colourEscape = /\p{Cc}\[[\d;]*m/gu;
 
-/**
- * Splits a rendered board into the parts to show in turn: everything up to the column headings, each row, and each
- * paragraph below.
- */
-function splitBoard(text: string): string[] {
-  const lines = text.trimEnd().split("\n");
-  const plain = lines.map((line) => line.replace(colourEscape, ""));
-  const head = plain.findIndex((line) => /^ +S\d+/.test(line));
-  if (head < 0) return [text.trimEnd()];
-  const labels = plain[head]?.search(/\S/) ?? 0;
-  const end = lines.findIndex((line, at) => at > head && line === "");
-  const board = lines.slice(head + 1, end < 0 ? undefined : end);
+/** Splits a rendered board into its parts. Returns undefined if the text has no board. */
+function splitBoard(text: string): BoardParts | undefined {
+  const lines = text.split(/(?<=\n)/);
+  const plain = lines.map((line) => line.replace(colourEscape, "").trimEnd());
+  // The column headings are indented by the width of the row labels.
+  const head = plain.findIndex((line) => /^ {4,}S\d+/.test(line));
+  if (head < 0) return undefined;
+  const labelWidth = plain[head]?.search(/\S/) ?? 0;
+  const blank = plain.indexOf("", head);
+  const end = blank < 0 ? lines.length : blank;
   const rows: string[] = [];
-  for (const line of board) {
+  for (let at = head + 1; at < end; at++) {
     // A line with no cells is the continuation of a wrapped row label.
-    const isMore = rows.length > 0 && line.replace(colourEscape, "").length <= labels;
-    if (isMore) rows.push(`${rows.pop()}\n${line}`);
-    else rows.push(line);
+    const isContinuation = rows.length > 0 && (plain[at]?.length ?? 0) <= labelWidth;
+    rows.push(`${isContinuation ? rows.pop() : ""}${lines[at]}`);
   }
-  const below =
-    end < 0
-      ? []
-      : lines
-          .slice(end + 1)
-          .join("\n")
-          .split("\n\n");
-  return [lines.slice(0, head + 1).join("\n"), ...rows, ...below.map((part) => `\n${part}`)];
+  const afterHeadline = Math.min(head, plain.findIndex((line) => /[.。]$/.test(line)) + 1);
+  return {
+    headline: lines.slice(0, afterHeadline).join(""),
+    legend: lines.slice(afterHeadline, head).join(""),
+    columnHeadings: lines[head] ?? "",
+    rows,
+    footer: lines.slice(end).join(""),
+  };
 }

@@ -23,8 +23,10 @@ export const en = {
     term: "look up a term, such as recvset",
     picture: "show the votes as a table",
   },
-  /** The key help for `simulate --play`, shown before the first row of the board. */
-  play: "(Enter: next row; a number: back to that row; q: stop)\n",
+  /** The prompt of `simulate --play`, below the rows that are shown so far. */
+  play: (row: number, of: number) => `Row ${row} of ${of} (Enter: next, a number: that row, q: stop) `,
+  /** The prompt at the end of a full screen. */
+  continue: "(Enter: continue, q: stop) ",
   afterTrace: `
   zk-elect explain …       explain the result
   zk-elect trace … --list  list all elections in the logs

@@ -16,7 +16,8 @@ export const zhCN: NoticeMessages = {
     full: "每一次比较",
     picture: "同一次选举，画成表",
   },
-  play: "（Enter：下一行；数字：回到该行；q：结束）\n",
+  play: (row, of) => `第 ${row}/${of} 行（回车：下一行，数字：跳到该行，q：结束）`,
+  continue: "（回车：继续，q：结束）",
   afterTrace: `
   zk-elect explain …       用文字说明为什么
   zk-elect trace … --list  日志里的所有选举

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { languages } from "../../../src/locales/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { argumentsOf, problems, run, stateFile } from "../fake-io.ts";
+import { expectToFit, screensOf } from "../terminal/screens.ts";
 
 interface Lesson {
   number: number;
@@ -9,7 +10,7 @@ interface Lesson {
   lines: string[];
   shows: string;
   more: string;
-  questions: { answer: string; choices: { key: string; text: string; command?: string }[] }[];
+  questions: { answer: string; choices: { key: string; text: string; mistake?: string }[] }[];
 }
 
 const numbers = Array.from({ length: 13 }, (_, at) => at + 1);
@@ -45,6 +46,48 @@ describe.each(languages)("lessons in %s", (lang) => {
     expect(out).toMatch(/^ +S1 /m);
     expect(await run(argumentsOf(more))).toMatchObject({ code: 0 });
   });
+});
+
+test.each(languages)("in %s, every screen of every lesson fits 80x24, also after wrong answers", async (lang) => {
+  for (const reply of ["", "a", "b"]) {
+    // Enter opens the next lesson, and the program ends after the last one.
+    const screens = await screensOf(["learn", "--lang", lang], (screen) =>
+      /a[,，、/] ?b[^\n]*$/.test(screen) ? reply : "",
+    );
+    for (const screen of screens) expectToFit(screen);
+    expect(screens.at(-1)).toContain("zk-elect quiz --random");
+  }
+});
+
+test.each(numbers)("the text of lesson %i is on one screen with its board", async (number) => {
+  const [first] = await screensOf(["learn", String(number)], () => "q");
+  expect(first).toContain((await lesson(number)).lines[0]);
+  expect(first).toMatch(/^ +S1 /m);
+});
+
+test("the right answers are spread over the choices, and are the same in every language", async () => {
+  const answersIn = async (lang: string) => {
+    const lessons = await Promise.all(numbers.map((number) => lesson(number, lang)));
+    return lessons.flatMap(({ questions }) => questions.map(({ answer }) => answer)).join("");
+  };
+  const answers = await answersIn("en");
+  expect(answers).not.toMatch(/(.)\1\1/);
+  expect(answers).toContain("c");
+  for (const key of "ab") expect(answers.split(key).length - 1).toBeLessThanOrEqual(answers.length / 2);
+  expect(await answersIn("zh-CN")).toBe(answers);
+});
+
+test.each(
+  numbers,
+)("after the choices of lesson %i are reordered, the answer is the one without a mistake", async (number) => {
+  for (const { answer, choices } of (await lesson(number)).questions) {
+    expect(choices.filter(({ mistake }) => mistake === undefined).map(({ key }) => key)).toEqual([answer]);
+    expect(choices.map(({ key }) => key).join("")).toBe("abcd".slice(0, choices.length));
+  }
+});
+
+test("lesson 1 says that commits are exclusive, because an old leader can still answer reads", async () => {
+  expect((await lesson(1)).lines.join(" ")).toContain("only one can commit writes");
 });
 
 test("--ascii prints only ASCII", async () => {

@@ -1,17 +1,50 @@
 import { expect, test } from "vitest";
 import { run } from "../fake-io.ts";
+import { expectToFit, screensOf } from "./screens.ts";
 
-test("--play shows a row at a time, goes back to one, and stops", async () => {
-  const typed = ["\n", "\n", "1\n", "q\n"];
-  async function* keys() {
-    yield* typed;
+test("--play shows a row at a time above its prompt, jumps to a row, and stops", async () => {
+  const typed = ["", "", "5", "1", "q"];
+  const screens = await screensOf(["simulate", "--play"], () => typed.shift() ?? "q");
+  const lastRows = screens.slice(0, 5).map((screen) => screen.split("\n").at(-3)?.trim().split(/ {2,}/)[0]);
+  expect(lastRows).toEqual(["S1", "at first", "S3 and S5 fail", "S2 is elected", "at first"]);
+  expect(screens[2]).toMatch(/\nRow 2 of 5 \(.*\) $/);
+  expect(screens.slice(5)).toEqual([""]);
+});
+
+test("--play names the winner only after the last row", async () => {
+  const screens = await screensOf(["simulate", "--play"], () => "");
+  expect(screens.map((screen) => screen.includes("S2 becomes the leader"))).toEqual([...Array(6).fill(false), true]);
+});
+
+test.each([
+  "five-server-cold-start",
+  "partition",
+  "rolling-restart --full",
+  "repeated-failures --full",
+  "hierarchical-groups",
+  "kafka-controller-fails",
+  "raft-disruption",
+  "five-server-restart --messages",
+  "--servers 40 --latency 1-90",
+])("every screen of --play fits 80x24 for %s, and together they show every line", async (scenario) => {
+  for (const lang of ["en", "zh-CN"]) {
+    const argv = ["simulate", ...scenario.split(" "), "--lang", lang];
+    const screens = await screensOf([...argv, "--play"], () => "");
+    for (const screen of screens) expectToFit(screen);
+    const seen = new Set(screens.flatMap((screen) => screen.split("\n")));
+    const whole = (await run(argv)).out.split("\n");
+    expect(whole.filter((line) => !seen.has(line))).toEqual([]);
   }
-  const { out } = await run(["simulate", "--play", "--no-color"], { columns: 80, stdin: keys(), isTyped: true });
-  const rows = out
-    .replace(/\p{Cc}\[\d[AK]/gu, "")
-    .split("\n")
-    .filter((line) => /FOLLOWING|fail |round/.test(line) && /^ \S|^ {3}\S/.test(line));
-  expect(rows.map((line) => line.trim().split(/ {2,}/)[0])).toEqual(["at first", "S3 and S5 fail", "at first"]);
+});
+
+test("--play keeps the column headings in view when the board is taller than the screen", async () => {
+  const steps = "--leader 5 --fail 5 --restart 5 --fail 4 --restart 4 --fail 5 --restart 5 --fail 4 --restart 4".split(
+    " ",
+  );
+  const screens = await screensOf(["simulate", "--servers", "5", ...steps, "--full", "--play"], () => "");
+  const frames = screens.filter((screen) => screen.includes("\nRow "));
+  expect(frames.at(-1)).not.toContain("at first");
+  for (const frame of frames) expect(frame).toMatch(/^ +S1 +S2/m);
 });
 
 test("--play prints everything at once without an interactive terminal", async () => {

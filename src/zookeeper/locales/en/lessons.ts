@@ -44,7 +44,7 @@ export const en: LessonMessages = {
         "Several servers keep the same data, so nothing is lost if one of them fails.",
         "One server, the leader, decides the order of writes. The others follow it.",
         "If the leader fails, the others elect a new one. Each server has one vote.",
-        "A leader needs more than half of all servers, so two can never serve at once.",
+        "A leader needs more than half of all servers, so only one can commit writes.",
         "Here two of five servers are up. That is not a majority, so there is no leader:",
       ],
     },

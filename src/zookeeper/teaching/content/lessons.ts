@@ -22,6 +22,8 @@ interface Lesson {
   /** The command that the lesson suggests for more detail. */
   readonly more: string;
   readonly asks: readonly LessonQuiz[];
+  /** For each question, the letter at which its right choice is placed. A test checks that the letters are spread. */
+  readonly answers: string;
 }
 
 /** A scenario in which leader S2 fails. Among the remaining servers, S3 has the newest write but not the highest id. */
@@ -39,6 +41,7 @@ export const lessons = {
       { election: "four-servers", kinds: ["needed"] },
       { election: { servers: "3", steps: [{ flag: "start", text: "1" }] }, kinds: ["leader"] },
     ],
+    answers: "cb",
   },
   vote: {
     shows: "five-server-zxid-wins",
@@ -47,11 +50,13 @@ export const lessons = {
       { election: "three-server-same-zxid", kinds: ["vote"] },
       { election: "three-server-leader-fails", kinds: ["vote"] },
     ],
+    answers: "ab",
   },
   rounds: {
     shows: "five-server-restart",
     more: "zk-elect simulate --play",
     asks: [{ election: leaderFails, kinds: ["leader", "vote", "needed"] }],
+    answers: "bca",
   },
   start: {
     shows: "five-server-cold-start",
@@ -60,6 +65,7 @@ export const lessons = {
       { election: "three-server-first-pair", kinds: ["leader"] },
       { election: "late-joiner", kinds: ["leader"], mistake: "takeover" },
     ],
+    answers: "ba",
   },
   epoch: {
     shows: "old-epoch-loses",
@@ -68,46 +74,55 @@ export const lessons = {
       { election: "epoch-beats-zxid", kinds: ["leader"] },
       { election: "higher-clock-loses", kinds: ["leader", "clock"] },
     ],
+    answers: "acb",
   },
   wait: {
     shows: "better-vote-in-time",
     more: "zk-elect simulate late-vote",
     asks: [{ election: "five-server-restart", kinds: ["decision"] }, { myth: "majority-ends-it" }],
+    answers: "ca",
   },
   return: {
     shows: "deposed-leader",
     more: "zk-elect simulate deposed-leader-late",
     asks: [{ election: "late-joiner", kinds: ["data"] }, { myth: "every-failure-elects" }],
+    answers: "ab",
   },
   serving: {
     shows: "far-behind",
     more: "zk-elect simulate far-behind --phases",
     asks: [{ election: "five-server-restart", kinds: ["epoch", "data"] }],
+    answers: "bc",
   },
   writes: {
     shows: "leader-fails-before-commit",
     more: "zk-elect explain leader-fails-before-commit",
     asks: [{ election: "leader-fails-while-committing", kinds: ["last-write"] }, { myth: "minority-writes-go" }],
+    answers: "ab",
   },
   pause: {
     shows: "paused-leader",
     more: "zk-elect explain paused-leader",
     asks: [{ election: "partition", kinds: ["leader"] }, { myth: "last-one-goes-on" }],
+    answers: "ca",
   },
   java: {
     shows: "five-server-restart",
     more: "zk-elect rules --source",
     asks: [{ myth: "held-vote-stays" }, { myth: "result-is-sent" }, { myth: "read-only" }],
+    answers: "baa",
   },
   others: {
     shows: "raft-leader-fails",
     more: "zk-elect compare five-server-restart",
     asks: [{ myth: "only-candidates" }, { myth: "kafka-no-split-brain" }, { myth: "offline-preferred" }],
+    answers: "bab",
   },
   logs: {
     shows: "five-server-restart",
     more: "zk-elect help diagnose",
     asks: [{ myth: "round-is-epoch" }, { myth: "id-in-zoo-cfg" }],
+    answers: "ba",
   },
 } as const satisfies Record<string, Lesson>;
 

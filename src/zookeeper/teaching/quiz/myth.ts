@@ -8,22 +8,19 @@ import type { RenderedQuestion } from "./question-text.ts";
  */
 const firstSentence = /^(.+?(?:\.(?= )|。))\s*(.+)$/;
 
-/** Builds a question that asks the user to choose between a misconception and its correction. */
+/** Builds a question with two choices: a correction, and then the misconception. The caller may reorder them. */
 export function buildMythQuestion(id: MythId, language: Language): RenderedQuestion {
   const { which, myths } = mythMessagesOf(language);
   const { claim, truth } = myths[id];
   const run = allMyths.find((myth) => myth.id === id)?.run ?? "";
-  // The position of the right choice varies between questions, but is fixed for each one.
-  const isFirst = id.length % 2 === 0;
-  const [right, wrong] = isFirst ? ["a", "b"] : ["b", "a"];
   const [, short = truth, because] = firstSentence.exec(truth) ?? [];
   const choices = [
-    { key: right, text: short },
-    { key: wrong, text: claim, mistake: id, ...(because && { why: because }), command: `zk-elect ${run}` },
+    { key: "a", text: short },
+    { key: "b", text: claim, mistake: id, ...(because && { why: because }), command: `zk-elect ${run}` },
   ];
   return {
-    ...{ kind: "myth", board: [], text: which, answer: right, lines: [] },
+    ...{ kind: "myth", board: [], text: which, answer: "a", lines: [] },
     ...(because && { because: because.replace(/[.。]$/, "") }),
-    choices: choices.sort((a, b) => (a.key < b.key ? -1 : 1)),
+    choices,
   };
 }

@@ -1,0 +1,100 @@
+import type { Io } from "../../app/files/io.ts";
+import { noticeMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
+import { widthOf } from "../../render/text-width.ts";
+
+/** A prompt takes two lines: an empty one, and the one on which the user types. */
+const promptHeight = 2;
+
+/** An interactive terminal. It waits for Enter before text that the user has not seen would scroll out of view. */
+export class Screen {
+  readonly #io: Io;
+  readonly #language: Language;
+  readonly #typed: AsyncIterator<string>;
+  /** The number of lines printed since the user last typed. */
+  #used = 0;
+  /** The number of lines of the previous screen, including its prompt. */
+  #previous = 0;
+  #hasQuit = false;
+
+  constructor(io: Io, language: Language) {
+    this.#io = io;
+    this.#language = language;
+    this.#typed = splitIntoLines(io.stdin());
+  }
+
+  /** Whether nothing has been printed yet. */
+  get isEmpty(): boolean {
+    return this.#used + this.#previous === 0;
+  }
+
+  /** The number of lines that fit above a prompt. */
+  get capacity(): number {
+    return Math.max(1, (this.#io.stdout.rows || Number.POSITIVE_INFINITY) - promptHeight);
+  }
+
+  /** Returns the number of lines that the text takes. The terminal wraps a line that is too wide. */
+  heightOf(text: string): number {
+    const columns = this.#io.stdout.columns || Number.POSITIVE_INFINITY;
+    const lines = text.replace(/\n$/, "").split("\n");
+    return lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0);
+  }
+
+  /** Prints whole lines, on one screen if they fit one. Prints nothing once the user has quit. */
+  async print(text: string): Promise<void> {
+    const height = this.heightOf(text);
+    if (height > this.capacity) {
+      const paragraphs = splitIntoParagraphs(text);
+      const parts = paragraphs.length > 1 ? paragraphs : text.split(/(?<=\n)/);
+      if (parts.length > 1) {
+        for (const part of parts) await this.print(part);
+        return;
+      }
+    }
+    if (this.#used > 0 && this.#used + height > this.capacity) {
+      await this.ask(`\n${noticeMessagesOf(this.#language).continue}`);
+    }
+    if (this.#hasQuit) return;
+    this.#io.stdout.write(text);
+    this.#used += height;
+  }
+
+  /** Prints text that may continue on the next screen after any of its paragraphs. */
+  async printParagraphs(text: string): Promise<void> {
+    for (const paragraph of splitIntoParagraphs(text)) await this.print(paragraph);
+  }
+
+  /** Shows a prompt and returns the trimmed reply. Returns undefined if the user quits or has already quit. */
+  async ask(prompt: string): Promise<string | undefined> {
+    if (this.#hasQuit) return undefined;
+    this.#io.stdout.write(prompt);
+    this.#previous = this.#used + this.heightOf(prompt);
+    this.#used = 0;
+    const next = await this.#typed.next();
+    const line = next.done ? "quit" : next.value.trim();
+    this.#hasQuit = /^(q|quit|exit)$/i.test(line);
+    return this.#hasQuit ? undefined : line;
+  }
+
+  /** Erases the screen that the user has just replied to, so that the next one takes its place. */
+  erase(): void {
+    // Move the cursor up, and erase everything below it.
+    this.#io.stdout.write(`\u001b[${this.#previous}A\u001b[J`);
+  }
+}
+
+/** Splits text before each empty line. */
+function splitIntoParagraphs(text: string): string[] {
+  return text === "" ? [] : text.split(/(?<=[^\n]\n)(?=\n)/);
+}
+
+/** Yields typed input line by line, including a last line that has no newline. */
+async function* splitIntoLines(pieces: AsyncIterable<string>): AsyncGenerator<string> {
+  let rest = "";
+  for await (const piece of pieces) {
+    const lines = (rest + piece).split(/\r?\n/);
+    rest = lines.pop() ?? "";
+    yield* lines;
+  }
+  if (rest !== "") yield rest;
+}

@@ -1,0 +1,32 @@
+import { expect } from "vitest";
+import { main } from "../../../src/cli/main.ts";
+import { widthOf } from "../../../src/render/text-width.ts";
+import { fakeIo } from "../fake-io.ts";
+
+/**
+ * Runs the program on an 80x24 terminal, and returns what it prints between one reply of the user and the next.
+ *
+ * @param reply returns the line that the user types after seeing a screen
+ */
+export async function screensOf(argv: readonly string[], reply: (screen: string) => string): Promise<string[]> {
+  const ran = { code: -1, out: "", err: "", files: {} };
+  const screens: string[] = [];
+  const takeScreen = () => {
+    screens.push(ran.out.replace(/\p{Cc}\[[\d;]*[AJm]/gu, ""));
+    ran.out = "";
+    return screens.at(-1) ?? "";
+  };
+  async function* stdin() {
+    while (screens.length < 1000) yield `${reply(takeScreen())}\n`;
+  }
+  const world = { columns: 80, rows: 24, stdin: stdin(), isTyped: true, env: { LANG: "C.UTF-8", NO_COLOR: "1" } };
+  expect(await main(argv, fakeIo(world, ran))).toBe(0);
+  takeScreen();
+  return screens;
+}
+
+export function expectToFit(screen: string): void {
+  const lines = screen.split("\n");
+  expect(lines.length, screen).toBeLessThanOrEqual(24);
+  for (const line of lines) expect(widthOf(line), line).toBeLessThanOrEqual(80);
+}
