@@ -64,7 +64,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "the winner of those that could be heard",
     [...leader3, "steps: [{ partition: [[1, 2], [3]] }]"],
-    "Among the servers that voted for it, epochs and zxids were equal, and it had the larger sid.",
+    "Among the servers that voted for it, epochs and zxids were equal, and it had the higher sid.",
     "投它的服务器中，epoch、zxid 都相同，它的 sid 更大。",
     "投它的伺服器中，epoch、zxid 都相同，它的 sid 較大。",
   ],

@@ -239,7 +239,8 @@ export const en = {
   leaderLeaves: (leader: number, how: "exits" | "down" | "silent" | "gives-up") =>
     `Leader S${leader} ${{ exits: "stops", down: "goes down", silent: "falls silent", "gives-up": "gives up" }[how]}`,
   leaderDeserted: (leader: number) => `Leader S${leader} loses its majority`,
-  nothingHappens: (leader: number) => `Nothing happens here. ${staysLeader} To see an election, add --fail ${leader}`,
+  nothingHappens: (leader: number) =>
+    `This scenario has no election. ${staysLeader} To see an election, add --fail ${leader}`,
   leaderOutcome: {
     stays: (leader: number) => `S${leader} stays the leader`,
     is: (leader: number) => `S${leader} is the leader`,
@@ -358,7 +359,7 @@ export const en = {
     `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in that election. This number (electionEpoch, n.round in logs) does not decide who wins.`,
   /** A step that never settles. */
   repeats: (ms: number, choices: readonly VainChoice[]) =>
-    `This repeats for ever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
+    `This repeats forever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `No write has zxid ${zxid}: ${shortServers(sids)} got it with the snapshot that S${leader} sent when ${pluralForm(sids, "it", "they")} joined.`,
   /** @param epoch an epoch without writes @param wins the server that would have won after any write */

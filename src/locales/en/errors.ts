@@ -18,7 +18,7 @@ export const en: ErrorMessages = {
   // Errors about a whole file.
   emptyFile: "is empty",
   empty: "is empty; expected a scenario (JSON, YAML or zoo.cfg)",
-  notUtf8: "not UTF-8 here; save the file as UTF-8",
+  notUtf8: "this line is not valid UTF-8; save the file as UTF-8",
   ownMessage: "starts with a note or error message instead of a trace; pipe only standard output, without 2>&1",
   isTrace: "is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
   notLog: "is neither a server log nor a configuration",
@@ -98,7 +98,7 @@ export const en: ErrorMessages = {
   linkToItself: "a link from a server to itself; expected two servers",
   linkAsUsual: "the link has no settings; expected latency, loss, or both",
   slowHeartbeat: (heartbeat, least) =>
-    `a heartbeat every ${heartbeat} ms; expected less than the shortest electionTimeout, ${least} ms`,
+    `the heartbeat interval is ${heartbeat} ms; expected less than the shortest electionTimeout, ${least} ms`,
   intervalsReversed: (min, max) => `minNotificationInterval (${min}) is larger than maxNotificationInterval (${max})`,
 
   // Servers.

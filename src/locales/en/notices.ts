@@ -17,8 +17,8 @@ export const en = {
         : `why S${leader}${rival === undefined ? "" : `, and why not S${rival}`}`,
     messages: (votes: boolean) => `every ${votes ? "vote" : "message"} that was sent`,
     fromFlags: "the same scenario as flags",
-    whyNot: (sid: number) => `what S${sid} lacked`,
-    whatIf: (sid: number) => `if S${sid} were up`,
+    whyNot: (sid: number) => `what would make S${sid} win`,
+    whatIf: (sid: number) => `the result if S${sid} were up`,
     full: "every comparison",
     term: "look up a term, such as recvset",
     picture: "show the votes as a table",
@@ -48,7 +48,7 @@ export const en = {
     `note: ${vote} is read as ${order}; to use another order, write the field names above the votes`,
   /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
-    `note: ${list(names)} ${pluralForm(names, "is", "are")} ${list(sids.map((sid) => `S${sid}`))} here; on a tie, the highest number wins`,
+    `note: ${list(names)} ${pluralForm(names, "is", "are")} ${list(sids.map((sid) => `S${sid}`))} here; on a tie, the highest sid wins`,
   /** The heading above the starter scenarios in `zk-elect scenarios`. */
   beginWith: "Start here:",
   /** Reports the zxid that was assumed for servers whose zxid the scenario leaves unknown. */
@@ -64,7 +64,7 @@ export const en = {
     `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}: this cannot happen in a real ensemble, because followers get all their data from the leader`,
   /** Warns that a server table may have omitted the servers that are down. */
   leftOut: (sids: readonly number[], of: number) =>
-    `note: the table has ${sids.length} servers, which are assumed to be the whole ensemble; if there are ${of} and the others are down, add --servers ${of} --start ${sids.join("+")}`,
+    `note: the table has ${sids.length} servers, which are assumed to be the whole ensemble; if the ensemble has ${of} servers and the others are down, add --servers ${of} --start ${sids.join("+")}`,
   /** Warns that `--server` was given without a scenario, probably as a typo for `--servers`. */
   serverOfExample: (sids: readonly number[]) =>
     `note: --server ${sids.join(",")} shows ${list(sids.map((sid) => `S${sid}`))} in the default example; to define your own ensemble, use --servers`,

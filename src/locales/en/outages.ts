@@ -10,12 +10,12 @@ import {
 import { shortServers } from "./grammar.ts";
 
 const parts: OutagePhaseMessages = {
-  noticed: (ms, patience) => `${ms} until noticed${patience && ` (${patience})`}`,
-  tooFew: (ms) => `${ms} until enough servers were back`,
-  vain: (ms) => `${ms} lost on a leader that never served`,
-  votes: (ms) => `${ms} for the votes`,
-  wait: (ms) => `${ms} wait`,
-  serving: (ms, leader) => `${ms} until S${leader} serves`,
+  noticed: (ms, patience) => `${ms} ms until the failure was noticed${patience && ` (${patience})`}`,
+  tooFew: (ms) => `${ms} ms until enough servers were back`,
+  vain: (ms) => `${ms} ms lost on a leader that never served`,
+  votes: (ms) => `${ms} ms voting`,
+  wait: (ms) => `${ms} ms waiting for a better vote`,
+  serving: (ms, leader) => `${ms} ms until S${leader} served`,
 };
 
 function timeText(outages: readonly Outage[]): string {

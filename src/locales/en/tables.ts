@@ -160,9 +160,9 @@ export const en = {
 
   notation: {
     votes: (epochShown: boolean): string =>
-      epochShown ? "Votes are (sid, zxid, eN), eN the peerEpoch" : "Votes are (sid, zxid)",
+      epochShown ? "Votes are (sid, zxid, eN), where N is the peerEpoch" : "Votes are (sid, zxid)",
     everyEpoch: (epoch: number) => `every epoch is ${epoch}`,
-    splitZxid: "a zxid a:b is counter b of epoch a",
+    splitZxid: "a zxid a:b is write b of epoch a",
     shortZxid: "zxids are written without their epoch, as in articles",
     changed: "a * marks changed votes",
   },

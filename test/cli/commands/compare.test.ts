@@ -158,7 +158,7 @@ describe("--set", () => {
 
   test("with an invalid value is an error, and does not just skip the protocol", async () => {
     expect(await problems(["compare", "--set", "raft.heartbeat=400"])).toEqual([
-      "--set raft.heartbeat: a heartbeat every 400 ms; expected less than the shortest electionTimeout, 150 ms",
+      "--set raft.heartbeat: the heartbeat interval is 400 ms; expected less than the shortest electionTimeout, 150 ms",
     ]);
   });
 });

@@ -36,7 +36,7 @@ describe("votes", () => {
     const text = await told(full, "servers: 4\nleader: 4\nsteps: [{ partition: [[1, 2], [3, 4]] }]\n");
     expect(text).toMatch(/^There is no leader: \(2, 0\) and \(4, 0\) each have 2 of 4 votes, and 3 are needed\./);
     expect(text).toContain("S2 not heard: a network partition blocked its vote");
-    expect(text).not.toContain("smaller sid (2 < 4)");
+    expect(text).not.toContain("lower sid (2 < 4)");
   });
 
   test("are reported for each side of a partition in which no side has a quorum", async () => {

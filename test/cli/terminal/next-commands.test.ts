@@ -43,7 +43,7 @@ test("the suggested commands depend on the election's result", async () => {
     "every vote that was sent",
     "the same scenario as flags",
   ]);
-  expect(await notes("explain")).toEqual(["what S4 lacked", "if S5 were up", "every comparison"]);
+  expect(await notes("explain")).toEqual(["what would make S4 win", "the result if S5 were up", "every comparison"]);
   expect(await notes("simulate late-joiner")).toContain("why S4, and why not S5");
   expect(await notes("simulate deposed-leader")).toContain("why S5");
   expect(await notes("simulate no-quorum --messages")).toEqual(["why there is no leader"]);

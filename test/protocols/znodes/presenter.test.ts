@@ -73,7 +73,7 @@ test("no shares are reported if all creates failed", async () => {
   const spread = parts[1]?.find(({ kind }) => kind === "spread") as never;
   expect(spread).toEqual({ kind: "spread", won: [], tried: 4, refused: 4 });
   const say = (language: "en" | "zh-CN") => znodeRace.presenter.words(language)["spread"]?.(spread);
-  expect(say("en")).toBe("All partitions together: 4 creates were tried, and all failed.");
+  expect(say("en")).toBe("Over all partitions, 4 create requests were sent, and all failed.");
   expect(say("zh-CN")).toBe("所有分区合计：尝试创建 4 次，全部失败。");
 });
 

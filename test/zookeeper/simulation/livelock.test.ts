@@ -29,12 +29,12 @@ test("a livelock is reported after a few cycles, and the expectation decides the
   const inVain = await run(["simulate", "c.yaml"], { files: { "c.yaml": `${partial}expect: { leader: 4 }` } });
   expect(inVain.code).toBe(1);
   expect(inVain.out.replace(/\s+/g, " ")).toContain(
-    "This repeats for ever, every 604 ms: S2 counts enough votes for S3, which hears too few votes to lead, and begins again.",
+    "This repeats forever, every 604 ms: S2 counts enough votes for S3, which hears too few votes to lead, and begins again.",
   );
   const files = { "c.yaml": `${partial}expect: { leader: null }` };
   expect(await run(["simulate", "c.yaml"], { files })).toMatchObject({ code: 0 });
   expect((await run(["explain", "c.yaml"], { files })).out.replace(/\s+/g, " ")).toMatch(
-    /S2 counts a quorum for S3 .* repeats for ever, every 604 ms/,
+    /S2 counts a quorum for S3 .* repeats forever, every 604 ms/,
   );
   for (const argv of [
     ["explain", "--full"],

@@ -27,7 +27,7 @@ test("an outage caused by a pause is broken down, including the detection timeou
   expect(await told(await simulated("[{ pause: [5] }]", "--json"))).toEqual([
     "Clients could not write for 10,207 ms.",
     [
-      "Clients could not write for 10,207 ms: 10,000 until noticed (syncLimit 5 × tickTime 2000), 2 for the votes, 200 wait, 5 until S4 serves.",
+      "Clients could not write for 10,207 ms: 10,000 ms until the failure was noticed (syncLimit 5 × tickTime 2000), 2 ms voting, 200 ms waiting for a better vote, 5 ms until S4 served.",
     ],
   ]);
 });
@@ -35,7 +35,10 @@ test("an outage caused by a pause is broken down, including the detection timeou
 test("several outages are listed in the explanation and summarized on the board", async () => {
   expect(await told(await simulated("[{ fail: [5] }, { fail: [4] }]", "--json"))).toEqual([
     "Clients could not write for 207 ms, 2 times.",
-    [4, 3].map((leader) => `Clients could not write for 207 ms: 2 for the votes, 200 wait, 5 until S${leader} serves.`),
+    [4, 3].map(
+      (leader) =>
+        `Clients could not write for 207 ms: 2 ms voting, 200 ms waiting for a better vote, 5 ms until S${leader} served.`,
+    ),
   ]);
 });
 
@@ -43,7 +46,7 @@ test("an outage that ends without an election is reported", async () => {
   const trace = await simulated("[{ pause: [1, 2, 3], for: 500 }, { resume: [3] }]", "--json");
   expect(await told(trace)).toEqual([
     "Clients could not write for 500 ms.",
-    ["Clients could not write for 500 ms: 500 until enough servers were back."],
+    ["Clients could not write for 500 ms: 500 ms until enough servers were back."],
   ]);
 });
 
@@ -58,9 +61,12 @@ test("no duration is given for an outage whose end is not in the trace", async (
 });
 
 test.each([
-  ["leader-crash", "for 546 ms: 10 until noticed, 113 for the votes, 204 wait, 219 until S5 serves."],
+  [
+    "leader-crash",
+    "for 546 ms: 10 ms until the failure was noticed, 113 ms voting, 204 ms waiting for a better vote, 219 ms until S5 served.",
+  ],
   // The outage is "at least" this long, because no log shows since when the followers had not heard from the leader.
-  ["partition", "for at least 364 ms: 18 for the votes, 202 wait, 144 until S4 serves."],
+  ["partition", "for at least 364 ms: 18 ms voting, 202 ms waiting for a better vote, 144 ms until S4 served."],
   // No outage is reported, because the previous leader never began to serve.
   ["slow-snapshot", undefined],
 ])("the outage in the real logs %s is reported as far as they show it", async (name, text) => {

@@ -134,5 +134,5 @@ describe("the short explanation of a built-in scenario fits the screen", () => {
 test("the time that a leader waits for followers who gave up does not count as voting", async () => {
   const servers = [8, 9, 9, 7, 8].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await told({ servers, leader: 2, network: { latency: [1, 600], seed: 17 }, steps: [{ fail: [2] }] });
-  expect(text).toMatch(/ms: 20,9\d\d [a-z ]+ leader that never served, \d+ for the votes/);
+  expect(text).toMatch(/ms: 20,9\d\d [a-z ]+ leader that never served, \d+ ms voting/);
 });

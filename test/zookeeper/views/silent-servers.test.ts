@@ -87,7 +87,9 @@ test("a server that votes seconds later gets its own row, and the delay does not
   expect(told).toMatch(
     /silent silent \(3, 2\) S3: 1 .*\(1, 2\) silent \(3, 2\) 1 each .*\*\(3, 2\) silent \(3, 2\) S3: 2/,
   );
-  expect(told).toContain("4,000 until enough servers were back, 20 for the votes, 200 wait, 80 until S3 serves");
+  expect(told).toContain(
+    "4,000 ms until enough servers were back, 20 ms voting, 200 ms waiting for a better vote, 80 ms until S3 served",
+  );
 });
 
 test("servers that start one after another get one row each", async () => {

@@ -76,7 +76,7 @@ function groupsText(groups: readonly GroupSupport[] | undefined): string {
   return ` (${texts.join("; ")})`;
 }
 
-const ahead = { zxid: "its higher zxid does not matter", sid: "its larger sid does not matter" };
+const ahead = { zxid: "its higher zxid does not matter", sid: "its higher sid does not matter" };
 
 function judged({ vote, by, sign, to }: ComparedVote): string {
   const loses = to ? `${vote} loses to ${to}` : `${vote} loses`;
@@ -92,7 +92,7 @@ function whyBest({ leader, field, epoch, zxid }: WinnerNumbers, by: "peerEpoch" 
       : "among the servers that were up and could be elected";
   const scope = everybody ? up : "among the servers that voted for it";
   const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} had the highest epoch, ${epoch}` : "";
-  const largest = highestZxid.length === 2 ? "the larger sid" : "the largest sid";
+  const largest = highestZxid.length === 2 ? "the higher sid" : "the highest sid";
   switch (by) {
     case "peerEpoch":
       return `${scope}, it had the highest epoch, ${epoch}; zxid and sid made no difference`;
@@ -162,7 +162,7 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
     weight: () => "weight 0: it cannot lead, regardless of its epoch, zxid and sid",
     peerEpoch: () => `lower epoch (${sign})${aside}`,
     zxid: () => `lower zxid (${sign})${aside}`,
-    sid: () => `same epoch, same zxid, smaller sid (${sign})`,
+    sid: () => `same epoch, same zxid, lower sid (${sign})`,
     late: () =>
       !better
         ? "too late: the leader was already elected when it went LOOKING"
@@ -323,7 +323,7 @@ export const en = {
     const verb = first.sign ? `${pluralForm(sids, "changes", "change")} to` : pluralForm(sids, "adopts", "adopt");
     const who = `${servers(sids)} ${verb}`;
     const aside = behind
-      ? ` ${pluralForm(sids, "Its", "Their")} own ${behind === "zxid" ? "higher zxid" : "larger sid"} does not matter.`
+      ? ` ${pluralForm(sids, "Its", "Their")} own ${behind === "zxid" ? "higher zxid" : "higher sid"} does not matter.`
       : "";
     if (rest.length === 0 && first.by === "sid")
       return `${who} ${first.vote}: epoch and zxid are equal, ${first.sign}.${aside}`;
@@ -470,7 +470,7 @@ export const en = {
     ["queueSendMap", "keeps one unsent message for each server; a newer one replaces it"],
     [
       "QuorumCnxManager.SendWorker",
-      "writes it to the socket; the server with the larger sid opened the connection. On a new connection with an empty queue, it resends the last message (lastMessageSent)",
+      "writes it to the socket; the server with the higher sid opened the connection. On a new connection with an empty queue, it resends the last message (lastMessageSent)",
     ],
     ["QuorumCnxManager.RecvWorker", "reads it on the other side into recvQueue"],
     [

@@ -238,7 +238,7 @@ export const en = {
   waitBroken: ({ sid, candidate, ms }: Claim<"wait-broken">) =>
     `S${sid} counts a quorum for S${candidate}, but a better vote arrives ${duration(ms)} later, before it decides.`,
   waited: ({ sid, ms }: Claim<"waited">) =>
-    `S${sid} has a quorum and waits ${duration(ms)} for a better vote. None arrives.`,
+    `S${sid} has had a quorum for ${duration(ms)}, and no better vote has arrived.`,
   waitedLonger: ({ sid, ms }: Claim<"waited">, finalizeWait: number) =>
     `S${sid} has a quorum, and no better vote arrives. The ${duration(finalizeWait)} wait for one restarts with each message, so it takes ${duration(ms)}.`,
   elected: ({ leader, via, voters, support, outdated, followers }: Claim<"elected">) => {
@@ -280,7 +280,7 @@ export const en = {
     `${act(sids, "is", "are")} ${state}. The logs do not show how this came about.`,
   members: (sids: readonly number[]) => `The members change to ${shortServers(sids)}.`,
   takesOver: (leader: number) => `S${leader} takes over as the leader, without an election.`,
-  repeats: (ms: number) => `Left alone, this repeats for ever, every ${duration(ms)}.`,
+  repeats: (ms: number) => `Without intervention, this repeats forever, every ${duration(ms)}.`,
 
   // Why not the others.
   loss: describeLoss,

@@ -37,7 +37,7 @@ export const en = {
    */
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
-      ? `epoch ${epoch}: the first, as no epoch is given for the quorum (${serverCell(sids)})`
+      ? `epoch ${epoch}: the first epoch, because none is given for the quorum (${serverCell(sids)})`
       : `epoch ${epoch}: highest acceptedEpoch of a quorum (${serverCell(sids)}) is ${highest}, plus 1`,
   noEpoch: (leader: number) => `leader S${leader}: no quorum accepts a new epoch`,
   inOffice: (leader: number, epoch: number | undefined) =>

@@ -105,11 +105,12 @@ function placeText({ step, afterMs, round }: PlaceText): string {
 
 const noChange: Record<NoChange, string> = {
   log: "Unknown: an election from real logs cannot be rerun with changes.",
-  "no-election": "None: no leader was elected, so there was no election to win.",
-  "cut-off": "None: the other servers cannot receive its vote, whatever values it has.",
-  "no-quorum": "None: its vote would be the best, but it cannot get a quorum.",
-  limit: "None: the winner's values are already the highest possible.",
-  "not-found": "None found by changing its values, its role, whether it is up, or the start order.",
+  "no-election": "No change helps: no leader was elected, so there was no election to win.",
+  "cut-off": "No change helps: the other servers cannot receive its vote, whatever values it has.",
+  "no-quorum": "No change helps: its vote would be the best, but it cannot get a quorum.",
+  limit: "No change helps: the winner's values are already the highest possible.",
+  "not-found":
+    "No change was found that makes it win. Its values, its role, whether it is up, and the start order were tried.",
 };
 
 /** The messages of `--what-if` and `--why-not`, in English. */

@@ -33,7 +33,7 @@ export const en: CuratorFullMessages = {
     ...sessions,
     leads: ({ leader, znode, inTurns }) =>
       inTurns
-        ? `S${leader} has the turn: its znode ${znode} is the lowest in the queue. After its turn it ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.`
+        ? `It is the turn of S${leader}: its znode ${znode} is the lowest in the queue. After its turn it ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.`
         : `S${leader} leads: its znode ${znode} is the lowest in the queue. There is no vote, and neither sid nor zxid counts: the first server to arrive leads.`,
     nobody: ({ down, empty }) => {
       if (down) return "There is no leader: every server is down.";
@@ -63,7 +63,7 @@ export const en: CuratorFullMessages = {
     turns({ order, ms, holds, inTurns }) {
       const last =
         holds === null ? "" : ` In the simulation, S${holds}'s last turn continues until something else happens.`;
-      return `In turns of ${ms} ms: ${serversInOrder(order)}. Each server hands over to the next and ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.${last}`;
+      return `The servers lead in turn, for ${ms} ms each: ${serversInOrder(order)}. Each server hands over to the next and ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.${last}`;
     },
     keeps: () =>
       "Since Curator 5.4 (CURATOR-644) a latch that reconnects in the same session keeps its znode and its place; before that, it created a new one at the end of the queue. The simulation follows 5.9.",

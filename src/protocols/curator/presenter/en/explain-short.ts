@@ -53,7 +53,7 @@ export const en: CuratorShortMessages = {
         : `S${sid}'s znode is deleted at once, and it leaves the queue.`,
     turns: ({ order, ms, inTurns }, isNew) =>
       isNew("turns")
-        ? `Turns of ${formatThousands(ms)} ms: ${serversInOrder(order)}; after its turn, each server ${inTurns === "again" ? "queues again at the end" : "leaves the queue"}.`
+        ? `The servers lead in turn, for ${formatThousands(ms)} ms each: ${serversInOrder(order)}; after its turn, each server ${inTurns === "again" ? "queues again at the end" : "leaves the queue"}.`
         : `Turns: ${serversInOrder(order)}.`,
     keeps: () => undefined,
     policy: () => undefined,

@@ -4,7 +4,7 @@ import type { ZenFact } from "../../explain/facts.ts";
 
 const givenUp = {
   "master-crashed": () => "its connection broke",
-  "master-silent": (tries: number) => `it left ${tries === 1 ? "a ping" : `${tries} pings in a row`} unanswered`,
+  "master-silent": (tries: number) => `it did not answer ${tries === 1 ? "a ping" : `${tries} pings in a row`}`,
   "no-longer-master": () => "it reports that it is no longer master",
   "not-in-cluster": () => "it had removed them from its cluster",
 };
@@ -12,7 +12,8 @@ const givenUp = {
 export const steppedDown = {
   "not-enough-nodes": (have: number, need: number) =>
     `it has ${plural(have, "master-eligible node")} left, including itself, and ${need} are needed`,
-  "failed-to-publish": (have: number, need: number) => `${have} acknowledge its cluster state, and ${need} are needed`,
+  "failed-to-publish": (have: number, need: number) =>
+    `only ${plural(have, "node")} acknowledged its cluster state, and ${need} are needed`,
   "older-state": () => "the other master's cluster state is newer",
   "told-to": () => "the other master told it to step down",
 };

@@ -16,7 +16,7 @@ function side({ master, nodes: its }: Side): string {
 
 const lost: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number) => string> = {
   "master-crashed": () => "its connection broke",
-  "master-silent": (count) => `it left ${tries(count)} unanswered`,
+  "master-silent": (count) => `it did not answer ${tries(count)}`,
   "no-longer-master": () => "it reports that it is no longer master",
   "not-in-cluster": () => "it had removed them from the cluster",
 };
@@ -31,7 +31,8 @@ const again: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number)
 
 const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (have: number, need: number) => string> = {
   "not-enough-nodes": (have, need) => `it has only ${have} of the master-eligible nodes left, and ${need} are needed`,
-  "failed-to-publish": (have, need) => `its cluster state is acknowledged by ${have}, and ${need} are needed`,
+  "failed-to-publish": (have, need) =>
+    `only ${have} of the nodes acknowledged its cluster state, and ${need} are needed`,
   "older-state": () => "the other master's cluster state is newer",
   "told-to": () => "the other master told it to rejoin",
 };
@@ -80,9 +81,9 @@ const facts: FactMessages<ZenFact> = {
       case "unreachable":
         return `${who}: other nodes report master S${chosen}, which does not answer, so ${pluralForm(sids, "it pings", "they ping")} again.`;
       case "first":
-        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen}: ${sees.length}, and ${need} ${pluralForm(need, "is", "are")} needed. The best candidate is S${chosen}: ${pluralForm(sids, "it chooses", "they choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : `S${chosen}`}.`;
+        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen} (${sees.length} in total), and ${need} ${pluralForm(need, "is", "are")} needed. The best candidate is S${chosen}: ${pluralForm(sids, "it chooses", "they choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : `S${chosen}`}.`;
       case "too-few":
-        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen}: ${sees.length}, and ${need} are needed. No master is chosen; ${pluralForm(sids, "it pings", "they ping")} again.`;
+        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen} (${sees.length} in total), and ${need} are needed. No master is chosen; ${pluralForm(sids, "it pings", "they ping")} again.`;
     }
   },
   again: ({ sids, chosen, why }) =>
@@ -91,7 +92,7 @@ const facts: FactMessages<ZenFact> = {
     `S${sid} is master ${after(afterMs)}: it has ${have} ${pluralForm(have, "vote", "votes")} including its own, ${need} ${pluralForm(need, "is", "are")} needed, and enough nodes have acknowledged its cluster state.`,
   joined: ({ sids, master }) => `${shortServers(sids)} ${pluralForm(sids, "follows", "follow")} master S${master}.`,
   "another-master": ({ sid, other, version, otherVersion, yields }) =>
-    `Master S${sid} is pinged by another master, S${other}, three times. Their cluster state versions are ${version} and ${otherVersion}: S${yields} must step down, because ${version === otherVersion ? "on a tie the sender of the pings does" : "its state is older"}.`,
+    `Master S${sid} is pinged by another master, S${other}, three times. Their cluster state versions are ${version} and ${otherVersion}: S${yields} must step down, because ${version === otherVersion ? "on a tie the master that sent the pings steps down" : "its state is older"}.`,
   sides: ({ sides }) => {
     if (sides.length === 0) return "There is no master.";
     const [only] = sides;
@@ -106,7 +107,7 @@ const facts: FactMessages<ZenFact> = {
     `${shortServers(masters)} stay masters: each pings only the nodes of its own cluster (NodesFaultDetection), and has removed the others. A node looking for a master would find both, but no node is looking.`,
   overlaps: () => "Two masters at once",
   overlap: ({ masters, from, to, cut, need, majority, eligible }) =>
-    `${shortServers(masters)} were master at once from ${from} ms of the whole run ${to === null ? (cut ? "until the trace ends" : "to the end") : `to ${to} ms, for ${to - from} ms`}. ${
+    `${shortServers(masters)} were masters at the same time, from ${from} ms after the start ${to === null ? (cut ? "until the trace ends" : "to the end") : `to ${to} ms, for ${to - from} ms`}. ${
       need < majority
         ? `minimum_master_nodes is ${need}; with ${majority}, more than half of ${eligible}, two sides of a partition could not both have had enough nodes.`
         : "One of them had not yet noticed that its nodes were gone. It cannot change the cluster without enough of them."

@@ -33,7 +33,7 @@ type Changed = Extract<KafkaFact, { kind: "changed" }>;
 /** Returns a sentence with the in-sync replicas before and after a change, or "" if they are unchanged. */
 function replicasText({ isr, isrWas }: Changed): string {
   if (isr.length === 0 || String(isr) === String(isrWas)) return "";
-  return ` In sync: ${serversInOrder(isrWas)} before, ${serversInOrder(isr)} now.`;
+  return ` The in-sync replicas were ${serversInOrder(isrWas)}, and are now ${serversInOrder(isr)}.`;
 }
 
 function changedText(fact: Changed): string {
@@ -41,7 +41,7 @@ function changedText(fact: Changed): string {
   const of = replicas === null ? "its replicas" : `its replicas ${serversInOrder(replicas)}`;
   const epochs = epoch === null ? "" : `, leader epoch ${epoch}`;
   const them = which.count > 1 ? `${partitions(which)}: ` : "";
-  const before = `${them}ZooKeeper still names ${who(was)} as leader, from before the first step;`;
+  const before = `${them}ZooKeeper still names ${who(was)} as leader, as stored before the first step;`;
   const led = `${them}${them ? who(was) : capitalize(who(was))} led, now ${who(leader)}`;
   const change = fromBefore ? `${before} now ${who(leader)} leads` : led;
   const stays = fromBefore
@@ -80,7 +80,7 @@ function keptText({ partitions: which, offline, selector, reason }: Extract<Kafk
   const [keep, have] = which.count === 1 ? ["keeps its leader", "has"] : ["keep their leader", "have"];
   const stays = offline ? `still ${have} no leader` : keep;
   const why: Record<typeof reason, string> = {
-    "leader-live": "it is live, so no election is held",
+    "leader-live": "the leader is live, so no election is held",
     "no-isr-live": "no in-sync replica is live",
     "no-replica-live": "no replica is live",
     "leads-already": "the preferred replica is already the leader",
@@ -129,7 +129,7 @@ export const words: FactMessages<KafkaFact> = {
         : `S${sid} closes its session, after ${ms} ms.`
     } /brokers/ids/${sid} ${controller ? "and /controller are" : "is"} deleted.`,
   woken: ({ woken, again, partitions: count, followers }) =>
-    `${plural(woken, "watch", "watches")} on /controller ${pluralForm(woken, "fires", "fire")}, one per broker. If every follower watched its partition's leader instead, ZooKeeper would hold ${followers} for ${count === 1 ? "this partition" : `these ${count} partitions`}${count === 0 || count === 1000 ? "" : `, and ${Math.round((followers / count) * 1000)} for 1000`}. Here it is ${woken}, however many partitions there are. The controller also has its own watch on /brokers/ids. A real one has more: on /admin and /brokers/topics, one per topic and, since 1.1, one per broker.${again > 0 ? ` A watch fires only once, so the brokers set it again, and ${plural(again, "watch", "watches")} ${pluralForm(again, "reports", "report")} the new /controller.` : ""}`,
+    `${plural(woken, "watch", "watches")} on /controller ${pluralForm(woken, "fires", "fire")}, one per broker. If every follower watched its partition's leader instead, ZooKeeper would hold ${followers} for ${count === 1 ? "this partition" : `these ${count} partitions`}${count === 0 || count === 1000 ? "" : `, and ${Math.round((followers / count) * 1000)} for 1000`}. With a controller it holds ${woken}, regardless of the number of partitions. The controller also has its own watch on /brokers/ids. A real controller has more watches: on /admin and /brokers/topics, one per topic and, since 1.1, one per broker.${again > 0 ? ` A watch fires only once, so the brokers set it again, and ${plural(again, "watch", "watches")} ${pluralForm(again, "reports", "report")} the new /controller.` : ""}`,
   race: ({ tried, winner, epoch, ms }) =>
     `${servers(tried)} try to create /controller. S${winner}'s request arrives first; the others find that the znode exists and watch it. ${ms} ms into the step, S${winner} has raised /controller_epoch to ${epoch} and is the controller.`,
   unopposed: ({ sid, epoch, ms }) =>

@@ -35,8 +35,8 @@ export const en = {
   /** The first line of the legend. `term` is the term of the first leader shown, and is used as the example. */
   needed: (voters: number, need: number, term: number) =>
     `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. LEADS t${term}: it leads in term ${term}.`,
-  rule: "A server that hears no leader within its random timeout stands for a new term. Each server votes for a term's first candidate, unless its own log is newer.",
-  preVote: "Before a server stands, it asks the others if they would vote for it (pre-vote).",
+  rule: "A server that hears no leader within its random timeout becomes a candidate in a new term. Each server votes for a term's first candidate, unless its own log is newer.",
+  preVote: "Before a server starts a term, it asks if the others would vote for it (pre-vote).",
 
   reasons: {
     candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, silent, of }, isNew) {
@@ -54,12 +54,12 @@ export const en = {
       const behind = no.find(({ why }) => why === "log-behind");
       if (behind) {
         return isNew(`behind ${sid}`)
-          ? `S${sid} stood ${first ? "first" : "too"}, after ${ms} ms, but its log is older: ${describeOlderLog(behind)}.`
+          ? `S${sid} ${first ? "was the first" : "also became a"} candidate, after ${ms} ms, but its log is older: ${describeOlderLog(behind)}.`
           : undefined;
       }
       if (votes >= need) return `S${sid} got enough votes in term ${term}, but a later term began before they arrived.`;
       if (rivals.length > 0 && isNew("split")) {
-        return `Term ${term} has no winner: ${shortServers([sid, ...rivals])} stood at the same time, and split the votes.`;
+        return `Term ${term} has no winner: ${shortServers([sid, ...rivals])} were candidates at the same time, and split the votes.`;
       }
       if (silent.length > of - need && isNew("silent")) {
         return `S${sid} reaches fewer than ${need} servers, so it keeps starting new terms without winning.`;

@@ -107,7 +107,7 @@ export const words: FactMessages<RaftFact> = {
     const quiet =
       silent.length > 0 ? ` ${capitalize(shortServers(silent))} ${pluralForm(silent, "does", "do")} not answer.` : "";
     const result = won
-      ? ` With ${votes} of ${of} it leads.`
+      ? ` It leads with ${votes} of ${of} votes.`
       : votes >= need
         ? pre
           ? ` ${votes} of ${of}: a majority.`
@@ -142,7 +142,7 @@ export const words: FactMessages<RaftFact> = {
     `S${leader} begins its term with an empty entry (§8), entry ${index} of term ${term}. Entries from earlier terms are committed only together with one from the leader's own term (§5.4.2). ${commits === undefined ? `It is on ${shortServers(on)}, ${on.length} of ${of}: ${unfinished(later)}.` : `It reaches ${shortServers(on)}, ${on.length} of ${of}: everything up to ${commits} is committed.`}`,
   written({ leader, term, entries, on, of, need, committed, later }) {
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
-    if (committed) return `${appends} On ${shortServers(on)}, ${on.length} of ${of}: committed.`;
+    if (committed) return `${appends} This is committed on ${shortServers(on)}, ${on.length} of ${of}.`;
     const have = `${shortServers(on)} ${pluralForm(on, "has", "have")} ${entries.first === entries.last ? "it" : "them"}`;
     return on.length < need
       ? `${appends} Only ${have}: ${on.length} of ${of}, and ${need} are needed; ${unfinished(later)}.`

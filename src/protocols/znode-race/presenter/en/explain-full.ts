@@ -49,7 +49,7 @@ export const en: RaceFullMessages = {
         partitions === 1 ? "" : `, ${plural(partitions, "partition")} times ${plural(woken.length, "replica")}`;
       const again =
         before === after
-          ? `; ${after} are held again`
+          ? `; ZooKeeper then holds ${after} watches again`
           : `; ZooKeeper held ${before} watches before, and holds ${after} at the end`;
       return `Herd effect: ${watches(fired)} fired${product}, and woke ${servers(woken)}${again}.`;
     },
@@ -65,16 +65,16 @@ export const en: RaceFullMessages = {
     "own-znode": ({ sid }) =>
       `S${sid} reads its own name in the znode, left over from its earlier session, and considers itself the leader.`,
     spread({ won, tried, refused }) {
-      if (won.length === 0) return `All partitions together: ${tried} creates were tried, and all failed.`;
+      if (won.length === 0) return `Over all partitions, ${tried} create requests were sent, and all failed.`;
       const shares = won.map(([sid, partitions]) => `S${sid} won ${partitions}`);
-      return `All partitions together: ${tried} creates were tried, and ${refused} of them failed; ${list(shares)}.`;
+      return `Over all partitions, ${tried} create requests were sent, and ${refused} of them failed; ${list(shares)}.`;
     },
     views({ first, last, ms, worst, partitions }) {
       const most = partitions === 1 || worst === ms ? "" : ` (up to ${worst} ms for other partitions)`;
       return `The replicas' views of the leader differed for ${ms} ms${most}: from when S${first} knew that it had won until S${last} read the znode.`;
     },
     load: ({ messages, held, replicas, partitions }) =>
-      `Cost: ${messages} messages, and ${watches(held)} held, one for each of ${plural(replicas, "replica")}${partitions === 1 ? "" : ` of each of ${partitions} partitions`}.`,
+      `Cost: ${messages} messages, and ZooKeeper holds ${watches(held)}, one for each of ${plural(replicas, "replica")}${partitions === 1 ? "" : ` of each of ${partitions} partitions`}.`,
     choice: () =>
       "ZooKeeper's own recipe for leader election avoids the herd effect: each client watches only the znode before its own. Curator's LeaderLatch does it that way (--protocol curator).",
     kafka: () =>
