@@ -74,7 +74,7 @@ export function createTracePrinter(
   }
 }
 
-/** Renders a board as a sequence diagram with the messages of the election. */
+/** Renders an election table as a sequence diagram with the messages of the election. */
 function renderDiagram(
   board: readonly Block[],
   { labelMessage }: ProtocolModule["presenter"],

@@ -44,7 +44,7 @@ export class ZxidSet {
     ]);
   }
 
-  /** Returns a copy that has only the zxids up to and including this one. */
+  /** Returns a copy that has only the zxids up to and including the given one. */
   upTo(zxid: bigint): ZxidSet {
     return new ZxidSet(
       this.#ranges.flatMap(([start, end]) => (start <= zxid ? [[start, end < zxid ? end : zxid]] : [])),

@@ -94,7 +94,7 @@ export function onJoinTimeout(node: Node): ZenStep {
     : idle(node);
 }
 
-/** Handles the loss of a node that joined this one while its election is still in progress. */
+/** Handles the loss of a node that had asked to join this node, whose election is still in progress. */
 export function onJoinerGone(node: Node, gone: number): ZenStep {
   const joins = node.joins.filter((sid) => sid !== gone);
   const next = { ...node, joins };

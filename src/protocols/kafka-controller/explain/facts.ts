@@ -44,7 +44,7 @@ export type KafkaFact =
       readonly controller: boolean;
     }
   /**
-   * The znode /controller was deleted, which fired `woken` watches; creating it anew fired `again` watches. For
+   * The znode /controller was deleted, which fired `woken` watches; recreating it fired `again` watches. For
    * comparison, `followers` watches would fire if every follower watched its partition's leader.
    */
   | {

@@ -33,7 +33,7 @@ export type RaftEvent =
       readonly sid: number;
       readonly term: number;
       readonly pre: boolean;
-      /** What made the server a candidate: its election timeout, or a successful pre-vote. */
+      /** The reason for the candidacy: the server's election timeout, or a successful pre-vote. */
       readonly cause: "timeout" | "pre-vote";
       readonly lastLogTerm: number;
       readonly lastLogIndex: number;

@@ -67,9 +67,10 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
 }
 
 /**
- * Chooses the notation of a slide or diagram. These leave rows out, but use the same notation as the whole board.
+ * Chooses how votes and zxids are written on a slide or diagram. These leave rows out, but write votes in the same way
+ * as the whole election table.
  *
- * @param shown the trace up to the last step that is shown
+ * @param shown the trace up to the last scenario step that is shown
  */
 export function chooseSlideNotation(whole: ZooKeeperView, shown: ZooKeeperView): BoardNotation {
   const frames = buildChapters(whole).flatMap((chapter) => chapter.frames);

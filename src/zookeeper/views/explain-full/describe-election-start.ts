@@ -20,7 +20,7 @@ export function describePartStart(
 ): string[] {
   const { words, explanation, selection } = context;
   const looking = factsOfKind(facts, "looking");
-  const everybody = looking.length > 0 && selection.server === undefined;
+  const describesAllServers = looking.length > 0 && selection.server === undefined;
   const texts = [
     ...stepTexts(part, context),
     ...crashes(part, facts, context),
@@ -29,7 +29,7 @@ export function describePartStart(
     ...stillLooking(facts, context),
   ];
   const isElection = factsOfKind(part.facts, "joined").length < factsOfKind(part.facts, "looking").length;
-  if (everybody && isElection) {
+  if (describesAllServers && isElection) {
     const voters = explanation.servers.filter(({ role }) => role === "participant");
     const later = findCrashesAfterDecision(part).map(({ sid }) => sid);
     const running = voters.filter(({ sid }) => later.includes(sid) || !part.down.includes(sid)).length;

@@ -87,8 +87,8 @@ function storyBlocks(parts: readonly Part[], context: Parameters<typeof renderPa
     if (part.step) number++;
     const { step } = context.selection;
     if (step !== undefined && numbers[parts.indexOf(part)] !== step) return [];
-    const isTold = context.selection.round === undefined && context.selection.server === undefined;
-    if (blocks.length === 0 && !(isTold && part.step)) return [];
+    const showsEverything = context.selection.round === undefined && context.selection.server === undefined;
+    if (blocks.length === 0 && !(showsEverything && part.step)) return [];
     if (blocks.length === 0) blocks.push({ kind: "entry", text: messages.nothingHappens });
     if (parts.length === 1) return context.selection.round === undefined ? [happened(part, words), ...blocks] : blocks;
     return [buildHeadingBlock(part, number, steps, messages), ...blocks];

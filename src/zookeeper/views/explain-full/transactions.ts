@@ -30,9 +30,9 @@ export function describeTransactions(
   const undone = factsOfKind(facts, "undone").map((fact): ExplanationEntry => {
     return { text: zab.undone(describeZxidRange(fact.range, notation), electors(fact)), kinds: ["undone"] };
   });
-  const isTold = before.some((part) => part.facts.some(({ kind }) => kind === "kept"));
+  const wasExplainedEarlier = before.some((part) => part.facts.some(({ kind }) => kind === "kept"));
   const kept = factsOfKind(facts, "kept").map((fact, at): ExplanationEntry => {
-    const say = isTold || at > 0 ? zab.keptAgain : zab.kept;
+    const say = wasExplainedEarlier || at > 0 ? zab.keptAgain : zab.kept;
     return { text: say(formatZxidInContext(fact.zxid, notation), electors(fact)), kinds: ["kept"] };
   });
   const committedLost = factsOfKind(facts, "committed-lost").map(({ range, sid, wiped }): ExplanationEntry => {

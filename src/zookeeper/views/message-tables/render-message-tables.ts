@@ -53,9 +53,9 @@ export function renderMessageTables(
   const blocks: Block[] = [buildTitleBlock(header, messages, signs)];
   const zab = phaseMessagesOf(messages.language);
   let notation = "";
-  let splitSaid = false;
+  let isSplitLegendShown = false;
   let isNamed = false;
-  let isMarkTold = false;
+  let areMarksExplained = false;
   const started = new Set(
     header.source === "log" ? header.cluster.servers.map(({ sid }) => sid) : initiallyRunning(header),
   );
@@ -70,12 +70,12 @@ export function renderMessageTables(
       blocks.push({ kind: "line", text: lookingText(section, unstarted, isNamed, context) });
       isNamed = true;
       const legend = describeNotation(context.notation, messages);
-      const marks = !isMarkTold && hasMarks(section) ? [messages.legend([messages.notation.changed])] : [];
+      const marks = !areMarksExplained && hasMarks(section) ? [messages.legend([messages.notation.changed])] : [];
       const told = [...(legend === notation ? [] : [legend]), ...marks];
       if (told.length > 0) blocks.push({ kind: "line", text: messages.sentences(told), tone: "quiet" });
       notation = legend;
-      isMarkTold ||= marks.length > 0;
-      splitSaid ||= context.notation.split;
+      areMarksExplained ||= marks.length > 0;
+      isSplitLegendShown ||= context.notation.split;
     }
     const rounds = section.rounds.filter(({ round }) => isSelected(round, selection));
     const hearing = { ...context, isOld: createStaleVoteCheck(section, sections[index - 1]?.states ?? new Map()) };
@@ -86,9 +86,9 @@ export function renderMessageTables(
     if (!selection.phases) return;
     const inPhases = createZabContext(section, header, selection.servers, context);
     const phases = renderPhases(inPhases);
-    const split = phases.length > 0 && inPhases.notation.split && !splitSaid;
+    const split = phases.length > 0 && inPhases.notation.split && !isSplitLegendShown;
     if (split) blocks.push({ kind: "line", text: messages.legend([messages.notation.splitZxid]), tone: "quiet" });
-    splitSaid ||= split;
+    isSplitLegendShown ||= split;
     blocks.push(...phases);
   });
   if (sections.length > 1) {
