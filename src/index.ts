@@ -10,6 +10,7 @@ export type { RunEvent } from "./app/protocols/run-event.ts";
 export { builtin, readScenario } from "./app/protocols/scenarios.ts";
 export { InputError, type Problem } from "./errors/input-error.ts";
 export { TraceError } from "./errors/trace-error.ts";
+export { type CheckOptions, check } from "./library/check.ts";
 export { type CompareOptions, compare } from "./library/compare.ts";
 export {
   type ExplainOptions,
@@ -39,5 +40,6 @@ export { traceHeader } from "./simulation/trace-header.ts";
 export { encodeLine, encodeLine as encodeProtocolLine } from "./trace/format/encode.ts";
 export type * from "./trace/format/events.ts";
 export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./trace/format/protocol-events.ts";
+export type { CheckResult } from "./zookeeper/check/check-election.ts";
 export { Explainer } from "./zookeeper/explain/explainer.ts";
 export type * from "./zookeeper/facts/explanation.ts";

@@ -27,6 +27,7 @@ const table: Record<string, string> = {
   render: "trace locales compare logs chalk cli-table3 fast-string-width",
   diagnose: "deployment parsers logs scenario scenario/importers trace locales render",
   "simulation/actors/protocol.ts": "",
+  explorer: "",
   simulation: "scenario trace simulation/actors/protocol.ts",
 
   // The systems that ZooKeeper is compared with.
@@ -42,10 +43,11 @@ const table: Record<string, string> = {
   "protocols/*/index.ts": `protocols/*/rules protocols/*/formats protocols/*/explain protocols/*/presenter
     protocols/znodes/presenter protocols/api`,
 
-  // ZooKeeper. Only simulation/ and replay/ run the election. Everything else reads the trace.
+  // ZooKeeper. Only simulation/, check/ and replay/ run the election. Everything else reads the trace.
   "zookeeper/election": "",
   "zookeeper/zab": "zookeeper/election",
   "zookeeper/simulation": "zookeeper/election zookeeper/zab simulation scenario trace",
+  "zookeeper/check": "zookeeper/election zookeeper/zab zookeeper/simulation explorer simulation scenario trace",
   "zookeeper/replay": "zookeeper/election zookeeper/simulation logs trace",
   "zookeeper/rounds": "trace",
   "zookeeper/timeline": "trace",
@@ -56,9 +58,9 @@ const table: Record<string, string> = {
   "zookeeper/teaching/content": "zookeeper/teaching/questions zookeeper/explain scenario",
   "zookeeper/teaching/questions": "zookeeper/explain zookeeper/facts trace",
   "zookeeper/locales": `zookeeper/statements zookeeper/timeline zookeeper/explain zookeeper/facts zookeeper/what-if zookeeper/teaching/content
-    zookeeper/teaching/questions locales trace`,
+    zookeeper/teaching/questions zookeeper/check locales trace`,
   "zookeeper/views": `zookeeper/statements zookeeper/timeline zookeeper/explain zookeeper/facts zookeeper/rounds zookeeper/what-if zookeeper/replay
-    zookeeper/locales locales render scenario trace`,
+    zookeeper/check zookeeper/locales locales render scenario trace`,
   "zookeeper/teaching": `zookeeper/teaching/content zookeeper/teaching/questions zookeeper/explain zookeeper/facts
     zookeeper/views zookeeper/locales locales render scenario trace`,
   "zookeeper/service": `zookeeper/explain zookeeper/facts zookeeper/rounds zookeeper/what-if zookeeper/simulation
@@ -73,16 +75,16 @@ const table: Record<string, string> = {
   app: `protocols/*/index.ts protocols/*/formats protocols/api protocols/actors zookeeper/index.ts zookeeper/locales
     zookeeper/replay zookeeper/views zookeeper/teaching zookeeper/teaching/content zookeeper/teaching/questions
     archives simulation diagnose lab scenario scenario/importers compare render locales logs trace chalk virtual:page
-    app/json-documents.ts virtual:document-schemas`,
+    zookeeper/check app/json-documents.ts virtual:document-schemas`,
   // Only types: the events that a program can receive from a run.
   "app/protocols/run-event.ts": "protocols/*/rules trace",
   // Only types: every JSON document that is printed.
   "app/json-documents.ts": `app protocols/actors protocols/api protocols/*/explain zookeeper/service zookeeper/views
-    zookeeper/teaching diagnose render`,
+    zookeeper/check zookeeper/teaching diagnose render`,
   library: `app app/protocols/run-event.ts zookeeper/simulation simulation archives scenario scenario/importers
     render locales logs trace`,
   "index.ts":
-    "app app/protocols/run-event.ts library zookeeper/explain zookeeper/facts simulation scenario scenario/importers locales trace",
+    "app app/protocols/run-event.ts library zookeeper/check zookeeper/explain zookeeper/facts simulation scenario scenario/importers locales trace",
   cli: "app cli/node lab lab/node scenario scenario/importers render locales logs trace ../package.json chalk commander",
   // The Node.js adapter, which implements the Io interface of app/.
   "cli/node": "app archives",

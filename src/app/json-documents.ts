@@ -13,6 +13,7 @@ import type { RaftFact } from "../protocols/raft/explain/facts.ts";
 import type { RaceFact } from "../protocols/znode-race/explain/facts.ts";
 import type { ComparisonDocument } from "../render/compare/json.ts";
 import type { ElectionsDocument } from "../render/logs/election-list.ts";
+import type { CheckDocument } from "../zookeeper/check/report.ts";
 import type { ExplanationDocument } from "../zookeeper/service/explanation-json.ts";
 import type { ReplayDocument } from "../zookeeper/views/common/replay-report.ts";
 import type { ScenariosDocument } from "./protocols/scenarios-document.ts";
@@ -37,6 +38,8 @@ export interface Documents {
   readonly diagnosis: DiagnosisDocument;
   /** The output of compare: the same failure under several protocols */
   readonly comparison: ComparisonDocument;
+  /** The output of check: what can happen in every order of messages */
+  readonly check: CheckDocument;
   /** The output of trace --list: the elections in the logs. With --json, only the array is printed */
   readonly elections: ElectionsDocument | ElectionsDocument["elections"];
   /** The output of trace --replay: whether the logged votes match the election algorithm */

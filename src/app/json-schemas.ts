@@ -11,6 +11,7 @@ const documents: Readonly<Record<keyof Documents, true>> = {
   explanation: true,
   diagnosis: true,
   comparison: true,
+  check: true,
   elections: true,
   replay: true,
   quiz: true,

@@ -19,7 +19,7 @@ const entryPoint = "src/cli/entry.ts";
 const quick = [
   /^src\/cli\/(entry|commands\/(simulate|explain|table|scenarios))\.ts$/,
   /^src\/(locales\/en|zookeeper\/service|trace\/read)\//,
-  /^src\/zookeeper\/locales\/en\/(?!faq|lessons|myths|quiz|quorum-answers|rules|source-tour|terms)/,
+  /^src\/zookeeper\/locales\/en\/(?!check|faq|lessons|myths|quiz|quorum-answers|rules|source-tour|terms)/,
 ];
 
 /** Returns the bundle for a file that is imported with `import()`. */

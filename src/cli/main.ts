@@ -25,6 +25,7 @@ const commands: Record<string, () => Promise<AnyCommand>> = {
   diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand,
   lab: async () => (await import("./commands/lab.ts")).labCommand,
   compare: async () => (await import("./commands/compare.ts")).compareCommand,
+  check: async () => (await import("./commands/check.ts")).checkCommand,
   quiz: async () => (await import("./commands/quiz.ts")).quizCommand,
   learn: async () => (await import("./commands/learn.ts")).learnCommand,
   rules: async () => (await import("./commands/rules.ts")).rulesCommand,

@@ -283,6 +283,9 @@ export type ErrorCode = Readonly<
   | ["noLinesThen", first: string, last: string]
   | ["noElection", number: number, of: number]
   | ["onlySimulated"]
+  | ["counterexampleRerun"]
+  | ["nothingToCheck"]
+  | ["tooManyVoters", found: number, max: number]
   | ["goesNotWith", option: string]
   | ["goesOnlyWith", option: string]
   /** The output file's extension does not match the output format. */

@@ -1,4 +1,5 @@
 import type { BoardMessages } from "../locales/en/board.ts";
+import { isMapping } from "../parsers/plain-data.ts";
 import type { Header } from "../trace/format/events.ts";
 import type { Block } from "./blocks.ts";
 
@@ -19,9 +20,18 @@ export function buildBoardHeading(
   header: Header,
   words: BoardMessages,
 ): Block[] {
-  const network = words.network(header.cluster["network"]);
+  const network = describeNetwork(header, words);
   return [
     { kind: "line", text: words.headline(subject, outcome), tone: "strong" },
     ...[...legend, ...(network === "" ? [] : [network])].map((text): Block => ({ kind: "line", text })),
   ];
+}
+
+/** Describes the slow and cut links of a trace. Returns "" if there are none. */
+export function describeNetwork({ cluster, check }: Header, words: BoardMessages): string {
+  const network = cluster["network"];
+  if (!check) return words.network(network);
+  // A counterexample does not have the scenario's latencies, but its cut links stay cut.
+  const cut = words.network({ cut: isMapping(network) ? network["cut"] : undefined });
+  return words.sentences([words.chosenDelays, cut]).trim();
 }

@@ -60,7 +60,7 @@ export async function createPagePrinter(
   let description: unknown;
   return {
     line: (line) => {
-      if (isHeader(line) && line.source === "simulation" && line.protocol === "zookeeper") {
+      if (isHeader(line) && line.source === "simulation" && line.protocol === "zookeeper" && !line.check) {
         description = (toJson(line) as Header).cluster;
       }
       const animations = tables.add(line);

@@ -305,6 +305,7 @@ export const en = {
 
   /** Describes slow and cut links. Empty if the scenario has none. */
   network: formatNetwork,
+  chosenDelays: "zk-elect check chose the delays in this run.",
 
   // Below the board.
   /** @param numbers the two numbers that decided, such as `8 > 7` */

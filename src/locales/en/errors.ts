@@ -249,6 +249,10 @@ export const en: ErrorMessages = {
   noLinesThen: (first, last) => `no log lines in that period; the logs cover ${first} to ${last}`,
   noElection: (number, of) =>
     `election ${number} is not in these logs; they have ${of === 0 ? "none" : of} (see --list)`,
+  counterexampleRerun: "a counterexample cannot be simulated again, because zk-elect check chose its delays",
+  nothingToCheck:
+    "the scenario has no election to check; add a step that causes one, such as --fail with the leader's sid",
+  tooManyVoters: (found, max) => `check handles at most ${max} voting servers, but the scenario has ${found}`,
   onlySimulated:
     "an election from real logs cannot be simulated again; expected a scenario, or the trace of a simulation",
   pixels: (ending) => `cannot write ${ending} images; use .svg, or use .html and click "Save as PNG" on the page`,

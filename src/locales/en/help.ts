@@ -30,6 +30,7 @@ export const en = {
     explanation: "explain --json, also with --why-not or --what-if",
     diagnosis: "diagnose --json",
     comparison: "compare --json",
+    check: "check --json",
     elections: "trace --list --json",
     replay: "trace --replay --json",
     quiz: "quiz --json",
@@ -220,6 +221,27 @@ export const en = {
         ["zk-elect compare five-server-restart --set raft.preVote=true", ""],
       ],
     },
+    check: {
+      description: "try every order of messages in an election: who can win, and can two servers lead?",
+      arguments: { scenario: `${scenario} (default: three empty servers)` },
+      options: {
+        wait: "when a server's wait may end: at any time, when no message is on its way to it, or when none is on its way at all",
+        slow: "allow at most k slow connections; other messages arrive in a fixed order (default: 2 with five or more voters)",
+        faults: "allow at most this many faults in a run, such as loss=1,timeout=1,crash=1",
+        property: "check only these properties: agreement, one-leader, best-vote",
+        states: "stop the search after n states, with exit code 4 (default: 8000000, or 500 MB)",
+        walks: "try n random orders instead of all orders",
+        counterexample: "print the shortest run that violates this property, as a trace",
+        seed: "seed for --walks, or else for random latency and loss before the election",
+      },
+      examples: [
+        ["zk-elect check", "three servers, any delay"],
+        ["zk-elect check --wait own --faults loss=1", "fast network, one lost vote"],
+        ["zk-elect check five-server-restart", ""],
+        ["zk-elect check --counterexample one-leader | zk-elect explain", ""],
+        ["zk-elect check --servers 7 --walks 10000 --seed 1", ""],
+      ],
+    },
     learn: {
       description: "thirteen short lessons on elections, each with questions",
       arguments: { n: "lesson number, 1 to 13; omit it to see the list and your progress" },
@@ -346,7 +368,7 @@ a type and a version field. --json keeps the layout of release 0.1.
 1  negative result: an expectation failed, or a problem was found
 2  wrong usage or bad input; standard error says where
 3  an internal error in zk-elect
-4  undecided: diagnose did not have enough evidence
+4  undecided: there was too little evidence, or a search was incomplete
 `,
 };
 

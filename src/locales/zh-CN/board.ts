@@ -188,6 +188,7 @@ export const zhCN: BoardMessages = {
         ? `0:${counter} 是第 ${counter} 次写入；每换一任 Leader，冒号前的数就增大。`
         : `${epoch}:${counter} 是 epoch ${epoch} 的第 ${counter} 次写入；每换一任 Leader，epoch 加 1。`,
   network: networkText,
+  chosenDelays: "这次运行中的延迟由 zk-elect check 选定。",
   rule: "先比 epoch，再比 zxid（最新的事务 ID），最后比 sid（myid），大的胜出。",
   notServing: (isLog) =>
     isLog ? "(LEADING) 表示已经当选，但日志没有显示它对外服务。" : "(LEADING) 表示已经当选，但还没有对外服务。",

@@ -240,6 +240,9 @@ export const zhCN: ErrorMessages = {
   noLinesThen: (first, last) => `这些日志没有那段时间的内容；时间范围是 ${first} 到 ${last}`,
   noElection: (number, of) =>
     `这些日志里没有第 ${number} 次选举；${of === 0 ? "一次也没有" : `共有 ${of} 次`}（--list 列出全部）`,
+  counterexampleRerun: "反例中的延迟由 zk-elect check 选定，无法重新模拟",
+  nothingToCheck: "场景中没有可检查的选举；请添加一个会引发选举的步骤，例如用 --fail 让 Leader 宕机",
+  tooManyVoters: (found, max) => `check 最多支持 ${max} 台有投票权的服务器，场景中有 ${found} 台`,
   onlySimulated: "真实日志中的选举无法重新模拟；应为场景，或模拟得到的 trace",
   pixels: (ending) => `不支持输出 ${ending} 图片；请用 .svg，或 .html（页面上有保存 PNG 的按钮）`,
   otherFormat: (ending, format) => `文件名以 ${ending} 结尾，但输出格式是 ${format}`,

@@ -18,6 +18,7 @@ export const zhCN: HelpMessages = {
     explanation: "explain --json，包括 --why-not 和 --what-if",
     diagnosis: "diagnose --json",
     comparison: "compare --json",
+    check: "check --json",
     elections: "trace --list --json",
     replay: "trace --replay --json",
     quiz: "quiz --json",
@@ -199,6 +200,27 @@ export const zhCN: HelpMessages = {
         ["zk-elect compare five-server-restart --set raft.preVote=true", ""],
       ],
     },
+    check: {
+      description: "穷举一次选举中消息的所有顺序：谁可能当选，会不会有两个 Leader",
+      arguments: { scenario: `${scenario}；默认是三台没有数据的服务器` },
+      options: {
+        wait: "服务器何时可以结束等待：任何时候、收完发给自己的消息后，或所有消息都到达后",
+        slow: "最多允许 k 条慢连接，其余消息按固定顺序到达（五台及以上时默认为 2）",
+        faults: "一次运行中最多允许的故障数，例如 loss=1,timeout=1,crash=1",
+        property: "只检查这些性质：agreement、one-leader、best-vote",
+        states: "搜索到 n 个状态就停止，退出码为 4（默认：8000000 个，或 500 MB）",
+        walks: "不穷举，改为随机运行 n 次",
+        counterexample: "把违反该性质的最短运行输出为 trace",
+        seed: "--walks 的种子；没有 --walks 时，用于这次选举之前的随机延迟和丢包",
+      },
+      examples: [
+        ["zk-elect check", "三台服务器，任意延迟"],
+        ["zk-elect check --wait own --faults loss=1", "网络很快，丢失一张选票"],
+        ["zk-elect check five-server-restart", ""],
+        ["zk-elect check --counterexample one-leader | zk-elect explain", ""],
+        ["zk-elect check --servers 7 --walks 10000 --seed 1", ""],
+      ],
+    },
     learn: {
       description: "十三节关于选举的短课，每课有几道题",
       arguments: { n: "第几课，1 到 13；不写则列出全部课程和学习进度" },
@@ -318,6 +340,6 @@ simulate 和 trace 输出 trace：每行一个 JSON 对象。第一行描述集�
 1  完成，但结论是否定的：预期不成立，或发现了问题
 2  用法或输入有误；标准错误输出指明位置
 3  zk-elect 自身的错误
-4  无法判断：给 diagnose 的内容不足
+4  无法判断：证据不足，或搜索不完整
 `,
 };

@@ -123,6 +123,11 @@ export interface Header {
   readonly protocol: string;
   readonly cluster: TraceCluster;
   /**
+   * Set in a counterexample of `zk-elect check`. The check chose the delays from step number `step` on, so simulating
+   * `cluster` gives a different run. The property is violated at this `line`, where the header is line 1.
+   */
+  readonly check?: { readonly property: string; readonly step: number; readonly line: number };
+  /**
    * Logs only: the files that were read, and how many ms each server's clock was ahead of the first server's, by sid.
    */
   readonly logs?: { readonly files: readonly string[]; readonly skew?: Readonly<Record<string, number>> };

@@ -37,6 +37,13 @@ const header = v.looseObject({
     leader: v.optional(v.nullable(sid)),
     committed: v.optional(zxid),
   }),
+  check: v.optional(
+    v.looseObject({
+      property: v.pipe(v.string(), v.description("the property that this counterexample of zk-elect check violates")),
+      step: nonNegativeInteger("the number of the step from which the check chose the delays"),
+      line: nonNegativeInteger("the line at which the property is violated"),
+    }),
+  ),
   logs: v.optional(
     v.looseObject({
       files: v.array(v.string()),

@@ -9,6 +9,7 @@ export const faqMessagesOf = (language: Language) => textsOf(language).asked;
 export const quorumAnswerMessagesOf = (language: Language) => textsOf(language).counted;
 export const explainMessagesOf = (language: Language) => textsOf(language).explain;
 export const animationMessagesOf = (language: Language) => textsOf(language).animation;
+export const checkMessagesOf = (language: Language) => textsOf(language).check;
 export const lessonMessagesOf = (language: Language) => textsOf(language).lessons;
 export const mythMessagesOf = (language: Language) => textsOf(language).myths;
 export const phaseMessagesOf = (language: Language) => textsOf(language).phases;

@@ -1,6 +1,7 @@
 /** Builds explanations from a source, which is either a cluster to simulate or a trace. */
 
 import { type Path, pathToLocation } from "../../errors/field-path.ts";
+import { InputError } from "../../errors/input-error.ts";
 import { addFileToError, TraceError } from "../../errors/trace-error.ts";
 import type { ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
@@ -76,6 +77,7 @@ export async function clusterOf(
     return explainer;
   });
   if (!header || !explainer) throw new Error("a trace was read to its end without a header");
+  if (header.check) throw new InputError([{ file: source.name, fault: ["counterexampleRerun"] }]);
   if (header.source === "log") return explainer.finish(end.result, end.line);
   if (!end.result) runsAgain(end.line);
   const { cluster } = toJson(header) as { cluster: unknown };

@@ -159,9 +159,14 @@ export class Network {
     return from !== to && this.#up[from] === true && this.#up[to] === true && this.carries(from, to);
   }
 
+  /** Returns the newest notification from one server to another, even if it is still waiting for a connection. */
+  lastSent(from: number, to: number): Notification | undefined {
+    return this.#unsent[from]?.[to] ?? this.#lastSent[from]?.[to];
+  }
+
   /** On a new connection, sends the unsent notification or else resends the last one (start of SendWorker.run). */
   #resend(from: number, to: number): void {
-    const notification = this.#unsent[from]?.[to] ?? this.#lastSent[from]?.[to];
+    const notification = this.lastSent(from, to);
     if (notification && !this.#hasQueued(from, to)) this.queue(from, to, notification);
   }
 

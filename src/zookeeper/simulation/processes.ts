@@ -110,7 +110,7 @@ export class Processes {
     this.#network.resume(node.index);
     const { inbox } = node;
     node.inbox = [];
-    for (const notification of inbox) this.#deliver(node, notification);
+    for (const notification of inbox) this.deliver(node, notification);
   }
 
   /** Starts an election on the server, using its last zxid and currentEpoch. */
@@ -148,13 +148,14 @@ export class Processes {
     return effects;
   }
 
-  #deliver(node: Node, notification: Notification): void {
+  /** Hands a notification to a server. A paused server keeps it until it resumes. */
+  deliver(node: Node, notification: Notification): void {
     if (!node.fle) return;
     if (node.paused) {
       node.inbox.push(notification);
       return;
     }
-    if (node.pollUntil === this.#clock.now && this.#hasMaxTimeout(node)) this.#timeOut(node);
+    if (node.pollUntil === this.#clock.now && this.#hasMaxTimeout(node)) this.timeOut(node);
     this.notifications++;
     if (this.#network.lossy) this.#recordReceived(node, notification);
     const before = node.fle;
@@ -229,7 +230,7 @@ export class Processes {
     for (const { to, notification } of this.#network.arrivals()) {
       for (const index of to) {
         const node = this.#nodes[index];
-        if (node) this.#deliver(node, notification);
+        if (node) this.deliver(node, notification);
       }
     }
   }
@@ -237,14 +238,14 @@ export class Processes {
   /** Fires the election timeouts that are due. */
   expire(): void {
     for (const node of this.#nodes) {
-      if (node.pollUntil <= this.#clock.now && !node.paused) this.#timeOut(node);
+      if (node.pollUntil <= this.#clock.now && !node.paused) this.timeOut(node);
     }
   }
 
-  #timeOut(node: Node): void {
+  /** Fires a server's election timeout. Without a quorum, the server resends its vote if `delivered` is true. */
+  timeOut(node: Node, delivered = this.#network.haveDelivered(node.index)): void {
     node.pollUntil = Number.POSITIVE_INFINITY;
     this.#sentAgainAt[node.index] = this.#changes;
-    const delivered = this.#network.haveDelivered(node.index);
     const before = this.#running(node);
     this.#perform(node, before, this.#step(node, { kind: "timeout", delivered }));
     if (node.fle?.notTimeout !== before.notTimeout) this.lastNews = this.#clock.now;
@@ -255,7 +256,7 @@ export class Processes {
     const due = this.#loopback;
     if (due.length === 0) return;
     this.#loopback = [];
-    for (const notification of due) this.#deliver(this.#nodeOf(notification.from), notification);
+    for (const notification of due) this.deliver(this.#nodeOf(notification.from), notification);
   }
 
   /** Returns the time of the next election timeout, or Infinity if no server is waiting. */

@@ -24,6 +24,17 @@ import { TraceReporter } from "./trace-reporter.ts";
  */
 const electionsBeforeSampling = 1;
 
+/** The parts of a running simulation that `check` needs to schedule an election itself. */
+export interface SimulationParts {
+  readonly nodes: readonly Node[];
+  readonly network: Network;
+  readonly processes: Processes;
+  readonly clock: Clock;
+  readonly report: TraceReporter | undefined;
+  /** Performs the action of a step, without handling the events that it causes. */
+  act(action: Action): void;
+}
+
 /** Simulates a ZooKeeper cluster in virtual time: its servers, its network and the scenario steps that affect them. */
 export class Simulation {
   readonly #cluster: Cluster;
@@ -47,8 +58,10 @@ export class Simulation {
    * higher than its epoch.
    */
   readonly #suspended = new Set<Node>();
+  readonly #beforeEvents: (() => void) | undefined;
 
-  constructor(cluster: Cluster, emit?: (event: TraceEvent) => void) {
+  /** @param beforeEvents called whenever the simulation is about to deliver messages and fire timers */
+  constructor(cluster: Cluster, emit?: (event: TraceEvent) => void, beforeEvents?: (parts: SimulationParts) => void) {
     this.#cluster = cluster;
     const participants = cluster.servers
       .filter((server) => server.role === "participant")
@@ -76,6 +89,9 @@ export class Simulation {
       },
       serves: (node, epoch) => this.#processes.establish(node, epoch),
     });
+    const parts = { nodes: this.#nodes, network: this.#network, processes: this.#processes, clock: this.#clock };
+    this.#beforeEvents =
+      beforeEvents && (() => beforeEvents({ ...parts, report: this.#report, act: (action) => this.#act(action) }));
     if (cluster.leader !== null) this.#installInitialLeader(cluster.leader);
   }
 
@@ -304,6 +320,7 @@ export class Simulation {
         this.#report?.send(this.#clock.now, this.#nodes[to]?.sid ?? -1, notification, lost));
     let again = true;
     while (again) {
+      this.#beforeEvents?.();
       if (this.#network.nextArrival() <= this.#clock.now) this.#processes.arrive();
       this.#processes.expire();
       if (this.#network.hasUnsent) this.#network.flush(this.#clock.now, onSend);

@@ -41,7 +41,7 @@ test.each([
   [["help", "dia"], ["diagnose"]],
   [
     ["schema", "c"],
-    ["cluster", "comparison"],
+    ["check", "cluster", "comparison"],
   ],
   [["rules", "queue"], ["queueSendMap"]],
   [

@@ -41,6 +41,7 @@ const lines: Readonly<Record<keyof Documents, readonly string[]>> = {
     ...["five-server-restart", "partition", "no-quorum"].map((name) => `compare ${name} --json`),
     "compare raft-split-vote --runs 3 --json",
   ],
+  check: ["", "--wait all --faults crash=1,loss=1 ", "--slow 1 ", "--walks 20 "].map((flags) => `check ${flags}--json`),
   elections: ["leader-crash", "partition"].flatMap((name) => [
     `trace logs/${name} --list --json`,
     `trace logs/${name} --list --format document`,

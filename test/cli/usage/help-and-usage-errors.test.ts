@@ -112,7 +112,7 @@ describe("wrong usage", () => {
     ["help simulat", 'unknown command "simulat"; did you mean simulate?'],
     [
       "help frobnicate",
-      'unknown command "frobnicate"; known: simulate, explain, table, trace, diagnose, lab, compare, quiz, learn, rules, scenarios, schema, help, completion, scenario, json, exit-codes',
+      'unknown command "frobnicate"; known: simulate, explain, table, trace, diagnose, lab, compare, check, quiz, learn, rules, scenarios, schema, help, completion, scenario, json, exit-codes',
     ],
     ["help simulate table", 'too many arguments for "help"; expected 1 argument but got 2'],
     ["--jsno", 'unknown option "--jsno"'],

@@ -1,6 +1,7 @@
 /** All messages of the ZooKeeper protocol, in English. */
 
 import { en as animation } from "./animation.ts";
+import { en as check } from "./check.ts";
 import { en as explain } from "./explain-full.ts";
 import { en as short } from "./explain-short.ts";
 import { en as asked } from "./faq.ts";
@@ -16,6 +17,7 @@ import { en as whatIf } from "./what-if.ts";
 
 export const texts = {
   asked,
+  check,
   counted,
   explain,
   animation,

@@ -1,6 +1,7 @@
 /** All messages of the ZooKeeper protocol, in simplified Chinese. */
 import type { ZooKeeperMessages } from "../en/index.ts";
 import { zhCN as animation } from "./animation.ts";
+import { zhCN as check } from "./check.ts";
 import { zhCN as explain } from "./explain-full.ts";
 import { zhCN as short } from "./explain-short.ts";
 import { zhCN as asked } from "./faq.ts";
@@ -16,6 +17,7 @@ import { zhCN as whatIf } from "./what-if.ts";
 
 export const texts: ZooKeeperMessages = {
   asked,
+  check,
   counted,
   explain,
   animation,

@@ -1,5 +1,6 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
+import { describeNetwork } from "../../../render/board-heading.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
@@ -90,7 +91,7 @@ function renderWhatHappened(timeline: Timeline, step: number | undefined, contex
   const items = (step === undefined ? shortenList(rendered, context) : rendered).map(
     ({ label, text }): Block => ({ kind: "entry", label, text }),
   );
-  const network = board.network(view.trace.header.cluster["network"]);
+  const network = describeNetwork(view.trace.header, board);
   const writes = step === undefined ? describeWrites(view, { words: board, notation }) : [];
   const toNote = (text: string): Block => ({ kind: "entry", label: "", text });
   const notes = [network, step === undefined && statements.length < all.length ? words.shortened : ""];

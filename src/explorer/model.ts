@@ -1,0 +1,56 @@
+/** What the explorers need to know about a system. They know nothing about elections. */
+
+/** A finite state machine whose states are short arrays of 16-bit ids. */
+export interface Model {
+  /** The first state. Every state has its length, which must be even. */
+  readonly initial: Uint16Array;
+  /** The actions are the integers from 0 to `actionCount - 1`. */
+  readonly actionCount: number;
+  /**
+   * Writes the state after an action to `next`, and returns true. Returns false if the action is not possible.
+   *
+   * @throws IdOverflowError if the model needs an id that does not fit in 16 bits
+   */
+  apply(state: Uint16Array, action: number, next: Uint16Array): boolean;
+  /** Returns one bit for each condition of interest that is true in a state, such as a violated property. */
+  labelsOf(state: Uint16Array): number;
+}
+
+export interface Exploration {
+  /** The number of distinct states. Undefined for random walks, which do not remember states. */
+  readonly states?: number;
+  /** The number of actions applied. */
+  readonly edges: number;
+  /** The largest number of actions from the first state to a state that was reached. */
+  readonly depth: number;
+  /** True if every reachable state was visited. */
+  readonly complete: boolean;
+  /** By label bit: the shortest list of actions found that leads to a state with that label. */
+  readonly paths: ReadonlyMap<number, readonly number[]>;
+}
+
+/** Splits a bit mask into its bits: 5 becomes [1, 4]. */
+export function splitBits(mask: number): number[] {
+  return mask === 0 ? [] : [mask & -mask, ...splitBits(mask & (mask - 1))];
+}
+
+export class IdOverflowError extends Error {}
+
+/** Gives each distinct value a 16-bit id, starting at 0. Values with the same key count as equal. */
+export class IdTable<Value> {
+  readonly #values: Value[] = [];
+  readonly #ids = new Map<string, number>();
+
+  /** @throws IdOverflowError if the value is new and all ids are taken */
+  idOf(key: string, value: Value): number {
+    const known = this.#ids.get(key);
+    if (known !== undefined) return known;
+    if (this.#values.length > 0xffff) throw new IdOverflowError();
+    this.#ids.set(key, this.#values.length);
+    return this.#values.push(value) - 1;
+  }
+
+  get(id: number | undefined): Value {
+    return this.#values[id as number] as Value;
+  }
+}

@@ -1,0 +1,17 @@
+import { type CheckResult, type CheckSettings, checkElection, validateCheckSettings } from "../app/run/check.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
+
+/** The options of `zk-elect check`, under the same names. */
+export interface CheckOptions extends CheckSettings, Pick<ScenarioOptions, "set"> {}
+
+/**
+ * Explores every order of messages in the last election of a scenario, like `zk-elect check`. A property holds only if
+ * the result is `complete`, and then only within its `bounds`.
+ *
+ * @returns the document of `zk-elect check --json`; each violation also has a `trace` for `table` and `explain`
+ * @throws InputError for an invalid scenario or option, or a scenario without an election
+ */
+export function check(scenario: Scenario, options: CheckOptions = {}): CheckResult {
+  const settings = validateCheckSettings(options, "");
+  return checkElection(resolveCluster(scenario, options), settings);
+}

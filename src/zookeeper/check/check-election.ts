@@ -1,0 +1,112 @@
+import { InputError } from "../../errors/input-error.ts";
+import {
+  bytesPerState,
+  type SearchOptions,
+  type SearchProgress,
+  searchBreadthFirst,
+} from "../../explorer/breadth-first.ts";
+import { walkRandomly } from "../../explorer/random-walks.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { createSeededRandom } from "../../simulation/random.ts";
+import { buildCounterexample, type Counterexample } from "./counterexample.ts";
+import { ElectionModel } from "./election-model.ts";
+import { findElectionStart } from "./election-start.ts";
+import { violationLabel, winnerLabel } from "./properties.ts";
+import { type CheckBounds, type CheckDocument, type PropertyName, propertyNames, type WaitRule } from "./report.ts";
+
+/** The options of `zk-elect check`, under the same names. */
+export interface CheckSettings {
+  /** When a server's wait may end. Default: `any`. */
+  readonly wait?: WaitRule | undefined;
+  /** The largest number of slow connections. Default: 2 in a search with five or more voters, unless `wait` is given. */
+  readonly slow?: number | undefined;
+  /** The largest number of lost messages, resend timeouts and crashes in one run. Default: none. */
+  readonly faults?: Partial<CheckBounds["faults"]> | undefined;
+  /** The properties to check. Default: all. */
+  readonly property?: readonly PropertyName[] | undefined;
+  /** The number of states at which the search stops. Default: 8 million, or as many as fit in 500 MB. */
+  readonly states?: number | undefined;
+  /** The number of random walks to do instead of a search. */
+  readonly walks?: number | undefined;
+  /** The seed of the random walks. Default: 1. */
+  readonly seed?: number | undefined;
+}
+
+/** The document that `zk-elect check --json` prints, with the trace of each violation. */
+export interface CheckResult extends CheckDocument {
+  readonly violations: readonly Counterexample[];
+}
+
+interface CheckControl {
+  /** Whether a search stops at the first violation. Its result is then incomplete. */
+  readonly stopsAtViolation?: boolean;
+  readonly onProgress?: (progress: SearchProgress | { readonly walks: number }) => void;
+}
+
+/** A state grows with the square of the number of voters, and each voter needs a label bit. */
+const maxVoters = 15;
+/** From this many running voters on, there are too many orders to search them all. */
+const largeElection = 5;
+const defaultSlow = 2;
+const defaultStates = 8_000_000;
+const defaultBytes = 500_000_000;
+const maxBytes = 4_000_000_000;
+
+/**
+ * Explores the orders in which the last election of a scenario can go.
+ *
+ * @throws InputError if the scenario has no election or too many voters, or the states would need too much memory
+ */
+export function checkElection(
+  cluster: Cluster,
+  settings: CheckSettings,
+  { stopsAtViolation = false, onProgress }: CheckControl = {},
+): CheckResult {
+  if (cluster.protocol !== undefined) throw new InputError([{ path: "check", fault: ["notIn", cluster.protocol] }]);
+  const configured = cluster.servers.filter(({ role }) => role === "participant").length;
+  if (configured > maxVoters) throw new InputError([{ fault: ["tooManyVoters", configured, maxVoters] }]);
+  const start = findElectionStart(cluster);
+  const voters = start.servers.map(({ state }) => state.self.sid);
+  const { wait, walks, seed = 1 } = settings;
+  const isLarge = voters.length >= largeElection && wait === undefined && walks === undefined;
+  const slow = settings.slow ?? (isLarge ? defaultSlow : undefined);
+  const { loss = 0, timeout = 0, crash = 0 } = settings.faults ?? {};
+  const bounds = { wait: wait ?? "any", ...(slow !== undefined && { slow }), faults: { loss, timeout, crash } };
+
+  const properties = propertyNames.filter((name) => settings.property?.includes(name) ?? true);
+  const stopAt = stopsAtViolation ? properties.reduce((mask, name) => mask | violationLabel(name), 0) : 0;
+
+  const createModel = () => new ElectionModel(start, bounds);
+  const { paths, ...counts } =
+    walks === undefined
+      ? search(createModel(), settings.states, { stopAt, onProgress })
+      : walkRandomly(createModel, walks, createSeededRandom(seed), (done) => onProgress?.({ walks: done }));
+
+  return {
+    type: "check",
+    version: 1,
+    step: start.position.step + 1,
+    voters,
+    bounds,
+    properties,
+    ...(walks !== undefined && { walks, seed }),
+    ...counts,
+    winners: voters.filter((_, server) => paths.has(winnerLabel(server))),
+    violations: properties.flatMap((property) => {
+      const path = paths.get(violationLabel(property));
+      return path ? [buildCounterexample(cluster, start, createModel(), property, path)] : [];
+    }),
+  };
+}
+
+function search(model: ElectionModel, states: number | undefined, options: Omit<SearchOptions, "maxStates">) {
+  const statesIn = (bytes: number) => Math.floor(bytes / bytesPerState(model));
+  if (states !== undefined && states > statesIn(maxBytes)) {
+    const expected = ["integer", 1, statesIn(maxBytes)] as const;
+    throw new InputError([{ path: "--states", fault: ["expected", expected, ["written", String(states)]] }]);
+  }
+  return searchBreadthFirst(model, {
+    ...options,
+    maxStates: states ?? Math.min(defaultStates, statesIn(defaultBytes)),
+  });
+}

@@ -1,0 +1,51 @@
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
+import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
+import type { ElectionModel } from "./election-model.ts";
+import type { ElectionStart } from "./election-start.ts";
+import { runWithManualElection } from "./manual-election.ts";
+import type { CheckViolation, PropertyName } from "./report.ts";
+import { serverKey } from "./server-table.ts";
+
+/** A violation with its trace. The trace continues after the violation, until the cluster settles. */
+export interface Counterexample extends CheckViolation {
+  readonly trace: { readonly header: Header; readonly events: readonly TraceEvent[]; readonly result: ResultEvent };
+}
+
+/**
+ * Replays a path of the model in the simulation, which writes the trace.
+ *
+ * @throws Error if a server of the simulation differs from the model after any action, which is a bug
+ */
+export function buildCounterexample(
+  cluster: Cluster,
+  start: ElectionStart,
+  model: ElectionModel,
+  property: PropertyName,
+  path: readonly number[],
+): Counterexample {
+  const actions = path.map((action) => model.describe(action));
+  const sids = start.servers.map(({ state }) => state.self.sid);
+  const state = model.initial.slice();
+  const { events, result, steps, value } = runWithManualElection(cluster, start.position, (election) => {
+    for (const action of path) {
+      model.apply(state.slice(), action, state);
+      election.perform(model.describe(action));
+      sids.forEach((sid, server) => {
+        const [real, expected] = [election.nodeOf(sid).fle, model.serverIn(state, server)?.state];
+        if ((real ? serverKey(real) : "") === (expected ? serverKey(expected) : "")) return;
+        throw new Error(`server ${sid} of the simulation differs from the model of check`);
+      });
+    }
+    return election.events.length;
+  });
+  const decisions = sids.flatMap((sid, server) => {
+    const leader = model.serverIn(state, server)?.leader;
+    return leader === undefined ? [] : [{ sid, leader }];
+  });
+  // The title and the expectation describe the scenario's own run, not this one.
+  const { title, expect, ...scenario } = cluster;
+  const check = { property, step: start.position.step + 1, line: value + 1 };
+  const header = { ...traceHeader({ ...scenario, steps }), check };
+  return { property, steps: path.length, actions, decisions, trace: { header, events, result } };
+}

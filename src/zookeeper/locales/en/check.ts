@@ -1,0 +1,66 @@
+import { anyServer, list, plural, servers } from "../../../locales/en/grammar.ts";
+import { formatThousands } from "../../../locales/shared/numbers.ts";
+import type { CheckBounds, PropertyName } from "../../check/report.ts";
+
+const count = (n: number, noun: string) => `${formatThousands(n)} ${noun}${n === 1 ? "" : "s"}`;
+
+function describeDelays({ wait, slow }: CheckBounds): string {
+  if (slow !== undefined) return `at most ${plural(slow, "slow connection")}, one fixed order on the others`;
+  return {
+    any: "any delay",
+    own: "no wait ends while a message is on its way to that server",
+    all: "no wait ends while any message is on its way",
+  }[wait];
+}
+
+function describeFaults({ faults: { loss, timeout, crash } }: CheckBounds): string {
+  const allowed = [
+    ...(loss > 0 ? [plural(loss, "lost message")] : []),
+    ...(timeout > 0 ? [plural(timeout, "timeout")] : []),
+    ...(crash > 0 ? [plural(crash, "crash", "crashes")] : []),
+  ];
+  return allowed.length === 0 ? "no faults" : `at most ${list(allowed)}`;
+}
+
+/** English messages of `zk-elect check`. */
+export const en = {
+  /** @param step undefined if the scenario has only one step */
+  election: (voters: readonly number[], step: number | undefined) =>
+    `Election${step === undefined ? "" : ` in step ${step}`}${voters.length === 0 ? "" : ` among ${servers(voters)}`}:`,
+  winners: (sids: readonly number[], complete: boolean): string => {
+    if (!complete) return sids.length === 0 ? "no winner was found." : `${anyServer(sids)} can win, and maybe others.`;
+    if (sids.length === 0) return "no server can win within the bounds.";
+    return sids.length === 1 ? `only S${sids[0]} can win within the bounds.` : `${anyServer(sids)} can win.`;
+  },
+  searched: (states: number) => `Searched all ${count(states, "state")}.`,
+  stopped: (states: number, depth: number) =>
+    `Incomplete: the search stopped at ${count(states, "state")}, ${count(depth, "step")} deep.`,
+  walked: (walks: number, seed: number) => `Incomplete: ${count(walks, "random walk")} with seed ${seed}.`,
+  bounds: (bounds: CheckBounds) => `Bounds: ${describeDelays(bounds)}, ${describeFaults(bounds)}.`,
+  ignoresNetwork: "These bounds replace the scenario's latency and loss.",
+
+  verdicts: { violated: "VIOLATED", holds: "holds within the bounds", unknown: "no violation found" },
+  properties: {
+    agreement: "all servers choose the same leader",
+    "one-leader": "at most one server is LEADING",
+    "best-vote": "a leader's data is as new as a quorum's",
+  } satisfies Record<PropertyName, string>,
+
+  run: (property: PropertyName, steps: number, isShortest: boolean) =>
+    `${property} fails in ${plural(steps, "step")}${isShortest ? "" : " (shorter runs may exist)"}.`,
+  lost: (from: number, to: number) => `A vote from S${from} to S${to} is lost.`,
+  decidesEarly: (sid: number, better: number) => `S${sid} decides before any vote for S${better} reaches it.`,
+  costsTime:
+    "This costs clients time, not data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
+  risksData: "A leader with older data than a quorum may lack committed writes.",
+  traceHint: (property: PropertyName) => `To see how a run ends, add: --counterexample ${property} | zk-elect table`,
+  slowHint: "More slow connections may break a property. Try --walks 100000.",
+  incompleteHint: "To go further, raise --states, or try --slow 2 or --walks 100000.",
+
+  noCounterexample: (property: PropertyName) => `no run that violates ${property} was found.`,
+  searching: (states: number, depth: number, megabytes: number) =>
+    `${count(states, "state")}, depth ${depth}, ${megabytes} MB`,
+  walking: (done: number, of: number) => `${formatThousands(done)} of ${count(of, "walk")}`,
+};
+
+export type CheckMessages = typeof en;
