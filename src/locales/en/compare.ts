@@ -99,6 +99,9 @@ export const en = {
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
   /** Explains a leader that is shown in brackets. */
   believing: "In brackets: a server that wrongly believes it is still the leader.",
+  /** Shown if Raft runs with its default timeout, because readers compare its times with those of etcd. */
+  paperTimeout:
+    "Raft's times above use the paper's election timeout of 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To use its timeout, add:",
   nobody: "none",
   nothing: "-",
   toTheEnd: "to the end",

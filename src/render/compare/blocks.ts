@@ -25,6 +25,7 @@ export function buildComparisonBlocks(comparison: Comparison, words: ComparisonC
     // The differences matter most, so they come early enough to appear on the first screen.
     ...differenceBlocks(differences, compare, several ? compare.withSeed(comparison.seeds[0]) : undefined),
     ...ruleBlocks(rows, words),
+    ...paperTimeoutBlocks(comparison, compare),
     costTable(rows, words),
     ...costLegend(rows, words),
     ...(several ? [{ kind: "line" as const, text: compare.ofSeed(comparison.seeds[0]), tone: "quiet" as const }] : []),
@@ -152,4 +153,14 @@ export function formatDifference(difference: Difference, { difference: texts }: 
   // TypeScript cannot correlate the message function with the difference's kind, so a cast is needed.
   const text = texts[difference.kind] as (fact: typeof difference) => string;
   return text(difference);
+}
+
+/** Says which election timeout Raft uses, unless Raft is not compared or the scenario sets the timeout. */
+function paperTimeoutBlocks({ header, rows }: Comparison, { paperTimeout }: CompareMessages): Block[] {
+  const options = header.cluster["raft"] as { readonly electionTimeout?: unknown } | undefined;
+  if (!rows.some(({ protocol }) => protocol === "raft") || options?.electionTimeout !== undefined) return [];
+  return [
+    { kind: "line", text: paperTimeout },
+    { kind: "command", text: '--set "raft.electionTimeout=[1000,2000]"' },
+  ];
 }

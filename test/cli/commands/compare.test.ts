@@ -294,3 +294,14 @@ test("the built program runs compare, and writes an output file only when it is 
   const output = await runProgram([...args, "-o", "/nowhere/at-all"]);
   expect(output).toMatchObject({ code: 2, out: "" });
 });
+
+test("a comparison with etcd says that it uses the paper's timeout, and names an option that gives etcd's", async () => {
+  const argv = ["compare", "three-server-leader-fails", "--protocols", "zookeeper,etcd"];
+  const { out } = await run(argv);
+  expect(out).toContain("the paper's election timeout of 150 to 300 ms");
+  const [, setting = ""] = /--set "(.*)"/.exec(out) ?? [];
+  const slower = await run([...argv, "--set", setting]);
+  expect(slower.out).toMatch(/raft +\S S1 +\S S1 +\S 1\d{3} ms/);
+  expect(slower.out).not.toContain("paper");
+  expect((await run([...argv.slice(0, -1), "zookeeper,curator"])).out).not.toContain("paper");
+});
