@@ -5,7 +5,7 @@ import { renderBlocks } from "../../render/render-blocks.ts";
 import type { Style } from "../../render/style.ts";
 import { mythMessagesOf, rulesMessagesOf, sourceTourMessagesOf } from "../../zookeeper/locales/messages.ts";
 import { lookUpPage } from "../../zookeeper/teaching/faq/lookup.ts";
-import type { Counted } from "../../zookeeper/teaching/faq/pages.ts";
+import type { Counted, RelatedEntry } from "../../zookeeper/teaching/faq/pages.ts";
 import { listMyths, type MythEntry, renderMyths } from "../../zookeeper/teaching/glossary/myths.ts";
 import { buildRulesData, renderRulesPage, renderTermRules } from "../../zookeeper/teaching/glossary/rules-page.ts";
 import { buildSourceTourData, renderSourceTour } from "../../zookeeper/teaching/glossary/source-tour.ts";
@@ -35,6 +35,8 @@ export interface RulesDocument extends Partial<RulesData> {
   readonly counted?: readonly Counted[];
   /** True if nothing answers the question exactly, so the other fields hold the closest matches. */
   readonly nearest?: true;
+  /** For a question: up to two further entries that match it, the better one first. */
+  readonly related?: readonly RelatedEntry[];
   /** A tour of ZooKeeper's source code, method by method. */
   readonly source?: ReturnType<typeof buildSourceTourData>;
 }

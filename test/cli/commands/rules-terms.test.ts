@@ -8,6 +8,8 @@ import { argumentsOf, problems, run } from "../fake-io.ts";
 interface Found {
   terms: { id: string; text: string; not?: string; command: string }[];
   myths: { id: string; command: string }[];
+  questions: { id: string }[];
+  related?: { heading: string; command: string }[];
 }
 
 async function lookedUp(term: string, lang = "en"): Promise<Found> {
@@ -25,6 +27,8 @@ const called: Record<string, readonly string[]> = {
   ports: ["2888", "3888", "端口", "选举端口"],
   partition: ["network partition", "网络分区", "CAP", "一致性"],
   electionEpoch: ["n.round", "logicalclock", "Logical-Clock", "选举轮次", "選舉輪次", "逻辑时钟", "election epoch"],
+  NEWLEADER: ["newleader"],
+  UPTODATE: ["uptodate"],
   recvset: ["RecvSet", "归档", "歸檔"],
   outofelection: ["outOfElection"],
   "herd-effect": ["惊群", "驚群", "羊群效应", "thundering herd"],
@@ -262,6 +266,49 @@ test.each(near)("%s is shown as the closest match, not as an answer", async (ids
   expect((await lookedUp("What is a session?")) as object).not.toHaveProperty("nearest");
 });
 
+test("the answer to a question starts with the heading of its entry, and ends with two other matches", async () => {
+  const { out } = await run(["rules", "How long does failover take with 5 servers?"]);
+  expect(out).toMatch(/^Best match:\n\nHow long does an election take\?/);
+  expect(out).toMatch(/\nOther matches\n(?: {2}.+\n {2}zk-elect rules \S+\n){2}$/);
+});
+
+test.each(languages)("in %s, each other match names a command that shows its heading", async (lang) => {
+  const matches = new Map<string, string>();
+  for (const phrase of [asked, refuted].flatMap((table) => Object.values(table).flat())) {
+    for (const { command, heading } of (await lookedUp(phrase, lang)).related ?? []) matches.set(command, heading);
+  }
+  expect(matches.size).toBeGreaterThan(20);
+  for (const [command, heading] of matches) {
+    const { out } = await run([...argumentsOf(command), "--lang", lang]);
+    expect(out, command).toContain(heading.replace(/^.*["“「](.*)["”」]$/, "$1"));
+  }
+});
+
+test("a question about reads without a leader is not answered with the normal case", async () => {
+  const { myths } = await lookedUp("Can a follower serve reads when there is no leader?");
+  expect(myths.map(({ id }) => id)).toEqual(["read-only"]);
+});
+
+test.each([
+  "Why does server 3 lead when a 5-node cluster first starts up?",
+  "Can I lose data in a 3 node cluster?",
+  "5台服务器的集群启动时为什么3号是leader",
+])("a server count does not select the entries about the quorum: %s", async (phrase) => {
+  const found = await lookedUp(phrase);
+  expect(found).not.toHaveProperty("counted");
+  expect(found.questions.filter(({ id }) => id === "odd" || id === "service")).toEqual([]);
+});
+
+test("a computed answer to a question with unknown words is only the nearest match", async () => {
+  const found = await lookedUp("What happens to writes in flight when the leader of 5 servers crashes?");
+  expect(found).toHaveProperty("nearest", true);
+});
+
+test.each(["ISR", "KRaft"])("%s says that Kafka picks a leader in the order of the assigned replicas", async (term) => {
+  const [entry] = (await lookedUp(term)).terms;
+  expect(`${entry?.text} ${entry?.not}`).toMatch(/first (of the partition's )?assigned replicas? that is live/);
+});
+
 test("a question without any known term is rejected", async () => {
   for (const phrase of ["zookeeper 怎么实现分布式锁", "How do I install Java?"]) {
     expect(await run(["rules", phrase]), phrase).toMatchObject({ code: 2, out: "" });
@@ -284,7 +331,7 @@ const counted: readonly (readonly [answer: string, ...phrases: readonly string[]
     "4 servers, one crashes: is there still a leader?",
     "四台宕机一台还能用吗",
   ],
-  ["Two servers work only while both are up", "Can ZooKeeper run with 2 servers?", "两台服务器行吗"],
+  ["Two servers work only while both are up", "Can ZooKeeper run with 2 servers?", "两台服务器可以吗"],
   [
     "You need 7 servers to survive 3 failures",
     "How many servers do I need to tolerate 3 failures?",

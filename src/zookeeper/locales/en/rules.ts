@@ -170,6 +170,11 @@ export const en = {
   more: "Look up a term, such as epoch, quorum or LOOKING",
   /** Printed above a related entry when no entry answers the user's question exactly. */
   nearest: "There is no exact answer to this question. The nearest match is:",
+  /** Printed above the entry that matches all words of the user's question. */
+  bestMatch: "Best match:",
+  otherMatches: "Other matches",
+  /** The heading of a misconception in the list of other matches. */
+  misconception: (claim: string) => `Misconception: "${claim}"`,
   /** Puts a wrong claim in quotation marks. */
   quoted: (claim: string) => `"${claim}"`,
 

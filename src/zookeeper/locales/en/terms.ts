@@ -213,6 +213,14 @@ export const en: GlossaryMessages = {
       what: "the leader sends a follower a full snapshot, because the follower is too far behind to get the writes one by one",
       not: "sent in every synchronization",
     },
+    NEWLEADER: {
+      what: "the packet that the leader sends a follower after DIFF, TRUNC or SNAP. The follower stores the new epoch as its currentEpoch, and acknowledges. Once a majority has acknowledged, the leader starts serving",
+      not: "the result of the election: each server counts the votes itself",
+    },
+    UPTODATE: {
+      what: "the packet that ends a follower's synchronization. The leader sends it once a majority has acknowledged NEWLEADER, and the follower then starts serving clients",
+      not: "a promise that later reads are current: a follower can still lag behind the leader",
+    },
     commit: {
       what: "a majority has logged a write, and clients are told that it succeeded",
       not: "required for a write to survive: the new leader keeps every write in its log, confirmed or not",

@@ -161,6 +161,9 @@ export const zhCN: RulesMessages = {
     },
   },
   nearest: "这里没有正好回答这个问题的内容。最接近的是：",
+  bestMatch: "最匹配的条目：",
+  otherMatches: "其他匹配的条目",
+  misconception: (claim) => `误解：“${claim}”`,
   more: "查一个术语，例如 epoch、过半、LOOKING",
 
   sections: {

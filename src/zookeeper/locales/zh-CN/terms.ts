@@ -239,6 +239,14 @@ export const zhCN: GlossaryMessages = {
       what: "跟随者落后太多，Leader 无法逐个补发，于是发送完整的快照",
       not: "每次同步都要发送",
     },
+    NEWLEADER: {
+      what: "Leader 在 DIFF、TRUNC 或 SNAP 之后发给跟随者的消息。跟随者把新的 epoch 存为 currentEpoch，然后确认。过半的服务器确认之后，Leader 开始服务",
+      not: "选举结果的通知：每台服务器各自统计选票",
+    },
+    UPTODATE: {
+      what: "结束跟随者同步的消息。过半的服务器确认 NEWLEADER 之后，Leader 才发送它；跟随者收到后开始为客户端服务",
+      not: "保证之后读到的都是最新数据：跟随者仍可能落后于 Leader",
+    },
     commit: {
       label: "提交",
       found: ["已提交", "确认"],

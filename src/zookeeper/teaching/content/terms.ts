@@ -247,6 +247,8 @@ export const terms = {
     run: "simulate deposed-leader --phases",
   },
   SNAP: { names: [], found: ["snapshot"], java: ["LearnerHandler.syncFollower"], run: "simulate far-behind --phases" },
+  NEWLEADER: { names: [], java: ["Leader.NEWLEADER", "Leader.waitForNewLeaderAck"], run: "simulate --phases" },
+  UPTODATE: { names: [], java: ["Leader.UPTODATE", "Learner.syncWithLeader"], run: "simulate --phases" },
   commit: {
     names: ["committed"],
     found: ["confirmed", "ack", "acknowledgement"],

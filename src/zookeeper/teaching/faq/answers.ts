@@ -285,7 +285,7 @@ export const faqAnswers: readonly Answer[] = [
   {
     card: { myth: "read-only" },
     asked: ["reads", "works|fails election|looking", "during works|reads|data", "not leader reads|works"],
-    besides: "elects election when data works looking handles clients request during fails leader",
+    besides: "elects election when data works looking handles clients request during fails leader follower observer",
   },
   {
     card: { terms: ["election"] },

@@ -11,17 +11,19 @@ import { sourceTourNames } from "../content/source-tour.ts";
 import { extractCandidateNames } from "../content/terms.ts";
 import { buildRulesData, listRuleNames } from "../glossary/rules-page.ts";
 import { listGlossaryEntries, listTermNames } from "../glossary/terms.ts";
-import type { FaqEntry } from "./answers.ts";
+import { type FaqEntry, faqAnswers } from "./answers.ts";
 import { findClosestFaqEntry, findFaqEntry, findQuorumFaqEntry, findSubjectTerms } from "./matching.ts";
 import { answerSystemQuestion, findOtherSystems, isAboutUncoveredSystem } from "./other-systems.ts";
 import {
   buildPageForEntry,
   buildPageForNames,
   type FaqPage,
+  markAsBestMatch,
   markAsClosestMatch,
   prependQuorumAnswers,
 } from "./pages.ts";
 import { parseQuorumQuestion } from "./quorum-questions.ts";
+import { appendRelatedEntries } from "./related-entries.ts";
 import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
 
 /** Matches the number or heading mark in front of a question that was copied from a list. */
@@ -39,7 +41,7 @@ const dictionaries = new Map<Language, Dictionary>();
  * @throws InputError if there is no answer and no related entry
  */
 export function lookUpPage(phrase: string, language: Language): FaqPage {
-  const own = buildPageForNames([phrase], language);
+  const own = buildPageForNames([phrase], language) ?? findPageForEntryId(phrase, language);
   if (own) return own;
   const { called, found } = listAllNames(language);
   const question = phrase.replace(listNumber, "");
@@ -50,15 +52,17 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
   if (systems.length > 0) {
     const about = answerSystemQuestion(systems, question, [...called, ...found], [...called, ...listQuestionWords()]);
     const page = about && buildPageForEntry(about, language);
-    if (page) return page;
+    if (page) return markAsBestMatch(page, language);
     const nearest = buildPageForEntry({ terms: systems.flatMap(({ elects }) => elects) }, language);
     if (nearest && !isAboutUncoveredSystem(question)) return markAsClosestMatch(nearest, language);
   }
-  const page = findAnswerPage(question, words, language) ?? findPageForNameIn(phrase, words, language);
+  const answer = findAnswerPage(question, words, language);
+  if (answer) return answer;
+  const page = findPageForNameIn(phrase, words, language);
   if (page) return page;
   const nearest = isAboutUncoveredSystem(question) ? undefined : findClosestFaqEntry(words);
   const near = nearest && buildPageForEntry(nearest, language);
-  if (near) return markAsClosestMatch(near, language);
+  if (near) return appendRelatedEntries(markAsClosestMatch(near, language), words, language);
   const known = [...new Set([...called, ...found].map(([name]) => name))];
   throw new InputError([{ fault: buildUnknownTermError(phrase, words, known, language) }]);
 }
@@ -71,7 +75,20 @@ function findAnswerPage(question: string, words: readonly Token[], language: Lan
   const counts = isAboutUncoveredSystem(question) ? [] : parseQuorumQuestion(question);
   const counting = counts.length > 0 ? findQuorumFaqEntry(card, counts, words) : undefined;
   const page = (counting ?? card) && buildPageForEntry((counting ?? card) as FaqEntry, language);
-  return page && counting ? prependQuorumAnswers(counts, page, language) : page;
+  if (!page) return undefined;
+  // A request for a definition names its terms, so it needs no list of other matches.
+  if (!counting && !faqAnswers.some((answer) => answer.card === card)) return page;
+  const listed = appendRelatedEntries(page, words, language);
+  if (!counting) return markAsBestMatch(listed, language);
+  const computed = prependQuorumAnswers(counts, listed, language);
+  // An unknown word may be the real subject of the question.
+  return words.some(({ means }) => means.size === 0) ? markAsClosestMatch(computed, language) : computed;
+}
+
+/** Returns the page of the misconception with this id. The list of other matches names misconceptions by id. */
+function findPageForEntryId(id: string, language: Language): FaqPage | undefined {
+  const found = faqAnswers.find(({ card }) => "myth" in card && card.myth === id);
+  return found && buildPageForEntry(found.card, language);
 }
 
 /** Lists the names (`called`) and search keywords (`found`) of all rules, terms and Java members, each with its id. */

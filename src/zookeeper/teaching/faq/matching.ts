@@ -3,6 +3,7 @@ import { en, type FaqMessages } from "../../locales/en/faq.ts";
 import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
 import type { TermId } from "../content/terms.ts";
 import { type FaqEntry, faqAnswers } from "./answers.ts";
+import { isNumeral } from "./quorum-questions.ts";
 import type { Token } from "./tokenize.ts";
 
 type Aspect = keyof FaqMessages;
@@ -33,7 +34,7 @@ function findBestEntry(
 ): FaqEntry | undefined {
   const fitting = faqAnswers.flatMap(({ card, asked, besides = "" }) =>
     asked
-      .map((one) => one.split(" ").map((part) => part.split("|")))
+      .map(parsePattern)
       .filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))))
       .filter((parts) => fits(parts, besides.split(" ")))
       .map((parts) => ({ card, parts: parts.length })),
@@ -51,6 +52,42 @@ export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   return best ?? findDefinitionEntry(words);
 }
 
+/**
+ * Returns the FAQ entries that share a subject with a question, the best match first. An entry ranks higher if one of
+ * its patterns matches in full, and if its patterns have words of the question that few other entries have.
+ */
+export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
+  const words = withoutNumerals(question);
+  const common = [...neutralMeanings, ...generalTerms.flat(), ...questionMeanings, "elects", "not"];
+  const specific = words.filter((word) => !canMean(word, common));
+  const scored = faqAnswers.map(({ card, asked, besides = "" }) => {
+    const patterns = asked.map(parsePattern);
+    const matching = patterns.filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))));
+    const longest = Math.max(0, ...matching.map(({ length }) => length));
+    const named = specific.filter((word) => canMean(word, patterns.flat(2)));
+    const rarity = named.reduce((sum, word) => sum + 2 / countEntriesWith(word), 0);
+    const covered = words.filter((word) => canMean(word, [...patterns.flat(2), ...besides.split(" ")])).length;
+    return { card, score: longest + rarity + covered / (4 * words.length) };
+  });
+  return scored
+    .filter(({ score }) => score > 0)
+    .toSorted((a, b) => b.score - a.score)
+    .map(({ card }) => card);
+}
+
+/** Drops the numbers from a question. A question that mentions "5 servers" need not be about the number of servers. */
+function withoutNumerals(words: readonly Token[]): readonly Token[] {
+  return words.filter(({ text }) => !isNumeral(text));
+}
+
+function countEntriesWith(word: Token): number {
+  return faqAnswers.filter(({ asked }) => canMean(word, asked.flatMap(parsePattern).flat())).length;
+}
+
+function parsePattern(pattern: string): Parts {
+  return pattern.split(" ").map((part) => part.split("|"));
+}
+
 /** The ids of the entries that may be printed below a computed quorum answer. */
 const quorumEntryIds: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
 const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
@@ -66,7 +103,9 @@ export function findQuorumFaqEntry(
   words: readonly Token[],
 ): FaqEntry | undefined {
   const id = card && ("question" in card ? card.question : "myth" in card ? card.myth : "");
-  const isAsked = words.some((word) => canMean(word, quorumMeanings)) && !words.some((word) => canMean(word, ["who"]));
+  const isAsked =
+    withoutNumerals(words).some((word) => canMean(word, quorumMeanings)) &&
+    !words.some((word) => canMean(word, ["who", "why", "howLong"]));
   if (card ? !quorumEntryIds.includes(id ?? "") : !isAsked) return undefined;
   if (counts.every(({ servers }) => servers <= 2)) return { myth: "two-at-least" };
   return card && id !== "two-at-least" ? card : { question: "service" };
@@ -78,7 +117,7 @@ export function findQuorumFaqEntry(
  */
 export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (!words.some((word) => canMean(word, questionMeanings))) return undefined;
-  const best = findBestEntry(words, (parts) => parts.length > 1 || isSpecific(parts));
+  const best = findBestEntry(withoutNumerals(words), (parts) => parts.length > 1 || isSpecific(parts));
   const terms = [...new Set(findSubjectTerms(words).flatMap(({ means }) => termsAmong(means)))];
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
 }

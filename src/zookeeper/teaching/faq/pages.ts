@@ -23,7 +23,15 @@ export interface FaqPage {
     readonly myths: readonly MythEntry[];
     readonly counted?: readonly Counted[];
     readonly nearest?: true;
+    readonly related?: readonly RelatedEntry[];
   };
+}
+
+/** Another entry that matches a question. */
+export interface RelatedEntry {
+  readonly heading: string;
+  /** The command that shows the entry. */
+  readonly command: string;
 }
 
 /** An answer computed from a server count in the question. */
@@ -65,7 +73,9 @@ export function buildPageForEntry(card: FaqEntry, language: Language): FaqPage |
   const id = "question" in card ? card.question : card.misunderstanding;
   const found = findRulesForTerm(rulesMessagesOf(language), id);
   const questions = found.questions.filter((one) => one.id === id);
-  return buildPage({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);
+  const page = buildPage({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);
+  // A single question is its own heading, so drop "Common questions".
+  return questions.length > 0 ? { ...page, blocks: page.blocks.slice(1) } : page;
 }
 
 function joinPages(first: FaqPage, { blocks, data }: FaqPage): FaqPage {
@@ -108,6 +118,11 @@ function commandFor({ servers, mayFail, failed = mayFail }: QuorumCounts): Pick<
 export function markAsClosestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
   const { nearest } = rulesMessagesOf(language);
   return { blocks: [{ kind: "line", text: nearest }, ...blocks], data: { ...data, nearest: true } };
+}
+
+/** Adds a first line to a page which says that the page is the result of a search. */
+export function markAsBestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
+  return { blocks: [{ kind: "line", text: rulesMessagesOf(language).bestMatch }, ...blocks], data };
 }
 
 interface Found {

@@ -78,6 +78,11 @@ export function parseQuorumQuestion(question: string): readonly QuorumCounts[] {
   return [...countsOf(found, asksHowMany.test(text))];
 }
 
+/** Checks whether a word is a number, in digits or spelled out. */
+export function isNumeral(word: string): boolean {
+  return /^\d/.test(word) || numerals.some((names) => names.includes(word.toLowerCase().replace(/[台臺个個]$/, "")));
+}
+
 function kindOf(before: string, after: string): "all" | "failed" | "left" | undefined {
   if (beforeNonCount.test(before) || afterNonCount.test(after)) return undefined;
   if (beforeFailedCount.test(before) && (isLatin.test(before) || afterServerCount.test(after))) return "failed";

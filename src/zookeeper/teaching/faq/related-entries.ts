@@ -1,0 +1,47 @@
+/** Lists further FAQ entries below an answer, because the best match for a question may be the wrong one. */
+import type { Language } from "../../../locales/languages.ts";
+import type { Block } from "../../../render/blocks.ts";
+import { rulesMessagesOf } from "../../locales/messages.ts";
+import type { FaqEntry } from "./answers.ts";
+import { rankFaqEntries } from "./matching.ts";
+import { buildPageForEntry, type FaqPage, type RelatedEntry } from "./pages.ts";
+import type { Token } from "./tokenize.ts";
+
+const maxRelated = 2;
+
+/** Adds the headings of the next best matches to a page, each with the command that shows it. */
+export function appendRelatedEntries(page: FaqPage, words: readonly Token[], language: Language): FaqPage {
+  const { questions, misunderstandings, myths, terms } = page.data;
+  const shown = new Set<string>([...questions, ...misunderstandings, ...myths, ...terms].map(({ id }) => id));
+  const related: RelatedEntry[] = [];
+  for (const entry of rankFaqEntries(words)) {
+    const id = idOf(entry);
+    if (related.length === maxRelated || shown.has(id)) continue;
+    shown.add(id);
+    related.push({ heading: headingOf(entry, language), command: `zk-elect rules ${id}` });
+  }
+  if (related.length === 0) return page;
+  const blocks: Block[] = [
+    { kind: "heading", text: rulesMessagesOf(language).otherMatches },
+    ...related.map(({ heading, command }): Block => ({ kind: "entry", text: heading, note: command })),
+  ];
+  return { blocks: [...page.blocks, ...blocks], data: { ...page.data, related } };
+}
+
+/** Returns the name under which `zk-elect rules` shows an entry. */
+function idOf(entry: FaqEntry): string {
+  if ("terms" in entry) return entry.question ?? entry.terms[0] ?? "";
+  if ("myth" in entry) return entry.myth;
+  return "question" in entry ? entry.question : entry.misunderstanding;
+}
+
+/** Returns the question that an entry answers, the claim that it corrects, or the term that it defines. */
+function headingOf(entry: FaqEntry, language: Language): string {
+  const id = idOf(entry);
+  const find = <Item extends { readonly id: string }>(items: readonly Item[] = []) =>
+    items.find((item) => item.id === id);
+  const data = buildPageForEntry(entry, language)?.data;
+  const claim = (find(data?.misunderstandings) ?? find(data?.myths))?.claim;
+  if (claim !== undefined) return rulesMessagesOf(language).misconception(claim);
+  return find(data?.questions)?.question ?? find(data?.terms)?.term ?? id;
+}
