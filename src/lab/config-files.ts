@@ -45,6 +45,9 @@ export function buildServerSettings(ports: Ports, { tickTime, initLimit, syncLim
     "# Only processes crash in the lab, so the page cache is as safe as the disk.",
     "forceSync=no",
     "preAllocSize=64",
+    "# In 3.8.0, a follower that logs its DIFF too quickly breaks the synchronization (ZOOKEEPER-4685).",
+    "flushDelay=300",
+    "maxWriteQueuePollTime=100",
   ];
 }
 

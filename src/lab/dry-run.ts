@@ -33,7 +33,7 @@ export function checkLabRun(
   let partition: Partition;
   let lastTimed: LabProblem | undefined;
   for (const [index, { action, forMs }] of cluster.steps.entries()) {
-    const path = `steps[${index}]`;
+    const step = index + 1;
     if (action.kind === "partition" || action.kind === "heal")
       partition = "groups" in action ? action.groups : undefined;
     for (const sid of "sids" in action ? action.sids : []) {
@@ -41,13 +41,13 @@ export function checkLabRun(
       else paused.delete(sid);
     }
     if (forMs !== undefined) {
-      lastTimed = { path: `${path}.for`, kind: "exact-time", ms: forMs };
+      lastTimed = { step, kind: "exact-time", ms: forMs };
       if (forMs < (settled[index]?.t ?? 0) - (settled[index - 1]?.t ?? 0)) return lastTimed;
     }
     if (rolesOf(settled[index]) !== rolesOf(expected[index])) return lastTimed;
-    if (rolesOf(staged[index]) !== rolesOf(expected[index])) return { path, kind: "zxids-change-result" };
+    if (rolesOf(staged[index]) !== rolesOf(expected[index])) return { step, kind: "zxids-change-result" };
     const started = cluster.servers.filter(({ sid }) => isMeantToRun(cluster, sid, index) && !paused.has(sid));
-    if (!isSettled(cluster, started, staged[index], partition)) return { path, kind: "never-settles" };
+    if (!isSettled(cluster, started, staged[index], partition)) return { step, kind: "never-settles" };
   }
   return undefined;
 }

@@ -5,6 +5,7 @@
  * lets the wanted server win an election first, and then writes until each server has its zxid's counter.
  */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
+import { sidsOf } from "../trace/cluster/sids.ts";
 import { counterOf, epochOf, makeZxid } from "../zxid.ts";
 import type { Disk } from "./data-files.ts";
 import type { LabProblem } from "./lab-error.ts";
@@ -31,25 +32,20 @@ function findRunningServers({ servers, steps }: Cluster): Server[] {
 /** Returns the reasons why real servers cannot be brought into the scenario's initial state. */
 export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem[] {
   const running = findRunningServers(cluster);
-  const pathOf = (server: Server) => `servers[${cluster.servers.indexOf(server)}]`;
-  const canFollow = ({ zxid, epoch, acceptedEpoch, log, snapshot }: Server) =>
+  const isQuorum = (servers: readonly Server[]) => formsQuorum(cluster.servers, sidsOf(servers));
+  if (!isQuorum(running)) return [{ path: "leader", kind: "leader-without-quorum" }];
+  if (counterOf(leader.zxid) > maxWrites) return [{ path: "leader", kind: "large-counter", max: maxWrites }];
+  const canFollow = ({ role, zxid, epoch, acceptedEpoch, log, snapshot }: Server) =>
     epoch === leader.epoch &&
     acceptedEpoch === epoch &&
     zxid <= leader.zxid &&
     (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
     log === undefined &&
-    snapshot === undefined;
-  const problems = running
-    .filter((server) => !canFollow(server))
-    .map(
-      (server): LabProblem => ({ path: pathOf(server), kind: "not-a-follower", sid: server.sid, leader: leader.sid }),
-    );
-  if (counterOf(leader.zxid) > maxWrites) {
-    problems.push({ path: `${pathOf(leader)}.zxid`, kind: "too-many", of: "writes", max: maxWrites });
-  }
-  const sids = running.map(({ sid }) => sid);
-  if (!formsQuorum(cluster.servers, sids)) problems.push({ path: "leader", kind: "leader-without-quorum" });
-  return problems;
+    snapshot === undefined &&
+    // An observer receives only committed writes.
+    (role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid)));
+  const impossible = running.filter((server) => !canFollow(server));
+  return impossible.map(({ sid }) => ({ path: "servers", kind: "not-a-follower", sid, leader: leader.sid }));
 }
 
 /** Returns the prelude, and the servers with the zxids and epochs that they really have when the first step acts. */

@@ -5,7 +5,10 @@ export type Refusal =
   | { readonly kind: "other-protocol"; readonly protocol: string }
   | { readonly kind: "too-many"; readonly of: "servers" | "steps" | "writes"; readonly max: number }
   | { readonly kind: "fixed-setting"; readonly value: string | number }
-  | { readonly kind: "network" | "crash-point" | "other-step" | "election-epoch" | "large-epoch" }
+  | { readonly kind: "network" | "crash-point" | "other-step" }
+  | { readonly kind: "election-epoch" | "large-epoch"; readonly sid: number }
+  /** The initial leader's zxid would take more than `max` writes to reach. */
+  | { readonly kind: "large-counter"; readonly max: number }
   /** The step ends before the servers have settled, or the result depends on its exact length. */
   | { readonly kind: "exact-time"; readonly ms: number }
   | { readonly kind: "never-settles" }
@@ -22,8 +25,10 @@ export type LabProblem = (
   /** `logLine` is the most telling line of the server's log. */
   | { readonly kind: "server-exited"; readonly sid: number; readonly logLine: string }
 ) & {
-  /** The scenario field or the option that has the problem. */
+  /** The top-level scenario field or the option that has the problem. */
   readonly path?: string;
+  /** The step that has the problem, counted from 1 as in `simulate --step`. */
+  readonly step?: number;
 };
 
 /** The lab cannot run this scenario on this machine (exit code 2). */

@@ -1,12 +1,12 @@
 /** Finds the fields and steps of a scenario that real servers cannot be made to follow. */
-import type { Cluster, Server, Step } from "../scenario/model/cluster.ts";
+import type { Action, Cluster, Server } from "../scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../scenario/model/defaults.ts";
 import { epochOf } from "../zxid.ts";
 import { maxWrites } from "./initial-leader.ts";
 import type { LabProblem } from "./lab-error.ts";
 
 /** Each server is a JVM that needs about 100 MB of memory. */
-export const maxServers = 12;
+const maxServers = 12;
 const maxSteps = 100;
 /** Java compares zxids as signed numbers, so an epoch must stay well below 2^31. */
 const maxEpoch = 2 ** 30;
@@ -26,20 +26,20 @@ export function findUnsupported(cluster: Cluster): LabProblem[] {
     ...fixed("timing.finalizeWait", timing.finalizeWait, defaultTiming.finalizeWait),
     ...fixed("commitLogCount", cluster.commitLogCount, defaultCommitLogCount),
     ...(isPlain ? [] : [{ path: "network", kind: "network" } as const]),
-    ...servers.flatMap((server, index) => checkServer(server, `servers[${index}]`, cluster.leader !== null)),
-    ...steps.flatMap((step, index) => checkStep(step, `steps[${index}]`)),
+    ...servers.flatMap((server) => checkServer(server, cluster.leader !== null)),
+    ...steps.flatMap(({ action }, index) => checkStep(action, index + 1)),
   ];
 }
 
-function checkServer({ zxid, acceptedEpoch, electionEpoch }: Server, path: string, hasLeader: boolean): LabProblem[] {
-  if (Math.max(epochOf(zxid), acceptedEpoch) > maxEpoch) return [{ path, kind: "large-epoch" }];
+function checkServer({ sid, zxid, acceptedEpoch, electionEpoch }: Server, hasLeader: boolean): LabProblem[] {
+  if (Math.max(epochOf(zxid), acceptedEpoch) > maxEpoch) return [{ path: "servers", kind: "large-epoch", sid }];
   // The election of an initial leader has number 1.
-  return electionEpoch > (hasLeader ? 1 : 0) ? [{ path: `${path}.electionEpoch`, kind: "election-epoch" }] : [];
+  return electionEpoch > (hasLeader ? 1 : 0) ? [{ path: "servers", kind: "election-epoch", sid }] : [];
 }
 
-function checkStep({ action }: Step, path: string): LabProblem[] {
-  if (action.kind === "cut" || action.kind === "command") return [{ path, kind: "other-step" }];
-  if (action.kind === "fail" && action.at) return [{ path: `${path}.at`, kind: "crash-point" }];
+function checkStep(action: Action, step: number): LabProblem[] {
+  if (action.kind === "cut" || action.kind === "command") return [{ step, kind: "other-step" }];
+  if (action.kind === "fail" && action.at) return [{ step, kind: "crash-point" }];
   const isTooMany = action.kind === "write" && action.count > maxWrites;
-  return isTooMany ? [{ path: `${path}.write`, kind: "too-many", of: "writes", max: maxWrites }] : [];
+  return isTooMany ? [{ step, kind: "too-many", of: "writes", max: maxWrites }] : [];
 }

@@ -64,8 +64,11 @@ async function run(scenario: string | undefined, options: LabOptions, context: C
   } catch (error) {
     notices.progress.end();
     if (!(error instanceof LabError)) throw error;
-    const { problem: describe } = labMessagesOf(context.language);
-    for (const problem of error.problems) notices.printError(formatProblem({ ...problem, message: describe(problem) }));
+    const messages = labMessagesOf(context.language);
+    for (const problem of error.problems) {
+      const path = problem.step === undefined ? (problem.path ?? "") : messages.step(problem.step);
+      notices.printError(formatProblem({ path, message: messages.problem(problem) }));
+    }
     return exitCode.badInput;
   }
 }

@@ -9,6 +9,7 @@
  *       await ensemble.dispose();
  *     }
  */
+import { randomBytes } from "node:crypto";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -80,17 +81,15 @@ export class Ensemble {
     if (keep !== undefined && fs.existsSync(keep) && fs.readdirSync(keep).length > 0) {
       throw new LabError({ path: "--keep", kind: "folder-not-empty", folder: keep });
     }
-    const ports = await reservePorts(members.length);
-    let ensemble: Ensemble | undefined;
+    const installation = { java, classPath: [...classPath, ...extraJars] };
+    const ensemble = new Ensemble(members, options, installation, await reservePorts(members.length));
     try {
-      ensemble = new Ensemble(members, options, { java, classPath: [...classPath, ...extraJars] }, ports);
-      ensemble.#writeConfigurations();
-      return ensemble;
+      ensemble.#createFiles();
     } catch (error) {
-      ports.release();
-      await ensemble?.dispose();
+      await ensemble.dispose();
       throw error;
     }
+    return ensemble;
   }
 
   private constructor(members: readonly Member[], options: EnsembleOptions, found: Installation, ports: PortBlock) {
@@ -98,24 +97,22 @@ export class Ensemble {
     this.#options = options;
     this.#installation = found;
     this.#ports = ports;
-    const routeOf = (index: number) => ({ server: ports.portsOf(index), proxy: ports.portsOf(index).proxy });
-    const routes = new Map(members.map(({ sid }, index) => [sid, routeOf(index)]));
-    this.#proxies = options.proxied ? new Proxies(routes) : undefined;
-    // Register first: a signal that arrives after the folder exists must find a handler.
+    this.folder = resolve(options.keep ?? join(tmpdir(), `zk-elect-lab-${randomBytes(8).toString("hex")}`));
+    this.servers = members.map(({ sid }, index) => new LabServer(sid, this.folder, ports.portsOf(index)));
+    this.#proxies = options.proxied
+      ? new Proxies(new Map(this.servers.map(({ sid, ports }) => [sid, ports])))
+      : undefined;
     this.#unregister = registerCleanup({ dispose: () => this.dispose(), disposeNow: () => this.#disposeNow() });
-    try {
-      this.folder =
-        options.keep === undefined ? fs.mkdtempSync(join(tmpdir(), "zk-elect-lab-")) : resolve(options.keep);
-      this.servers = members.map(({ sid }, index) => new LabServer(sid, this.folder, ports.portsOf(index)));
-    } catch (error) {
-      this.#unregister();
-      throw error;
-    }
   }
 
-  #writeConfigurations(): void {
+  #createFiles(): void {
+    fs.mkdirSync(this.folder, this.#options.keep === undefined ? { mode: 0o700 } : { recursive: true });
     for (const [name, text] of Object.entries(loggingFiles)) fs.writeFileSync(join(this.folder, name), text);
-    for (const { sid } of this.servers) this.configure(sid);
+    for (const { sid, dataDir } of this.servers) {
+      fs.mkdirSync(dataDir, { recursive: true });
+      fs.writeFileSync(join(dataDir, "myid"), `${sid}\n`);
+      this.configure(sid);
+    }
   }
 
   /** The client addresses of all servers, separated by commas. */
@@ -300,9 +297,12 @@ export class Ensemble {
     return this.servers.filter(({ condition }) => condition === "running").map((server) => server.readStatus());
   }
 
+  /** Asks the servers in turn, because each question adds a line to a server's log. */
   async #areServing(sids: readonly number[]): Promise<boolean> {
-    const answers = await Promise.all(sids.map((sid) => this.server(sid).ask("srvr")));
-    return answers.every((answer) => /^Mode: (?:leader|follower|observer)$/m.test(answer));
+    for (const sid of sids) {
+      if (!/^Mode: (?:leader|follower|observer)$/m.test(await this.server(sid).ask("srvr"))) return false;
+    }
+    return true;
   }
 
   /** Like `waitFor`, but throws a LabError as soon as a server exits by itself. */

@@ -37,8 +37,6 @@ export class LabServer {
     this.configFile = join(this.folder, "zoo.cfg");
     this.logFile = join(this.folder, "zookeeper.log");
     this.dataDir = join(this.folder, "data");
-    fs.mkdirSync(this.dataDir, { recursive: true });
-    fs.writeFileSync(join(this.dataDir, "myid"), `${sid}\n`);
   }
 
   get condition(): "down" | "running" | "paused" | "exited" {

@@ -1,15 +1,12 @@
 /** TCP proxies between the servers. They stand in for a firewall, which would need root. */
 import { connect, createServer, type Server, type Socket } from "node:net";
-import { loopback } from "../config-files.ts";
+import { loopback, type Ports } from "../config-files.ts";
 import { concat } from "../jute.ts";
 import { type Channel, parseSender, replaceSenderAddress } from "../packets.ts";
 import { listen } from "./ports.ts";
 
 /** Returns whether traffic from one server to another is held back. */
 export type Hold = (channel: Channel, from: number, to: number) => boolean;
-
-/** The ports on which a server listens, and those of the proxies in front of it. */
-export type Route = Readonly<Record<"server" | "proxy", Readonly<Record<Channel, number>>>>;
 
 /** How long a proxy tries to reach a quorum port. A follower often connects before its new leader listens. */
 const quorumRetryMs = 2000;
@@ -41,24 +38,25 @@ interface Connection {
  * applies, and delivers them afterwards, as TCP does after a partition.
  */
 export class Proxies {
-  readonly #routes: ReadonlyMap<number, Route>;
+  readonly #ports: ReadonlyMap<number, Ports>;
   /** The proxies of the running servers, by sid. A server that is down has none, so connections to it are refused. */
   readonly #listeners = new Map<number, readonly Server[]>();
   readonly #connections = new Set<Connection>();
   readonly #holds = new Set<Hold>();
 
-  constructor(routes: ReadonlyMap<number, Route>) {
-    this.#routes = routes;
+  /** @param ports each server's ports, by sid */
+  constructor(ports: ReadonlyMap<number, Ports>) {
+    this.#ports = ports;
   }
 
   /** Opens the proxies of a server that is starting. Resolves to false if one of their ports has been taken. */
   async open(sid: number): Promise<boolean> {
-    const route = this.#routes.get(sid);
-    if (!route || this.#listeners.has(sid)) return true;
+    const ports = this.#ports.get(sid);
+    if (!ports || this.#listeners.has(sid)) return true;
     const opened = (["election", "quorum"] as const).map((channel) => {
-      const accept = (socket: Socket) => this.#accept(socket, channel, sid, route.server[channel]);
+      const accept = (socket: Socket) => this.#accept(socket, channel, sid, ports[channel]);
       const listener = createServer({ noDelay: true }, accept);
-      return { listener, isListening: listen(listener, route.proxy[channel]) };
+      return { listener, isListening: listen(listener, ports.proxy[channel]) };
     });
     this.#listeners.set(
       sid,
@@ -88,7 +86,7 @@ export class Proxies {
   }
 
   close(): void {
-    for (const sid of this.#routes.keys()) this.crash(sid);
+    for (const sid of this.#ports.keys()) this.crash(sid);
     for (const connection of this.#connections) this.#remove(connection);
   }
 
@@ -141,7 +139,7 @@ export class Proxies {
     const from = parseSender(channel, forward.bytes);
     if (from === undefined) return undefined;
     connection.from = from;
-    const proxy = this.#routes.get(from)?.proxy;
+    const proxy = this.#ports.get(from)?.proxy;
     if (channel === "election" && proxy) {
       forward.bytes = replaceSenderAddress(forward.bytes, `${loopback}:${proxy.election}`);
     }

@@ -15,19 +15,21 @@ function describeProblem(problem: LabProblem): string {
     case "network":
       return "the lab cannot add latency, loss or one-way cuts; remove these settings, or use zk-elect simulate";
     case "crash-point":
-      return "the lab cannot crash a server at an exact point of the synchronization; remove this field";
+      return 'the lab cannot crash a server at an exact point of its synchronization; remove the field "at"';
     case "other-step":
       return "the lab supports only start, fail, restart, pause, resume, partition, heal, write, wipe and wait";
     case "election-epoch":
-      return "a real server does not store its electionEpoch, so the lab cannot set it; remove this field";
+      return `a real server does not store its electionEpoch, so the lab cannot set it; remove that field from S${problem.sid}`;
     case "large-epoch":
-      return "the lab supports epochs up to 2^30; use a smaller epoch";
+      return `the lab supports epochs up to 2^30; give S${problem.sid} a smaller epoch`;
+    case "large-counter":
+      return `the lab reaches the initial leader's zxid with real writes, and makes at most ${problem.max}; use smaller zxids, or remove the initial leader`;
     case "exact-time":
-      return `the scenario depends on this step ending after exactly ${problem.ms} ms, but the lab runs each step until the servers have settled; remove this field`;
+      return `the scenario depends on this step ending after exactly ${problem.ms} ms, but the lab runs each step until the servers have settled; remove the field "for"`;
     case "never-settles":
       return "in the simulation, a server exits or fails to join a leader after this step, so the lab cannot tell when the step is over; use zk-elect simulate";
     case "not-a-follower":
-      return `the lab cannot give S${problem.sid} this data while S${problem.leader} leads; running servers need the leader's epoch, a zxid of the same epoch that is not above the leader's, and no log or snapshot field`;
+      return `the lab cannot give S${problem.sid} its data while S${problem.leader} leads; use the leader's epoch, a zxid that S${problem.sid} can have received in that epoch, and no log, snapshot or acceptedEpoch`;
     case "leader-without-quorum":
       return "the servers that run before the first step are not a quorum, so they cannot elect this leader";
     case "zxids-change-result":
@@ -54,6 +56,8 @@ const simulated = (leader: number | null) => (leader === null ? "no server does"
 
 export const texts = {
   problem: describeProblem,
+  /** Names a step as the place of a problem. */
+  step: (number: number) => `step ${number}`,
   /** `zxids` is a list such as `S1 1:8, S2 1:7`. */
   changedZxids: (zxids: string) => `note: a real leader writes in its own epoch, so the zxids are ${zxids}`,
   prelude: (servers: number, leader: number) => `Starting ${plural(servers, "server")} with S${leader} as the leader`,
@@ -63,7 +67,7 @@ export const texts = {
     `On the real servers ${leads(real)}, but in the simulation ${simulated(expected)}.`,
   firstDifference: (step: number, real: number | null, expected: number | null) =>
     `After step ${step}, ${leads(real)} on the real servers, but in the simulation ${simulated(expected)}.`,
-  timing: "The votes follow the algorithm, so timing made the difference.",
+  timing: "The votes follow the algorithm, so the likely cause is timing. Another run may differ.",
   contradiction: "The real logs contradict the model. Please report this, with the files that --keep DIR saves.",
   /** `step` is 1-based, or 0 for the election of the initial leader. */
   unfinished: (step: number) =>
