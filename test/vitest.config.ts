@@ -21,7 +21,9 @@ if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-bud
 const root = join(import.meta.dirname, "..");
 const files = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" })
   .filter((file) => file.endsWith(".test.ts"))
-  .map((file) => `test/${file.replaceAll("\\", "/")}`);
+  .map((file) => `test/${file.replaceAll("\\", "/")}`)
+  // These need Java, and have their own configuration.
+  .filter((file) => !file.startsWith("test/real/"));
 const mocking = files.filter((file) => readFileSync(join(root, file), "utf8").includes("vi.mock("));
 const plugins = [builtinsPlugin, pagePlugin, schemasPlugin, traditionalPlugin, tableAsBuiltPlugin];
 const common = { root, setupFiles: ["test/seed.ts"], testTimeout: 120_000, pool: "threads" as const };
@@ -36,7 +38,7 @@ export default defineConfig({
       // The files that a worker runs share its modules, which are then loaded once.
       {
         plugins: [...plugins, bindImportsPlugin],
-        test: { ...common, name: "shared", include: ["test/**/*.test.ts"], exclude: mocking, isolate: false },
+        test: { ...common, name: "shared", include: files, exclude: mocking, isolate: false },
       },
       // Those that replace a module need modules of their own.
       { plugins, test: { ...common, name: "mocking", include: mocking } },
