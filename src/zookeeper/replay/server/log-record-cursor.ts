@@ -68,6 +68,18 @@ export class Lookahead {
     return false;
   }
 
+  /** Returns the next notifications that the server logs while it is still LOOKING in this election, at most 100. */
+  notificationsWhileLooking(): Notification[] {
+    const found: Notification[] = [];
+    for (const { record } of this.#rest()) {
+      const { entry } = record;
+      if (entry.kind === "look" || entry.kind === "start" || entry.kind === "state" || entry.kind === "phase") break;
+      if (entry.kind !== "notification") continue;
+      if (entry.myState !== "LOOKING" || found.push(entry) === 100) break;
+    }
+    return found;
+  }
+
   *#rest(): Generator<AnnotatedRecord> {
     for (let at = this.#at + 1; at < this.#records.length; at++) {
       const timed = this.#records[at];

@@ -17,6 +17,7 @@ import { ballotOf, type Lookahead } from "./log-record-cursor.ts";
 import { type DecidedEffect, inferLoggedDecision } from "./logged-decision.ts";
 import { PhaseReporter } from "./phase-reporter.ts";
 import type { Ballot, ReplayContext } from "./replay-context.ts";
+import { countOvertaking, endsFinalizeWait } from "./requeued-notification.ts";
 import { ServerReporter } from "./server-reporter.ts";
 
 type LoggedNotification = Extract<Entry, { kind: "notification" }>;
@@ -54,6 +55,8 @@ export class Replica {
   #reportedLeader: Ballot | null = null;
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #early: TimedRecord[] = [];
+  /** A notification that ended finalizeWait and is back in the queue, with the number of others that precede it. */
+  #requeued: { readonly record: LogRecord; behind: number } | null = null;
   readonly #answered = new AnsweredVotes();
   /** The time at which the server last handled a notification in the replayed election, in ms since 1970. */
   #heardMs = Number.NEGATIVE_INFINITY;
@@ -203,6 +206,7 @@ export class Replica {
     this.#looking = true;
     this.#joined = null;
     this.#reportedLeader = null;
+    this.#requeued = null;
     // The election is caused by a process start if the log shows the process starting or exiting, or if it is the
     // process's first election.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
@@ -243,8 +247,31 @@ export class Replica {
     } else if (!this.#looking) {
       if (this.#leaving || !this.fle || this.fle.round === 0 || ahead.looksNext()) this.#early.push(timed);
       else this.#ignore(timed, entry);
-    } else if (this.#joined || this.#hasDecided(entry, ahead)) this.#ignore(timed, entry);
-    else this.#feed(timed, entry);
+    } else this.#handleInElection(timed, entry, ahead);
+  }
+
+  /** Handles a notification that the server logged while it was in an election. */
+  #handleInElection(timed: TimedRecord, entry: LoggedNotification, ahead: Lookahead): void {
+    const requeued = this.#requeued;
+    if (this.#joined || this.#hasDecided(entry, ahead)) this.#ignore(timed, entry);
+    else if (requeued || !this.#requeue(timed, entry, ahead)) this.#feed(timed, entry);
+    if (!requeued || --requeued.behind > 0) return;
+    this.#requeued = null;
+    const { record } = requeued;
+    this.#reporter.at = record;
+    if (this.#joined) this.#ignore({ ...timed, record }, record.entry as LoggedNotification);
+    else this.#feed({ ...timed, record }, record.entry as LoggedNotification);
+  }
+
+  /** Holds a notification back if the log shows that the server handled later ones first. Returns whether it did. */
+  #requeue({ record }: TimedRecord, entry: LoggedNotification, ahead: Lookahead): boolean {
+    if (!this.fle || !endsFinalizeWait(this.fle, entry.vote)) return false;
+    const later = ahead.notificationsWhileLooking().map((each) => this.#notificationOf(each));
+    const behind = countOvertaking(this.fle, this.#notificationOf(entry), later);
+    if (behind === 0) return false;
+    this.fle = { ...this.fle, finalizing: false };
+    this.#requeued = { record, behind };
+    return true;
   }
 
   /**
@@ -252,10 +279,8 @@ export class Replica {
    * server decided without adopting it, because finalizeWait had ended.
    */
   #hasDecided({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
-    if (!this.fle?.finalizing || state !== "LOOKING" || vote.leader === null) return false;
-    const index = this.self.verifier.indexOf(vote.leader);
-    const weight = index === undefined ? 0 : this.self.verifier.weightOf(index);
-    return compareVotes(vote, this.fle.proposal, weight).wins && ahead.decidesBefore(this.sid, vote.leader);
+    if (!this.fle || state !== "LOOKING") return false;
+    return endsFinalizeWait(this.fle, vote) && ahead.decidesBefore(this.sid, vote.leader);
   }
 
   /**

@@ -1,0 +1,50 @@
+import { expect, test } from "vitest";
+import { traced } from "./support/trace-logs.ts";
+
+const config = [1, 2, 3, 4, 5].map((sid) => `server.${sid}=zoo${sid}:2888:3888\n`).join("");
+
+/** A notification: its sender, the sender's state, the proposed leader, and that leader's peerEpoch. */
+type Heard = readonly [from: number, state: string, leader: number, peerEpoch: number];
+
+/** Replays the log of S5, which starts with an old epoch, receives the notifications, and then follows. */
+function replay(heard: readonly Heard[]) {
+  const notifications = [[5, "LOOKING", 5, 1], ...heard].map(([from, state, leader, peerEpoch]) => {
+    const vote = `n.leader:${leader}, n.round:0x1, n.peerEpoch:0x${peerEpoch}, n.zxid:0x8`;
+    return `Notification: my state:LOOKING; n.sid:${from}, n.state:${state}, ${vote}, message format version:0x2, n.config version:0x0`;
+  });
+  const messages = ["LOOKING", "New election. My id = 5, proposed zxid=0x8", ...notifications, "FOLLOWING"];
+  const lines = messages.map(
+    (text, at) => `2026-12-26 02:58:51,${100 + at} [myid:5] - INFO  [main:Peer@1] - ${text}\n`,
+  );
+  return traced({ "zookeeper-5.log": lines.join("") }, { config });
+}
+
+// The order of a real 3.8.0 server on a busy machine. Three old votes start finalizeWait, and the report of S2 ends it.
+const beforeVoteOfS4: Heard[] = [
+  [3, "LOOKING", 3, 2],
+  [1, "LOOKING", 3, 2],
+  [2, "LOOKING", 3, 2],
+  [2, "FOLLOWING", 3, 3],
+  [3, "LEADING", 3, 3],
+  [1, "FOLLOWING", 3, 3],
+];
+const voteOfS4: Heard = [4, "LOOKING", 4, 2];
+const ownVoteFor = (leader: number): Heard => [5, "LOOKING", leader, 2];
+
+test("a notification that ends finalizeWait can be handled after later ones, because it is queued again", async () => {
+  const { divergences, events } = await replay([...beforeVoteOfS4, voteOfS4, ownVoteFor(3), ownVoteFor(4)]);
+  expect(divergences).toEqual([]);
+  const received = events.flatMap((event) => (event.type === "receive" ? [`${event.from} ${event.outcome}`] : []));
+  expect(received.slice(4, 8)).toEqual(["3 kept", "1 kept", "4 adopted", "2 joined"]);
+});
+
+test("the notifications keep their order if the server's votes need no other", async () => {
+  const { divergences, events } = await replay([...beforeVoteOfS4, voteOfS4, ownVoteFor(3)]);
+  expect(divergences).toEqual([]);
+  expect(events.find((event) => event.type === "receive" && event.outcome === "joined")).toMatchObject({ from: 1 });
+});
+
+test("a vote that no order of the queue explains is still reported", async () => {
+  const { divergences } = await replay([...beforeVoteOfS4, ownVoteFor(3), ownVoteFor(4), voteOfS4]);
+  expect(divergences).toMatchObject([{ sid: 5, found: { kind: "vote", vote: { leader: 4 } } }]);
+});
