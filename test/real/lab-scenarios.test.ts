@@ -57,7 +57,10 @@ test("each write takes one zxid, a wiped server restarts empty, and --keep leave
   writeFileSync(file, JSON.stringify({ servers, leader: 2, steps }));
   await checkScenario(`${file} --keep ${kept}`, 3, { 1: "0x0", 2: "0x400000008", 3: "0x400000008" });
   expect(readFileSync(join(kept, "server-1/zoo.cfg"), "utf8")).toContain("tickTime=500");
-  expect(await runProgram(["trace", kept, "--replay"])).toMatchObject({ code: 0, out: /agrees/ });
+  expect(await runProgram(["trace", kept, "--replay"])).toMatchObject({
+    code: 0,
+    out: expect.stringContaining("agrees"),
+  });
 });
 
 test("logs that contradict the election algorithm give exit code 1, even with --quiet", async () => {
