@@ -70,24 +70,26 @@ const table: Record<string, string> = {
   // Real servers. Only lab/node does I/O.
   lab: "zookeeper/simulation zookeeper/zab scenario locales trace",
   "lab/node": "lab scenario",
+  live: "deployment parsers scenario trace zookeeper/simulation locales render",
 
   // The use cases, and the interfaces that call them.
   app: `protocols/*/index.ts protocols/*/formats protocols/api protocols/actors zookeeper/index.ts zookeeper/locales
     zookeeper/replay zookeeper/views zookeeper/teaching zookeeper/teaching/content zookeeper/teaching/questions
-    archives simulation diagnose lab scenario scenario/importers compare render locales logs trace chalk virtual:page
-    zookeeper/check app/json-documents.ts virtual:document-schemas`,
+    archives simulation diagnose lab live scenario scenario/importers compare render locales logs trace chalk
+    virtual:page zookeeper/check app/json-documents.ts virtual:document-schemas`,
   // Only types: the events that a program can receive from a run.
   "app/protocols/run-event.ts": "protocols/*/rules trace",
   // Only types: every JSON document that is printed.
   "app/json-documents.ts": `app protocols/actors protocols/api protocols/*/explain zookeeper/service zookeeper/views
-    zookeeper/check zookeeper/teaching diagnose render`,
+    zookeeper/check zookeeper/teaching diagnose live render`,
   library: `app app/protocols/run-event.ts zookeeper/simulation simulation archives scenario scenario/importers
     render locales logs trace`,
   "index.ts":
     "app app/protocols/run-event.ts library zookeeper/check zookeeper/explain zookeeper/facts simulation scenario scenario/importers locales trace",
-  cli: "app cli/node lab lab/node scenario scenario/importers render locales logs trace ../package.json chalk commander",
+  cli: `app cli/node lab lab/node live scenario scenario/importers render locales logs trace ../package.json chalk
+    commander`,
   // The Node.js adapter, which implements the Io interface of app/.
-  "cli/node": "app archives",
+  "cli/node": "app archives live",
   page: `zookeeper/locales zookeeper/views zookeeper/simulation locales render simulation scenario trace
     preact preact/hooks`,
   build: "esbuild opencc-js/cn2t typescript yaml ../bin/load.cjs ../bin/zk-elect.cjs",

@@ -4,6 +4,7 @@
  */
 
 import type { DiagnosisDocument } from "../diagnose/report/format.ts";
+import type { StatusDocument } from "../live/status-document.ts";
 import type { ProtocolExplanationDocument, ProtocolExplanationJson } from "../protocols/actors/explanation-json.ts";
 import type { Fact } from "../protocols/api/presenter.ts";
 import type { CuratorFact } from "../protocols/curator/explain/facts.ts";
@@ -36,6 +37,8 @@ export interface Documents {
     | ExplanationOf<KafkaFact>;
   /** The output of diagnose: the problems found in an ensemble */
   readonly diagnosis: DiagnosisDocument;
+  /** The output of status: the state of running servers. With --watch, each line is one document */
+  readonly status: StatusDocument;
   /** The output of compare: the same failure under several protocols */
   readonly comparison: ComparisonDocument;
   /** The output of check: what can happen in every order of messages */

@@ -10,6 +10,7 @@ import { protocolExtensions, protocols } from "./protocols/registry.ts";
 const documents: Readonly<Record<keyof Documents, true>> = {
   explanation: true,
   diagnosis: true,
+  status: true,
   comparison: true,
   check: true,
   elections: true,

@@ -20,6 +20,7 @@ const folders = [
   ...foldersByTopic,
   "src/diagnose/report",
   "src/lab/locales",
+  "src/live/report",
   ...readdirSync("src/protocols").map((name) => `src/protocols/${name}/presenter`),
 ];
 

@@ -28,6 +28,7 @@ function bundleOf(file) {
   if (language) return file.endsWith("?traditional") ? "zh-TW" : language;
   if (quick.some((pattern) => pattern.test(file))) return "quick";
   if (file.startsWith("src/scenario/importers/") || file.startsWith("src/parsers/")) return "importers";
+  if (file === "src/cli/commands/status.ts" || file === "src/cli/node/network.ts") return "status";
   if (file.startsWith("src/protocols/")) return "protocols";
   return file.endsWith("/page-files.ts") ? "page-files" : "commands";
 }
@@ -36,7 +37,7 @@ function bundleOf(file) {
  * The names of the program's bundles. A chunk of code that several bundles need goes into the first of them in this
  * list.
  */
-const bundles = ["quick", "importers", "protocols", "commands", "page-files", ...otherLanguages, "zh-TW"];
+const bundles = ["quick", "importers", "protocols", "status", "commands", "page-files", ...otherLanguages, "zh-TW"];
 
 /**
  * An esbuild plugin that gives commander an empty node:child_process. The real module is slow to load, and only needed

@@ -23,6 +23,7 @@ const commands: Record<string, () => Promise<AnyCommand>> = {
   table: async () => (await import("./commands/table.ts")).tableCommand,
   trace: async () => (await import("./commands/trace.ts")).traceCommand,
   diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand,
+  status: async () => (await import("./commands/status.ts")).statusCommand,
   lab: async () => (await import("./commands/lab.ts")).labCommand,
   compare: async () => (await import("./commands/compare.ts")).compareCommand,
   check: async () => (await import("./commands/check.ts")).checkCommand,

@@ -323,6 +323,16 @@ export type ErrorCode = Readonly<
   | ["tooManyArguments", command: string, expected: number, found: number]
   | ["wrongUsage", text: string]
 
+  // The following error codes are about the status command.
+  | ["noAddress"]
+  | ["tooManyAddresses", found: number, max: number]
+  | ["notWithWatch", option: string]
+  /** A file has no PEM block with this label, such as CERTIFICATE. */
+  | ["notPem", label: string]
+  | ["keyWithoutCert"]
+  /** OpenSSL rejected the client certificate or its key with this error code. */
+  | ["unusableKey", code: string]
+
   // The following error codes are about traces.
   | ["notTrace", header: string]
   /** The trace starts with an event instead of its header. */

@@ -73,6 +73,8 @@ export type MessagePart = Readonly<
   | ["rounds"]
   | ["zone"]
   | ["fileName"]
+  | ["serverAddress"]
+  | ["seconds", min: number, max: number]
   | ["hexZxid"]
   | ["fromZero"]
 

@@ -3,6 +3,7 @@ import type { OutputFile, Platform as Surroundings } from "../../src/app/files/i
 import type { ByteSource } from "../../src/archives/byte-source.ts";
 import { main } from "../../src/cli/main.ts";
 import { createNodeIo } from "../../src/cli/node/io.ts";
+import type { Network } from "../../src/live/network.ts";
 
 /** The fake environment in which a test runs the program. By default it is empty, and output is not a terminal. */
 interface World {
@@ -23,6 +24,7 @@ interface World {
   /** The errors that creating a file (`createError`) and writing to it (`writeError`) throw. */
   createError?: Error;
   writeError?: Error;
+  network?: Network;
 }
 
 interface Ran {
@@ -119,6 +121,7 @@ export function fakeIo(world: World = {}, ran: Ran = { code: -1, out: "", err: "
     realPath: (file) => file,
     find: (file) => (directories.includes(file) ? "directory" : Object.hasOwn(ran.files, file) ? "file" : undefined),
     create: (file) => fakeFile(file, world, ran),
+    openNetwork: async () => world.network ?? Promise.reject(new Error("this test has no network")),
   };
 }
 

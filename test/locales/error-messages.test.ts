@@ -208,6 +208,12 @@ const problems: Samples<ErrorCode> = {
   noType: ["noType"],
   secondHeader: ["secondHeader"],
   afterResult: ["afterResult"],
+  noAddress: ["noAddress"],
+  tooManyAddresses: ["tooManyAddresses", 101, 100],
+  notWithWatch: ["notWithWatch", "--output"],
+  notPem: ["notPem", "CERTIFICATE"],
+  keyWithoutCert: ["keyWithoutCert"],
+  unusableKey: ["unusableKey", "ERR_OSSL_X509_KEY_VALUES_MISMATCH"],
   internalError: ["internalError", "boom"],
 };
 
@@ -269,6 +275,8 @@ const parts: Samples<MessagePart> = {
   setting: ["setting"],
   latencyFlag: ["latencyFlag"],
   rounds: ["rounds"],
+  serverAddress: ["serverAddress"],
+  seconds: ["seconds", 0.1, 3600],
   fileName: ["fileName"],
   hexZxid: ["hexZxid"],
   fromZero: ["fromZero"],

@@ -1,4 +1,5 @@
 import type { ByteSource } from "../../archives/byte-source.ts";
+import type { Network } from "../../live/network.ts";
 
 /** An output stream. A failed write throws. */
 export interface Sink {
@@ -92,6 +93,8 @@ export interface Platform {
    */
   find(file: string): "file" | "directory" | undefined;
   create(file: string): OutputFile;
+  /** Loads the network client and the wall clock, for `status`. */
+  openNetwork(): Promise<Network>;
   /** Tunes the runtime before an ensemble of this size is simulated. */
   readonly prepareHeapFor?: (servers: number) => Promise<void>;
 }

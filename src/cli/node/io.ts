@@ -38,6 +38,7 @@ export function createNodeIo(): Platform {
     realPath,
     find,
     create: createOutputFile,
+    openNetwork: async () => (await import("./network.ts")).nodeNetwork,
   };
 }
 

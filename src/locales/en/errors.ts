@@ -278,6 +278,14 @@ export const en: ErrorMessages = {
     `too many arguments for ${command}; expected ${plural(expected, "argument")} but got ${found}`,
   wrongUsage: (text) => text,
 
+  // The status command.
+  noAddress: "no server address was given; for example, run zk-elect status zk1:2181,zk2:2181,zk3:2181",
+  tooManyAddresses: (found, max) => `${found} addresses were given; expected at most ${max}`,
+  notWithWatch: (option) => `--watch cannot be combined with ${option}; it prints text or JSON to standard output`,
+  notPem: (label) => `has no ${label} block; expected a PEM file, not a JKS or PKCS #12 store`,
+  keyWithoutCert: "--key needs --cert",
+  unusableKey: (code) => `cannot use --cert with this key (${code}); expected a matching key without a passphrase`,
+
   // Traces.
   headless: (header) =>
     `the trace is missing its header line, ${header}; keep the first and last lines when you filter a trace`,

@@ -29,6 +29,7 @@ export const en = {
     trace: "one line of a trace: the output of simulate --json and trace",
     explanation: "explain --json, also with --why-not or --what-if",
     diagnosis: "diagnose --json",
+    status: "status --json",
     comparison: "compare --json",
     check: "check --json",
     elections: "trace --list --json",
@@ -187,6 +188,25 @@ export const en = {
         ["zk-elect diagnose zk*/zookeeper.log zk*/zoo.cfg zk*/myid", ""],
         ["kubectl logs --prefix --tail=-1 -l app=zk | zk-elect diagnose -", ""],
         ["zk-elect diagnose conf/ --format github --ignore even-ensemble", ""],
+      ],
+    },
+    status: {
+      description: "ask running servers who leads, and predict the next leader",
+      arguments: { servers: "a connect string such as zk1:2181,zk2:2181, AdminServer URLs, or a zoo.cfg" },
+      options: {
+        timeout: "how long to wait for each answer, in ms (default: 2000)",
+        watch: "ask again at this interval in seconds, and print each change (default: 1)",
+        tls: "connect to the client ports with TLS",
+        ca: "trust the CA certificates in this PEM file (implies --tls)",
+        cert: "send the client certificate in this PEM file (implies --tls)",
+        key: "the PEM file with the private key of --cert",
+        json: "print JSON (the same as --format json); with --watch, one line per change",
+      },
+      examples: [
+        ["zk-elect status zk1:2181,zk2:2181,zk3:2181", ""],
+        ["zk-elect status http://zk1:8080 http://zk2:8080 http://zk3:8080", ""],
+        ["zk-elect status conf/zoo.cfg --watch", ""],
+        ["zk-elect status zk1,zk2,zk3 -f yaml | zk-elect simulate - --fail 3", ""],
       ],
     },
     lab: {

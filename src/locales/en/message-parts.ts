@@ -70,6 +70,8 @@ export const phrases: MessagePartCatalog = {
   latencyFlag: "milliseconds such as 1, or a range such as 1-20",
   rounds: "a round number from 1, or a range such as 1-2",
   zone: "a time zone such as Asia/Shanghai or +08:00",
+  serverAddress: "an address such as zk1:2181, [::1]:2181 or http://zk1:8080",
+  seconds: (min, max) => `seconds, a number from ${min} to ${max}`,
   fileName: "a file name",
 
   hexZxid: 'a zxid as "0x…", lower case, at most 64 bits',

@@ -264,6 +264,14 @@ export const zhCN: ErrorMessages = {
   tooManyArguments: (command, expected, given) => `${command} 的参数太多；应为 ${expected} 个，实际有 ${given} 个`,
   wrongUsage: (text) => `用法错误：${text}`,
 
+  // The status command.
+  noAddress: "没有给出服务器地址；例如：zk-elect status zk1:2181,zk2:2181,zk3:2181",
+  tooManyAddresses: (found, max) => `给出了 ${found} 个地址，最多只能有 ${max} 个`,
+  notWithWatch: (option) => `--watch 不能与 ${option} 同时使用；它只向标准输出写文本或 JSON`,
+  notPem: (label) => `其中没有 ${label}；应为 PEM 文件，而不是 JKS 或 PKCS #12`,
+  keyWithoutCert: "--key 需要与 --cert 一起使用",
+  unusableKey: (code) => `--cert 无法使用这个私钥（${code}）；私钥应与证书匹配，且没有密码`,
+
   headless: (header) => `缺少 trace 的第一行 ${header}；截取 trace 时要保留第一行和最后一行`,
   otherDocument: (type) => `是类型为 ${type} 的 JSON，不是 trace；zk-elect simulate --json 可以生成 trace`,
   notTrace: (header) => `不是 trace；开头应为 zk-elect simulate --json 所写的文件头 ${header}`,

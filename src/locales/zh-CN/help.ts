@@ -17,6 +17,7 @@ export const zhCN: HelpMessages = {
     trace: "trace 中的一行：simulate --json、trace",
     explanation: "explain --json，包括 --why-not 和 --what-if",
     diagnosis: "diagnose --json",
+    status: "status --json",
     comparison: "compare --json",
     check: "check --json",
     elections: "trace --list --json",
@@ -166,6 +167,25 @@ export const zhCN: HelpMessages = {
         ["zk-elect diagnose zk*/zookeeper.log zk*/zoo.cfg zk*/myid", ""],
         ["kubectl logs --prefix --tail=-1 -l app=zk | zk-elect diagnose -", ""],
         ["zk-elect diagnose conf/ --format github --ignore even-ensemble", ""],
+      ],
+    },
+    status: {
+      description: "查询运行中的服务器：谁是 Leader，下一任会是谁",
+      arguments: { servers: "连接串（例如 zk1:2181,zk2:2181）、AdminServer 的 URL，或 zoo.cfg" },
+      options: {
+        timeout: "等待每个应答的毫秒数（默认：2000）",
+        watch: "按这个间隔（秒）持续查询，输出每次变化（默认：1）",
+        tls: "用 TLS 连接客户端端口",
+        ca: "信任这个 PEM 文件中的 CA 证书（隐含 --tls）",
+        cert: "出示这个 PEM 文件中的客户端证书（隐含 --tls）",
+        key: "--cert 的私钥所在的 PEM 文件",
+        json: "输出 JSON（等同于 --format json）；加 --watch 时每次变化输出一行",
+      },
+      examples: [
+        ["zk-elect status zk1:2181,zk2:2181,zk3:2181", ""],
+        ["zk-elect status http://zk1:8080 http://zk2:8080 http://zk3:8080", ""],
+        ["zk-elect status conf/zoo.cfg --watch", ""],
+        ["zk-elect status zk1,zk2,zk3 -f yaml | zk-elect simulate - --fail 3", ""],
       ],
     },
     lab: {

@@ -80,6 +80,8 @@ export const phrasesZhCN: MessagePartCatalog = {
   latencyFlag: "毫秒数（例如 1）或范围（例如 1-20）",
   rounds: "从 1 开始的轮次或范围（例如 1-2）",
   zone: "时区（如 Asia/Shanghai 或 +08:00）",
+  serverAddress: "地址，例如 zk1:2181、[::1]:2181 或 http://zk1:8080",
+  seconds: (min, max) => `秒数（${min} 到 ${max}）`,
   fileName: "文件名",
 
   hexZxid: '"0x…" 形式的 zxid（小写，最多 64 位）',

@@ -37,6 +37,8 @@ const lines: Readonly<Record<keyof Documents, readonly string[]>> = {
   diagnosis: ["leader-crash", "no-quorum", "partition", "wiped-majority", "article-8-8-8-7-7 logs/three-confluent"].map(
     (name) => `diagnose logs/${name} --json`,
   ),
+  // test/live/ checks every status document that it prints.
+  status: [],
   comparison: [
     ...["five-server-restart", "partition", "no-quorum"].map((name) => `compare ${name} --json`),
     "compare raft-split-vote --runs 3 --json",

@@ -98,7 +98,7 @@ describe("the program, asked for simplified Chinese,", () => {
     [
       "help frobnicate",
       [
-        '未知命令 "frobnicate"；可用：simulate、explain、table、trace、diagnose、lab、compare、check、quiz、learn、rules、scenarios、schema、help、completion、scenario、json、exit-codes',
+        '未知命令 "frobnicate"；可用：simulate、explain、table、trace、diagnose、status、lab、compare、check、quiz、learn、rules、scenarios、schema、help、completion、scenario、json、exit-codes',
       ],
     ],
     ["scenarios late-joine", ['没有内置场景 "late-joine"；是否想写 late-joiner？']],

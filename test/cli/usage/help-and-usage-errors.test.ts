@@ -35,7 +35,7 @@ describe("help", () => {
       Object.entries(texts.commands),
     )("%s describes exactly its own arguments and options", async (command, own) => {
       const { out } = await run([command, "--help", "--lang", language]);
-      const terms = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)(?: <[^>]+>)?(.*)$/gm)];
+      const terms = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)(?: <[^>]+>| \[\w+\])?(.*)$/gm)];
       expect(terms.length).toBeGreaterThan(1);
       for (const [line, , text] of terms) expect(text, line).toMatch(/^ {2,}\S/);
       const names = terms.map(([, name]) => name);
@@ -112,7 +112,7 @@ describe("wrong usage", () => {
     ["help simulat", 'unknown command "simulat"; did you mean simulate?'],
     [
       "help frobnicate",
-      'unknown command "frobnicate"; known: simulate, explain, table, trace, diagnose, lab, compare, check, quiz, learn, rules, scenarios, schema, help, completion, scenario, json, exit-codes',
+      'unknown command "frobnicate"; known: simulate, explain, table, trace, diagnose, status, lab, compare, check, quiz, learn, rules, scenarios, schema, help, completion, scenario, json, exit-codes',
     ],
     ["help simulate table", 'too many arguments for "help"; expected 1 argument but got 2'],
     ["--jsno", 'unknown option "--jsno"'],

@@ -1,0 +1,93 @@
+/** Resolves the arguments of `status` to the servers to ask, and opens a client for them. */
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value.ts";
+import type { Membership } from "../../live/membership.ts";
+import type { ClientOptions, Network, Send } from "../../live/network.ts";
+import { parseTargets, type Target } from "../../live/targets.ts";
+import type { Io } from "../files/io.ts";
+import { readInputText } from "../input/load-scenario.ts";
+
+export interface ConnectionOptions {
+  readonly timeout: number;
+  readonly tls?: true;
+  /** The paths of PEM files. Each implies `tls`. */
+  readonly ca?: string;
+  readonly cert?: string;
+  readonly key?: string;
+}
+
+/** All that is needed to ask an ensemble, once or repeatedly. */
+export interface StatusInput {
+  readonly targets: readonly Target[];
+  /** The members in the first zoo.cfg among the arguments. */
+  readonly configured: Membership | undefined;
+  readonly send: Send;
+  readonly network: Network;
+}
+
+/** The most addresses that are asked at once. Each takes up to five file descriptors. */
+const maxTargets = 100;
+
+/** @throws InputError for a malformed address or an unusable file, before any server is contacted */
+export async function openStatusInput(
+  args: readonly string[],
+  options: ConnectionOptions,
+  io: Io,
+): Promise<StatusInput> {
+  const tls = [options.tls, options.ca, options.cert, options.key].some((option) => option !== undefined);
+  const byAddress = new Map<string, Target>();
+  const faults: LocatedError[] = [];
+  let configured: Membership | undefined;
+  for (const argument of args) {
+    try {
+      const found = isConfigFile(argument, io)
+        ? await (await import("./status-config.ts")).readStatusConfig(argument, tls, io)
+        : { targets: parseTargets(argument, tls), membership: undefined };
+      configured ??= found.membership;
+      for (const target of found.targets)
+        byAddress.set(target.address, { ...byAddress.get(target.address), ...target });
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      faults.push(...error.faults);
+    }
+  }
+  const targets = [...byAddress.values()];
+  for (const { address } of targets.filter((target) => tls && !target.tls)) {
+    faults.push({ path: "--tls", fault: ["expected", ["written", "https://"], ["written", quote(address)]] });
+  }
+  if (faults.length > 0) throw new InputError(faults);
+  if (targets.length === 0) throw new InputError([{ fault: ["noAddress"] }]);
+  if (targets.length > maxTargets) throw new InputError([{ fault: ["tooManyAddresses", targets.length, maxTargets] }]);
+
+  const network = await io.openNetwork();
+  const send = await network.createClient({ timeoutMs: options.timeout, pem: await readPemFiles(options, io) });
+  if (typeof send === "string") throw new InputError([{ fault: ["unusableKey", send] }]);
+  return { targets, configured, send, network };
+}
+
+/** Distinguishes a file from a connect string. A mistyped file name must not be looked up as a host. */
+function isConfigFile(argument: string, io: Io): boolean {
+  if (argument.includes("://")) return false;
+  if (/^-$|^[./~]|^[^@]*\.(?:cfg|conf|properties|dynamic(?:\.\w+)?)$/i.test(argument)) return true;
+  try {
+    const kind = io.find(argument);
+    // A folder may have the name of a host, such as zk1.
+    return kind === "file" || (kind === "directory" && argument.includes("/"));
+  } catch {
+    return false;
+  }
+}
+
+async function readPemFiles({ ca, cert, key }: ConnectionOptions, io: Io): Promise<ClientOptions["pem"]> {
+  if (key !== undefined && cert === undefined) throw new InputError([{ fault: ["keyWithoutCert"] }]);
+  const read = async (file: string, label: string) => {
+    const text = await readInputText(file, io);
+    if (text.includes(`${label}-----`)) return text;
+    throw new InputError([{ file, fault: ["notPem", label] }]);
+  };
+  return {
+    ...(ca !== undefined && { ca: await read(ca, "CERTIFICATE") }),
+    // Without --key, the key is in the certificate's file.
+    ...(cert !== undefined && { cert: await read(cert, "CERTIFICATE"), key: await read(key ?? cert, "PRIVATE KEY") }),
+  };
+}

@@ -1,0 +1,61 @@
+/** The use cases of `status`: ask an ensemble once, or watch it. */
+import { assessEnsemble } from "../../live/assess.ts";
+import { ChangeTracker } from "../../live/change-tracker.ts";
+import { buildEnsembleView, type EnsembleView } from "../../live/ensemble-view.ts";
+import { queryDetails, queryStates } from "../../live/query-servers.ts";
+import { statusMessagesOf } from "../../live/report/messages.ts";
+import { renderScenario } from "../../live/report/yaml.ts";
+import { takeSnapshot } from "../../live/snapshot.ts";
+import type { StatusDocument } from "../../live/status-document.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { Io } from "../files/io.ts";
+import type { StatusInput } from "./status-input.ts";
+
+export interface StatusResult {
+  readonly status: StatusDocument;
+  readonly view: EnsembleView;
+}
+
+export async function queryStatus({ targets, configured, send }: StatusInput): Promise<StatusResult> {
+  const view = buildEnsembleView(await queryDetails(await queryStates(targets, send), send), configured);
+  return { status: assessEnsemble(view), view };
+}
+
+/** Returns the ensemble as a scenario file, and the caveats about it. Returns undefined if too little is known. */
+export function formatStatusScenario(
+  { status, view }: StatusResult,
+  language: Language,
+): { readonly yaml: string; readonly caveats: readonly string[] } | undefined {
+  const snapshot = status.next && status.next.outcome !== "unknown" ? takeSnapshot(view) : undefined;
+  if (!snapshot) return undefined;
+  const messages = statusMessagesOf(language);
+  const doubts = status.next?.doubts.filter((doubt) => doubt !== "sids") ?? [];
+  const caveats = [
+    ...(snapshot.hasRealSids ? [] : [messages.yaml.numbered]),
+    ...doubts.map((doubt) => messages.doubts[doubt]),
+  ];
+  return { yaml: renderScenario(snapshot, caveats, messages), caveats };
+}
+
+/**
+ * Yields the status at once, and again whenever a server's state or the leader changes. It never ends. Each command adds
+ * a line to a server's log, so a poll sends only `srvr` unless something has changed.
+ */
+export async function* watchStatus(input: StatusInput, intervalMs: number, io: Io): AsyncGenerator<StatusDocument> {
+  const { configured, send, network } = input;
+  const tracker = new ChangeTracker();
+  let { targets } = input;
+  for (let isFirst = true; ; isFirst = false) {
+    const startMs = io.elapsedMs();
+    const states = await queryStates(targets, send);
+    const changes = tracker.add({ reports: states, startMs, endMs: io.elapsedMs() });
+    if (isFirst || changes.length > 0) {
+      const at = network.timestamp();
+      const reports = await queryDetails(states, send);
+      // A server that stops serving no longer reports its sid.
+      targets = reports.map(({ target, sid }) => (sid === undefined ? target : { ...target, sid }));
+      yield { ...assessEnsemble(buildEnsembleView(reports, configured)), at, changes };
+    }
+    await network.sleep(Math.max(0, startMs + intervalMs - io.elapsedMs()));
+  }
+}

@@ -1,0 +1,115 @@
+import { Command, Option } from "commander";
+import { formatStatusScenario, queryStatus, type StatusResult, watchStatus } from "../../app/live/status.ts";
+import { type ConnectionOptions, openStatusInput, type StatusInput } from "../../app/live/status-input.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { statusMessagesOf } from "../../live/report/messages.ts";
+import { renderChanges, renderStatus } from "../../live/report/text.ts";
+import {
+  addTextOptions,
+  isStdout,
+  optionValueError,
+  resolveStyle,
+  type TextOptions,
+} from "../options/output-options.ts";
+import type { CommandContext } from "../terminal/command-context.ts";
+import { exitCode } from "../terminal/report-error.ts";
+import { writeOutput } from "../terminal/write-output.ts";
+import type { CommandDefinition } from "./command.ts";
+
+const formats = ["text", "json", "yaml"] as const;
+
+interface Options extends TextOptions<(typeof formats)[number]>, ConnectionOptions {
+  watch?: string | true;
+}
+
+/** `zk-elect status SERVERS…`: asks running servers for their state, and predicts the next leader. */
+export const statusCommand: CommandDefinition<readonly string[], Options> = {
+  define: () => {
+    const command = new Command("status")
+      .argument("[servers...]")
+      .addOption(new Option("--timeout <ms>").argParser(parseTimeout).default(2000))
+      .option("--watch [seconds]")
+      .option("--tls")
+      .option("--ca <file>")
+      .option("--cert <file>")
+      .option("--key <file>");
+    return addTextOptions(command, formats);
+  },
+  run,
+};
+
+const maxTimeoutMs = 600_000;
+
+function parseTimeout(text: string): number {
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= maxTimeoutMs) return Number(text);
+  throw optionValueError("timeout", ["milliseconds", 1, maxTimeoutMs], text);
+}
+
+/** Parses the value of `--watch`. In `--watch zk1:2181`, the value is really a server. */
+function parseWatch(value: string | true): { readonly intervalMs: number; readonly servers: readonly string[] } {
+  if (value === true) return { intervalMs: 1000, servers: [] };
+  if (!/^-?\d*\.?\d+[a-z]{0,3}$/.test(value)) return { intervalMs: 1000, servers: [value] };
+  const seconds = Number(value);
+  if (seconds >= 0.1 && seconds <= 3600) return { intervalMs: Math.round(seconds * 1000), servers: [] };
+  throw optionValueError("watch", ["seconds", 0.1, 3600], value);
+}
+
+const verdictCode = { healthy: exitCode.done, problems: exitCode.negative, undecided: exitCode.undecided } as const;
+
+async function run(servers: readonly string[], options: Options, context: CommandContext): Promise<number> {
+  const { io } = context;
+  if (options.watch !== undefined) {
+    const watch = parseWatch(options.watch);
+    const conflict = options.format === "yaml" ? "--format yaml" : isStdout(options.output) ? undefined : "--output";
+    if (conflict) throw new InputError([{ fault: ["notWithWatch", conflict] }]);
+    const input = await openStatusInput([...watch.servers, ...servers], options, io);
+    return printChanges(input, watch.intervalMs, options, context);
+  }
+  const result = await queryStatus(await openStatusInput(servers, options, io));
+  if (options.format === "yaml") return printScenario(result, options, context);
+  const { status } = result;
+  const text =
+    options.format === "json"
+      ? `${JSON.stringify(status, undefined, 2)}\n`
+      : renderStatus(status, resolveStyle(options, context));
+  await writeOutput(io, options.output, (output) => output.write(text));
+  return verdictCode[status.verdict];
+}
+
+async function printScenario(
+  result: StatusResult,
+  options: Options,
+  { io, language }: CommandContext,
+): Promise<number> {
+  const { verdict } = result.status;
+  const scenario = formatStatusScenario(result, language);
+  if (!scenario) {
+    io.stderr.write(`zk-elect: ${statusMessagesOf(language).yaml.impossible}\n`);
+    return verdict === "problems" ? exitCode.negative : exitCode.undecided;
+  }
+  // The file repeats the caveats as comments, but nobody sees those in a pipe.
+  for (const caveat of scenario.caveats) io.notes.write(`zk-elect: ${caveat}\n`);
+  await writeOutput(io, options.output, (output) => output.write(scenario.yaml));
+  return verdictCode[verdict];
+}
+
+/** Prints the status and then each change, until the user interrupts the program or closes the pipe. */
+async function printChanges(
+  input: StatusInput,
+  intervalMs: number,
+  options: Options,
+  context: CommandContext,
+): Promise<number> {
+  const { io, language } = context;
+  const style = resolveStyle(options, context);
+  await writeOutput(io, undefined, async (output) => {
+    for await (const status of watchStatus(input, intervalMs, io)) {
+      const isFirst = status.changes?.length === 0;
+      if (options.format === "json") output.write(`${JSON.stringify(status)}\n`);
+      else output.write(isFirst ? `${renderStatus(status, style)}\n` : renderChanges(status, style));
+      output.flush();
+      if (isFirst && io.stderr.isTTY) io.notes.write(`${statusMessagesOf(language).watching(intervalMs)}\n`);
+    }
+  });
+  return exitCode.done;
+}

@@ -1,0 +1,134 @@
+/** Asks servers for their state. It sends only read-only commands, and never opens a session, because that is a write. */
+import { parseServerMode, parseStatusFields, type ServerMode, type StatusFields } from "../parsers/server-status.ts";
+import { splitLines } from "../text/lines.ts";
+import { maskSecrets } from "../text/mask-secrets.ts";
+import { sanitize } from "../text/sanitize.ts";
+import { maxZxid } from "../zxid.ts";
+import { type Membership, parseConfMembership, parseOwnSid, parseVotingView } from "./membership.ts";
+import type { Reply, Send } from "./network.ts";
+import type { ResponseError, ServerState } from "./status-document.ts";
+import type { Target } from "./targets.ts";
+
+/** All that one server reported. */
+export interface ServerReport {
+  readonly target: Target;
+  readonly state: ServerState | null;
+  readonly error?: ResponseError;
+  readonly sid?: number | undefined;
+  readonly zxid?: bigint;
+  /** True if the server had requests in progress, or if its zxid changed between two responses. */
+  readonly isBusy?: boolean;
+  readonly isConfRefused?: boolean;
+  readonly membership?: Membership | undefined;
+  /** The sid of the server's leader. Only the AdminServer reports it. */
+  readonly leaderSid?: number | undefined;
+  /** The number of synchronized followers. Only a leader reports it. */
+  readonly synced?: number | undefined;
+  /** The number of voters, from a leader's response to mntr. */
+  readonly voters?: number | undefined;
+}
+
+const servingStates: Partial<Record<ServerMode, ServerState>> = {
+  leader: "LEADING",
+  follower: "FOLLOWING",
+  observer: "OBSERVING",
+  standalone: "STANDALONE",
+  "read-only": "READ_ONLY",
+};
+
+const failureStates: Partial<Record<ResponseError["kind"], ServerState>> = {
+  connect: "UNREACHABLE",
+  silent: "NO_ANSWER",
+  closed: "NO_ANSWER",
+};
+
+/** Returns whether a server is a serving member of an ensemble. */
+export function isServing({ state }: { readonly state: ServerState | null }): boolean {
+  return state === "LEADING" || state === "FOLLOWING" || state === "OBSERVING";
+}
+
+/** Sends `srvr` to all servers at once. It is the only four-letter word that ZooKeeper allows by default. */
+export function queryStates(targets: readonly Target[], send: Send): Promise<ServerReport[]> {
+  return Promise.all(targets.map((target) => queryState(target, send)));
+}
+
+/** Adds what the optional commands report. A server that did not answer `srvr` is not asked again. */
+export function queryDetails(reports: readonly ServerReport[], send: Send): Promise<ServerReport[]> {
+  return Promise.all(
+    reports.map((report) => (isServing(report) || report.state === "READ_ONLY" ? addDetails(report, send) : report)),
+  );
+}
+
+async function queryState(target: Target, send: Send): Promise<ServerReport> {
+  const reply = await ask(target, "srvr", send);
+  const failed = (kind: ResponseError["kind"], detail: string | null = null): ServerReport => ({
+    target,
+    sid: target.sid,
+    state: failureStates[kind] ?? null,
+    error: { kind, detail },
+  });
+  if ("failure" in reply) return failed(reply.failure, reply.code);
+  const { mode, zxid, outstanding = 0 } = parseResponse(reply.text);
+  if (mode === "not-serving") return { target, sid: target.sid, state: "NOT_SERVING" };
+  if ((reply.httpStatus ?? 200) !== 200) return failed("http", String(reply.httpStatus));
+  if (mode === "refused") return failed("refused");
+  const state = mode && servingStates[mode];
+  if (state && zxid !== undefined && zxid <= maxZxid) {
+    return { target, sid: target.sid, state, zxid, isBusy: outstanding > 0 };
+  }
+  // A web server may repeat the request's credentials, so its response is never quoted.
+  return failed("malformed", target.admin ? null : excerptOf(reply.text));
+}
+
+async function addDetails(report: ServerReport, send: Send): Promise<ServerReport> {
+  const { target } = report;
+  const isLeader = report.state === "LEADING";
+  const read = async (command: string) => {
+    const reply = await ask(target, command, send);
+    return "text" in reply && (reply.httpStatus ?? 200) === 200 ? reply.text : "";
+  };
+  const [conf, view, leader, mntr, again] = await Promise.all([
+    read(target.admin ? "configuration" : "conf"),
+    target.admin ? read("voting_view") : "",
+    target.admin ? read("leader") : "",
+    isLeader ? read("mntr") : "",
+    isLeader ? queryState(target, send) : report,
+  ]);
+  const { synced, voters } = parseResponse(mntr);
+  return {
+    ...report,
+    sid: parseOwnSid(conf) ?? report.sid,
+    isBusy: report.isBusy === true || again.isBusy === true || again.zxid !== report.zxid,
+    isConfRefused: parseServerMode(conf) === "refused",
+    membership: target.admin ? parseVotingView(view) : parseConfMembership(conf),
+    leaderSid: parseResponse(leader).leader,
+    synced,
+    voters,
+  };
+}
+
+function ask({ host, port, tls, admin }: Target, command: string, send: Send): Promise<Reply> {
+  const request = admin ? { path: `${admin.path}/${command}`, credentials: admin.credentials } : { word: command };
+  return send({ host, port, tls, ...request });
+}
+
+/** Matches the lines that can hold a wanted value. A response to mntr has hundreds of others. */
+const wantedLine = /^(?!zk_)|^zk_(?:synced_followers|quorum_size)/;
+
+function parseResponse(text: string): StatusFields & { mode?: ServerMode | undefined } {
+  const response: ReturnType<typeof parseResponse> = {};
+  for (const line of splitLines(text)) {
+    if (!wantedLine.test(line)) continue;
+    response.mode ??= parseServerMode(line);
+    Object.assign(response, parseStatusFields(line));
+  }
+  return response;
+}
+
+/** Returns the start of an untrusted response as printable ASCII. */
+function excerptOf(text: string): string {
+  const [line = ""] = splitLines(text.trimStart().slice(0, 1000));
+  return maskSecrets(sanitize(line))
+    .replace(/[^ -~]/g, "?")
+    .slice(0, 40);
+}

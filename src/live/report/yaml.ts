@@ -1,0 +1,34 @@
+import { type Snapshot, toScenarioData } from "../snapshot.ts";
+import type { StatusMessages } from "./en/index.ts";
+
+/**
+ * Renders a snapshot as a scenario file, with each server's address in a comment.
+ *
+ * @param caveats sentences for the comment at the top
+ */
+export function renderScenario(snapshot: Snapshot, caveats: readonly string[], messages: StatusMessages): string {
+  const { servers, ...fields } = toScenarioData(snapshot);
+  const comments = snapshot.servers.map(({ report }) =>
+    [
+      report?.target.address,
+      report && report.sid === undefined && messages.yaml.assumedSid,
+      report?.zxid === undefined && messages.yaml.assumedZxid,
+    ]
+      .filter(Boolean)
+      .join(", "),
+  );
+  const lines = [
+    ...caveats.map((caveat) => `# ${caveat}`),
+    "servers:",
+    ...servers.map((server, index) => `  - ${toFlowStyle(server)} # ${comments[index]}`),
+    ...Object.entries(fields).map(([name, value]) => `${name}: ${toFlowStyle(value)}`),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+function toFlowStyle(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.join(", ")}]`;
+  if (typeof value !== "object" || value === null) return JSON.stringify(value);
+  const fields = Object.entries(value).map(([name, field]) => `${name}: ${toFlowStyle(field)}`);
+  return `{ ${fields.join(", ")} }`;
+}

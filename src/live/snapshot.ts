@@ -1,0 +1,89 @@
+/** Converts a live ensemble to a scenario, for the prediction and for `--format yaml`. */
+import { compareZxids, epochOf, hexZxid } from "../zxid.ts";
+import { areSidsKnown, type EnsembleView, isHierarchical } from "./ensemble-view.ts";
+import type { Member, Membership } from "./membership.ts";
+import { isServing, type ServerReport } from "./query-servers.ts";
+
+export interface SnapshotServer extends Member {
+  /** Undefined for a member that no given address is known to belong to. */
+  readonly report: ServerReport | undefined;
+  readonly zxid: bigint;
+  readonly isDown: boolean;
+}
+
+export interface Snapshot {
+  readonly servers: readonly SnapshotServer[];
+  readonly leader: number;
+  /** The leader's epoch. It is also each follower's currentEpoch, even if the follower's zxid is from an earlier one. */
+  readonly epoch: number;
+  /** False if the servers are only numbered in the order in which they were given. */
+  readonly hasRealSids: boolean;
+  readonly timing: Membership["timing"];
+}
+
+/** Returns the ensemble as a scenario. Returns undefined without a leader, or if it is not known which members are up. */
+export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
+  const { leader, followers, membership, unmatched } = view;
+  if (leader?.zxid === undefined) return undefined;
+  // Assume that a server without a zxid is as current as the best follower. A new leader's zxid can be higher than that.
+  const zxids = followers.flatMap(({ zxid }) => zxid ?? []).sort(compareZxids);
+  const assumedZxid = zxids.at(-1) ?? leader.zxid;
+  const servers = (unmatched ? matchMembers(view) : listGivenServers(view))?.map((server) => ({
+    ...server,
+    zxid: server.report?.zxid ?? assumedZxid,
+  }));
+  const leaderSid = servers?.find(({ report }) => report === leader)?.sid;
+  if (!servers || leaderSid === undefined) return undefined;
+  const hasRealSids = areSidsKnown(view);
+  return { servers, leader: leaderSid, epoch: epochOf(leader.zxid), hasRealSids, timing: membership?.timing };
+}
+
+type Listed = Omit<SnapshotServer, "zxid">;
+
+/** Pairs each member with its report. A member that was not asked is assumed to be up. */
+function matchMembers({ reports, membership, notAsked, unmatched = [] }: EnsembleView): Listed[] | undefined {
+  // Some unmatched members are down and others were not asked, and nothing shows which are which.
+  if (notAsked > 0 && notAsked < unmatched.length) return undefined;
+  const members = membership?.members ?? [];
+  const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>
+    state === "OBSERVING" && sid !== undefined && !members.some((member) => member.sid === sid)
+      ? [{ sid, role: "observer" }]
+      : [],
+  );
+  return [...members, ...unlistedObservers].map((member) => {
+    const report = reports.find(({ sid }) => sid === member.sid);
+    return { ...member, report, isDown: report ? !isServing(report) : notAsked === 0 };
+  });
+}
+
+/** Treats the given servers as the members. If their sids are not known, they are numbered from 1. */
+function listGivenServers(view: EnsembleView): Listed[] | undefined {
+  const { reports, voters } = view;
+  const givenVoters = reports.filter(({ state }) => state !== "OBSERVING").length;
+  if (givenVoters !== voters || isHierarchical(view)) return undefined;
+  const sids = areSidsKnown(view) ? reports.map(({ sid }) => sid) : [];
+  const highest = Math.max(0, ...sids.map((sid) => sid ?? 0));
+  return reports.map((report, index) => ({
+    sid: sids[index] ?? highest + index + 1,
+    role: report.state === "OBSERVING" ? "observer" : "participant",
+    report,
+    isDown: !isServing(report),
+  }));
+}
+
+/** Returns the snapshot in the form of a scenario file. */
+export function toScenarioData({ servers, epoch, leader, timing }: Snapshot) {
+  const down = servers.filter(({ isDown }) => isDown).map(({ sid }) => sid);
+  return {
+    servers: servers.map(({ sid, zxid, role, group, weight }) => ({
+      sid,
+      zxid: hexZxid(zxid),
+      ...(role === "observer" && { role }),
+      ...(group !== undefined && { group, weight }),
+    })),
+    epoch,
+    leader,
+    ...(down.length > 0 && { down }),
+    ...(timing && { timing }),
+  };
+}

@@ -1,0 +1,72 @@
+/** Parses connect strings and AdminServer URLs into the servers to ask. */
+import { InputError } from "../errors/input-error.ts";
+import { quote } from "../errors/quote-value.ts";
+
+/** A server that the user asked about. */
+export interface Target {
+  /** The address to print. It never contains credentials. */
+  readonly address: string;
+  /** A name or an IP address. An IPv6 address has no brackets. */
+  readonly host: string;
+  readonly port: number;
+  readonly tls: boolean;
+  /** Present for an AdminServer: the path of its commands, and `user:password` if the URL had them. */
+  readonly admin?: { readonly path: string; readonly credentials: string | undefined };
+  /** The sid, if a zoo.cfg gives it. */
+  readonly sid?: number;
+}
+
+export const defaultClientPort = 2181;
+
+/**
+ * Parses one argument: a connect string such as `zk1:2181,zk2/chroot`, or URLs separated by commas.
+ *
+ * @param tls whether client ports use TLS
+ * @throws InputError with one problem per malformed address
+ */
+export function parseTargets(argument: string, tls: boolean): Target[] {
+  // A password may contain a comma, so a URL ends only where the next URL starts.
+  const parts = argument
+    .split(/,\s*(?=https?:\/\/)/i)
+    .flatMap((part) => (/@|:\/\//.test(part) ? part : part.replace(/\/[^,]*$/, "").split(",")))
+    .map((part) => part.trim());
+  const targets = parts.map((part) => (/^https?:\/\//i.test(part) ? parseUrl(part) : parseHostPort(part, tls)));
+  const malformed = parts.filter((_, index) => targets[index] === undefined);
+  if (malformed.length === 0) return targets.filter((target) => target !== undefined);
+  throw new InputError(
+    malformed.map((part) => ({ fault: ["expected", ["serverAddress"], ["written", quote(maskCredentials(part))]] })),
+  );
+}
+
+/** Parses `host`, `host:port` or `[IPv6]:port`. Returns undefined for anything else. */
+export function parseHostPort(text: string, tls: boolean): Target | undefined {
+  const [, name, ipv6, digits] = /^(?:(\w[\w.-]*)|\[([\da-f:.]+(?:%\w+)?)\])(?::(\d{1,5}))?$/i.exec(text) ?? [];
+  const host = (name ?? ipv6)?.toLowerCase();
+  const port = Number(digits ?? defaultClientPort);
+  // The system would read a bare number, such as a port without its host, as an IP address.
+  if (host === undefined || /^\d+$/.test(host) || port < 1 || port > 65535) return undefined;
+  return { address: `${ipv6 ? `[${host}]` : host}:${port}`, host, port, tls };
+}
+
+function parseUrl(text: string): Target | undefined {
+  // An unescaped "/", "?" or "#" in a password would turn the user name into the host.
+  if (/^\w+:\/\/.*[/\\?#].*@/s.test(text)) return undefined;
+  try {
+    const { protocol, hostname, port, origin, pathname, username, password } = new URL(text);
+    const tls = protocol === "https:";
+    const server = parseHostPort(`${hostname}:${port || (tls ? 443 : 80)}`, tls);
+    // Accept the URL of one command too. Any other path is the server's admin.commandURL.
+    const path = pathname.replace(/(?<=\/commands)\/.*|\/+$/, "") || "/commands";
+    const credentials = username || password ? decodeURIComponent(`${username}:${password}`) : undefined;
+    return (
+      server && { ...server, address: path === "/commands" ? origin : origin + path, admin: { path, credentials } }
+    );
+  } catch {
+    return undefined;
+  }
+}
+
+/** Masks all that could be credentials in a malformed address: the text before the last "@", and a query. */
+function maskCredentials(text: string): string {
+  return text.replace(/^(\w+:\/\/)?.*@/s, "$1***@").replace(/\?.*/s, "?***");
+}

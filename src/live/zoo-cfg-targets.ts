@@ -1,0 +1,39 @@
+/** Finds the client addresses of the servers in a zoo.cfg. */
+import { parseServerAddress } from "../deployment/server-address.ts";
+import { InputError } from "../errors/input-error.ts";
+import { quote } from "../errors/quote-value.ts";
+import { type Property, readProperties } from "../parsers/properties.ts";
+import { defaultClientPort, parseHostPort, type Target } from "./targets.ts";
+
+const wildcard = /^(?:0\.0\.0\.0|\[[0:]+\])$/;
+const loopback = /^(?:localhost|127\.[\d.]+|\[::1\])$/i;
+
+/**
+ * Returns one target per `server.N` line. A line with a wildcard host such as 0.0.0.0 names no machine, so it is skipped.
+ *
+ * @throws InputError if an address is malformed
+ */
+export function readZooCfgTargets(text: string, file: string, tls: boolean): Target[] {
+  const properties = readProperties(text);
+  const setting = (name: string) => properties.findLast(({ key }) => key === name)?.value;
+  const securePort = tls ? setting("secureClientPort") : undefined;
+  const toTarget = ({ key, value, line }: Property): Target[] => {
+    const server = key.startsWith("server.") ? parseServerAddress(value) : undefined;
+    const { clientHost = "0.0.0.0", clientPort, endpoints = [] } = server ?? {};
+    const host = wildcard.test(clientHost) || loopback.test(clientHost) ? endpoints[0]?.host : clientHost;
+    if (host === undefined || wildcard.test(host)) return [];
+    const address = `${host}:${securePort ?? clientPort ?? setting("clientPort") ?? defaultClientPort}`;
+    const target = parseHostPort(address, tls);
+    if (target) return [{ ...target, sid: Number(key.slice("server.".length)) }];
+    throw new InputError([
+      { file, line, path: key, fault: ["expected", ["serverAddress"], ["written", quote(address)]] },
+    ]);
+  };
+  const targets = properties.flatMap(toTarget);
+  // If several servers share a host, the file's clientPort belongs to one of them, and the file does not say to which.
+  return targets.map(({ sid, ...target }) =>
+    sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
+      ? target
+      : { ...target, sid },
+  );
+}
