@@ -5,7 +5,7 @@ import type { Row, Runs } from "./protocol-results.ts";
 /** A range of values: the minimum and the maximum. */
 export type Span = readonly [least: number, most: number];
 
-/** A group of protocols that share the value `is`. */
+/** A group of protocols that have the same result. `is` holds that result. */
 export interface Group<T> {
   readonly protocols: readonly string[];
   readonly is: T;
@@ -30,8 +30,8 @@ export type Difference =
       readonly elsewhere: readonly string[];
     }
   /**
-   * Some protocols wait for a session to expire before electing a leader. The others are split by whether their time
-   * without a leader is `shorter` than that of every waiting protocol, or not (`longer`).
+   * Some protocols wait for a session to expire before they elect a leader. `shorter` has the other protocols that
+   * were without a leader for less time than every waiting protocol. `longer` has the rest.
    */
   | {
       readonly kind: "sessions";
@@ -41,7 +41,7 @@ export type Difference =
       /** The protocols that also use the ZooKeeper service but never lost their leader. */
       readonly spared: readonly string[];
     }
-  /** The protocols with the shortest and longest time without a leader. `all`: every protocol ends with a leader. */
+  /** The protocols with the shortest and the longest time without a leader. `all` is true if all end with a leader. */
   | {
       readonly kind: "times";
       readonly shortest: Group<number>;

@@ -181,7 +181,7 @@ function compareEligible(rows: readonly Row[]): Difference[] {
   return [{ kind: "choice", one, several }];
 }
 
-/** Whether the row has a leader and its eligible servers include the winners of all runs. */
+/** Checks whether a protocol ended with a leader, and its "could win" list includes the winner of every run. */
 function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
   if (leader === null) return false;
   return runs === undefined || runs.leaders.every((led) => led.leader === null || eligible?.includes(led.leader));

@@ -4,7 +4,7 @@ import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
 
 /**
- * Durations in virtual ms, counted from when a leader is first expected. Idle time at the end of a step is excluded.
+ * Durations in virtual ms, counted from the start of the first server. Idle time at the end of a step is excluded.
  */
 export interface MeasuredTimes {
   /** Time without a leader. */
@@ -48,7 +48,7 @@ export class LeadershipTimes {
     this.#led = leader !== null;
   }
 
-  /** Whether there has been any moment without a leader since one was first expected. */
+  /** Whether there has been any moment without a leader since measuring started. */
   get vacant(): boolean {
     return this.#vacant;
   }

@@ -98,7 +98,7 @@ interface Span {
   readonly until: TwoLeadersUntil;
 }
 
-/** Returns the median span. If the two middle spans are not both plain durations, returns the worse one. */
+/** Returns the median duration. If one of the two middle values has no known length, returns the worse of them. */
 function medianSpan(all: readonly Span[]): Span {
   const sorted = [...all].sort(shorterFirst);
   const upper = sorted[sorted.length >> 1] ?? { ms: Number.NaN, until: null };

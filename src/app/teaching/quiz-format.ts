@@ -57,18 +57,18 @@ export class QuizFormatter {
   }
 
   /**
-   * Renders the feedback for an answer. For a random election (`isMadeUp`), a wrong answer also gets the command that
+   * Renders the feedback for an answer. For a random election (`isRandom`), a wrong answer also gets the command that
    * explains it.
    */
-  feedback(question: QuizQuestion, key: string | undefined, isMadeUp: boolean): Block[] {
+  feedback(question: QuizQuestion, key: string | undefined, isRandom: boolean): Block[] {
     const { election } = question;
     const again =
-      isMadeUp && election && key !== question.answer ? formatShellCommand(["explain", ...election]) : undefined;
+      isRandom && election && key !== question.answer ? formatShellCommand(["explain", ...election]) : undefined;
     return [
       ...renderFeedback(question, key, this.#words),
       ...(again
         ? ([
-            { kind: "line", text: this.words.thisOne, tone: "quiet" },
+            { kind: "line", text: this.words.explainElection, tone: "quiet" },
             { kind: "command", text: again },
           ] as const)
         : []),

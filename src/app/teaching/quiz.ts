@@ -62,8 +62,11 @@ export async function createQuiz(
       (kinds === undefined || kinds.includes(kind)) &&
       (mistake === undefined || choices.some((choice) => choice.mistake === mistake)),
   );
-  const told = renderQuestionTexts(view, selectQuestions(all, most, asked), words);
-  return { questions: told.map((question) => ({ ...question, election })), leader: view.trace.result?.leader ?? null };
+  const rendered = renderQuestionTexts(view, selectQuestions(all, most, asked), words);
+  return {
+    questions: rendered.map((question) => ({ ...question, election })),
+    leader: view.trace.result?.leader ?? null,
+  };
 }
 
 /** Maximum number of questions per random election. More would be repetitive. */

@@ -27,8 +27,8 @@ const maxRivals = 3;
 const maxServers = 50;
 
 /**
- * Creates a question about the losing server with the highest sid that a single change makes the leader, if one is
- * found.
+ * Creates a question that asks which change makes a losing server the leader. It picks the highest sid for which one
+ * change is enough, and returns undefined if it finds none.
  */
 export async function createWhatIfQuestion(
   cluster: Cluster,

@@ -20,7 +20,7 @@ const columns = [
 const numbers = ["withoutLeaderMs", "twoLeadersMs", "twoLeadersUntil", "messages", "attempts"] as const;
 const runColumns = ["runs", "leaders", "writes", ...numbers.map(medianName), ...numbers.map(worstName)];
 
-/** These columns come last, so that the positions of the older columns do not change. */
+/** The columns about time without service. They come last, so that the older columns keep their positions. */
 const service = ["withoutServiceMs", "withoutServiceUntil"] as const;
 
 /** Renders a comparison as CSV (RFC 4180), one line per protocol. Several runs add median and worst-case columns. */

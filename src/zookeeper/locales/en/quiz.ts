@@ -92,7 +92,7 @@ export const en = {
   nothing: "This run has no election to ask about. To cause one, add --fail with the leader's sid.",
   noAnswer: "no answer",
   see: (command: string) => `See it happen: ${command}`,
-  thisOne: "And this election:",
+  explainElection: "And this election:",
   more: "For more questions: zk-elect quiz --random",
 
   /** Joins several reasons into one sentence. */
@@ -102,7 +102,7 @@ export const en = {
   /** The reason given when every received vote was from an older election or was not better. */
   older: (sid: number) => `S${sid} ignores votes from older elections, and changes its vote only for a better one`,
   /** The reason given when a vote from a newer election makes the server restart from its initial vote. */
-  anew: (sid: number, election: number, initial: string) =>
+  restarts: (sid: number, election: number, initial: string) =>
     `Election ${election} is newer, so S${sid} joins it and restarts from its initial vote, ${initial}`,
   because: {
     stays: (leader: number) =>

@@ -57,14 +57,14 @@ export const zhCN: QuizMessages = {
   nothing: "这次运行没有选举，无法出题。可以用 --fail 加上 Leader 的 sid，让它宕机。",
   noAnswer: "未作答",
   see: (command) => `查看经过：${command}`,
-  thisOne: "还有这次选举：",
+  explainElection: "还有这次选举：",
   more: "更多题目，每次不同：zk-elect quiz --random",
 
   reasons: (texts) => texts.join("；"),
   wins: (winner, over) =>
     `${padBeforeChinese(winner ?? "它")}胜过 ${list(over.map(({ vote, sign }) => `${vote}（${sign}）`))}`,
   older: (sid) => `S${sid} 忽略较旧选举的选票，只在收到更优的选票时才改投`,
-  anew: (sid, election, initial) => `选举轮次 ${election} 较新，S${sid} 从自己最初的选票 ${initial} 重新开始`,
+  restarts: (sid, election, initial) => `选举轮次 ${election} 较新，S${sid} 从自己最初的选票 ${initial} 重新开始`,
   because: {
     stays: (leader) => `S${leader} 已经是 Leader，直到宕机或失去过半的支持`,
     noMajority: (need, of) => `需要 ${of} 票中的 ${need} 票，没有哪台服务器得到这么多票`,

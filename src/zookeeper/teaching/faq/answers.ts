@@ -18,46 +18,46 @@ export type FaqEntry =
  * vocabulary in each language's `faq.ts`, or the id of a glossary term.
  */
 interface Answer {
-  readonly card: FaqEntry;
+  readonly entry: FaqEntry;
   /** Patterns, of which one must match. A pattern matches if the question has all its meanings; `a|b` means either. */
   readonly asked: readonly string[];
-  /** Other meanings that the question may contain, because the entry covers them too. */
+  /** Further meanings that a matching question may contain. Any word outside these and the pattern prevents a match. */
   readonly besides?: string;
 }
 
 export const faqAnswers: readonly Answer[] = [
   {
-    card: { question: "majority" },
+    entry: { question: "majority" },
     asked: ["why|purpose majority", "howMany vote|tally", "majority split-brain"],
     besides: "prevents handles works election elects leader vote needs data commit acts joins least not",
   },
   {
-    card: { myth: "second-to-start" },
+    entry: { myth: "second-to-start" },
     asked: ["nth", "nth leader|elects"],
     besides: "leader elects election when why who handles",
   },
   {
-    card: { myth: "two-at-least" },
+    entry: { myth: "two-at-least" },
     asked: ["few server", "least howMany server", "least howMany ensemble", "least server"],
     besides: "howMany acts election when purpose",
   },
   {
-    card: { question: "odd" },
+    entry: { question: "odd" },
     asked: ["odd", "howMany server|ensemble"],
     besides: "why howMany differ least most purpose election works acts not joins",
   },
   {
-    card: { question: "split-brain" },
+    entry: { question: "split-brain" },
     asked: ["howMany leader", "why|when split-brain", "former leader data|works", "partition former leader data|works"],
     besides: "partition same when works handles elects joins",
   },
   {
-    card: { question: "service" },
+    entry: { question: "service" },
     asked: ["fails", "fails howMany", "works|acts loses", "works|acts howMany", "works least howMany"],
     besides: "loses acts works howMany handles prevents when leader follower data least most majority",
   },
   {
-    card: { question: "when" },
+    entry: { question: "when" },
     asked: [
       "who when election",
       "when election|elects|recovery|looking",
@@ -66,17 +66,17 @@ export const faqAnswers: readonly Answer[] = [
     besides: "who leader follower fails Zab recovery elects election handles returns",
   },
   {
-    card: { question: "duration" },
+    entry: { question: "duration" },
     asked: ["howLong", "howLong election|elects|recovery|fails"],
     besides: "leader when acts howMany election elects recovery fails returns works data",
   },
   {
-    card: { question: "why-leader" },
+    entry: { question: "why-leader" },
     asked: ["why leader", "why election", "purpose election", "why few leader", "why few leader not"],
     besides: "leader election purpose only when",
   },
   {
-    card: { question: "winner" },
+    entry: { question: "winner" },
     asked: [
       ...["why elects", "why leader not|howMany", "who leader|elects|election"],
       ...["same zxid|vote|epoch|data"],
@@ -84,52 +84,52 @@ export const faqAnswers: readonly Answer[] = [
     besides: "who leader election elects not howMany when fails handles works acts zxid vote",
   },
   {
-    card: { question: "epoch-use" },
+    entry: { question: "epoch-use" },
     asked: ["why|purpose epoch"],
     besides: "leader election purpose zxid",
   },
   {
-    card: { question: "kept" },
+    entry: { question: "kept" },
     asked: ["keeps leader|data|zxid", "uncommitted"],
     besides: "leader data zxid handles prevents broadcast elects fails when",
   },
   {
-    card: { question: "disks" },
+    entry: { question: "disks" },
     asked: ["loses data|zxid|commit"],
     besides: "data commit when handles prevents leader fails election elects",
   },
   {
-    card: { misunderstanding: "lowest-znode" },
+    entry: { misunderstanding: "lowest-znode" },
     asked: ["least znode"],
     besides: "leader elects election who howMany",
   },
   {
-    card: { misunderstanding: "largest-sid" },
+    entry: { misunderstanding: "largest-sid" },
     asked: ["most sid", "most sid elects|leader"],
     besides: "leader elects election why",
   },
   {
-    card: { misunderstanding: "late-takeover" },
+    entry: { misunderstanding: "late-takeover" },
     asked: ["leader returns", "late elects|leader|election", "late most data|zxid|sid"],
     besides: "leader elects election who when fails handles works acts not joins most zxid sid data",
   },
   {
-    card: { question: "older" },
+    entry: { question: "older" },
     asked: ["least zxid|data elects|leader", "least data|zxid server elects|leader"],
     besides: "elects election leader follower when why sid epoch handles not",
   },
   {
-    card: { question: "choose" },
+    entry: { question: "choose" },
     asked: ["assigns leader", "assigns elects leader", "assigns who leader"],
     besides: "who elects election leader when most least sid same",
   },
   {
-    card: { question: "who-leads" },
+    entry: { question: "who-leads" },
     asked: ["leadsNow", "looksUp leadsNow", "looksUp leader", "looksUp who leader", "looksUp state|role"],
     besides: "who leader follower finds state role elects notices when",
   },
   {
-    card: { question: "requests" },
+    entry: { question: "requests" },
     asked: [
       "follower|observer reads|data",
       "follower|observer handles reads|data",
@@ -141,7 +141,7 @@ export const faqAnswers: readonly Answer[] = [
     besides: "request clients handles leader joins reads data when acts works not who howMany follower observer finds",
   },
   {
-    card: { question: "more-servers" },
+    entry: { question: "more-servers" },
     asked: [
       "late|howMany|changes|more server speed",
       "more server",
@@ -153,7 +153,7 @@ export const faqAnswers: readonly Answer[] = [
     besides: "data reads handles late changes clients request howMany most election elects why not when works",
   },
   {
-    card: { terms: ["observer"] },
+    entry: { terms: ["observer"] },
     asked: [
       "observer speed",
       "observer data|commit speed",
@@ -163,18 +163,18 @@ export const faqAnswers: readonly Answer[] = [
     besides: "data commit why majority joins speed reads handles howLong vote",
   },
   {
-    card: { question: "two-sites" },
+    entry: { question: "two-sites" },
     asked: ["sites", "sites works|acts|fails|needs|handles", "sites howMany"],
     besides:
       "howMany few fails acts works handles leader election elects partition split-brain late prevents when why majority",
   },
   {
-    card: { question: "grow" },
+    entry: { question: "grow" },
     asked: ["grows", "late server how", "late how joins server|ensemble", "grows server|ensemble"],
     besides: "late joins changes howMany when handles works acts few more not ends leader data",
   },
   {
-    card: { question: "uneven" },
+    entry: { question: "uneven" },
     asked: [
       "howMany observer|weight|groups fails|works|needs|majority|tally|acts|commit",
       "majority observer|weight|groups",
@@ -183,32 +183,32 @@ export const faqAnswers: readonly Answer[] = [
     besides: "handles more grows howMany fails works acts election elects leader vote participant when least",
   },
   {
-    card: { question: "same-id" },
+    entry: { question: "same-id" },
     asked: ["same sid", "same sid howMany server", "same sid server handles"],
     besides: "howMany few handles when not ties works acts joins",
   },
   {
-    card: { terms: ["broadcast"] },
+    entry: { terms: ["broadcast"] },
     asked: ["how data commit", "how data broadcast"],
     besides: "leader follower when",
   },
   {
-    card: { question: "first-start" },
+    entry: { question: "first-start" },
     asked: ["firstStart election|elects differ", "firstStart differ", "firstStart election|elects"],
     besides: "leader late who and when fails returns not",
   },
   {
-    card: { question: "epoch-change" },
+    entry: { question: "epoch-change" },
     asked: ["changes epoch|peerEpoch|currentEpoch|acceptedEpoch", "when epoch"],
     besides: "when why leader election elects who howMany handles purpose",
   },
   {
-    card: { question: "tie" },
+    entry: { question: "tie" },
     asked: ["ties", "ties handles|vote|prevents", "ties election|elects"],
     besides: "handles vote election elects leader prevents howMany when same joins candidate who why",
   },
   {
-    card: { question: "during" },
+    entry: { question: "during" },
     asked: [
       "during election fails",
       "during election fails leader|server|follower",
@@ -217,12 +217,12 @@ export const faqAnswers: readonly Answer[] = [
     besides: "during handles when leader follower server election elects recovery who howMany former",
   },
   {
-    card: { question: "noticed" },
+    entry: { question: "noticed" },
     asked: ["notices fails", "notices fails leader"],
     besides: "leader follower who when finds recovery handles",
   },
   {
-    card: { question: "for-clients" },
+    entry: { question: "for-clients" },
     asked: [
       "clients finds|notices leader",
       "clients handles",
@@ -234,61 +234,61 @@ export const faqAnswers: readonly Answer[] = [
       "leader election elects fails when who during recovery handles session changes loses finds notices returns",
   },
   {
-    card: { question: "consistency" },
+    entry: { question: "consistency" },
     asked: ["consistent", "consistent reads|data"],
     besides: "reads data most prevents partition why and clients follower handles when",
   },
   {
-    card: { question: "why-leader" },
+    entry: { question: "why-leader" },
     asked: ["how data|commit|broadcast sequence", "sequence", "sequence Zab"],
     besides: "data prevents keeps leader broadcast commit why partition consistent joins",
   },
   {
-    card: { terms: ["Zab"], question: "zab-paxos" },
+    entry: { terms: ["Zab"], question: "zab-paxos" },
     asked: ["paxos", "Zab paxos"],
     besides: "Zab why not election leader elects differ purpose",
   },
   {
-    card: { terms: ["pk"] },
+    entry: { terms: ["pk"] },
     asked: ["order zxid|sid|epoch|vote", "order election|elects|leader", "order who", "pk handles"],
     besides:
       "why who zxid sid epoch vote election elects leader differ when most least purpose peerEpoch electionEpoch not same",
   },
   {
-    card: { terms: ["zxid"] },
+    entry: { terms: ["zxid"] },
     asked: ["parts zxid"],
     besides: "why epoch howMany purpose differ most least",
   },
   {
-    card: { terms: ["discovery", "synchronization", "broadcast"] },
+    entry: { terms: ["discovery", "synchronization", "broadcast"] },
     asked: ["afterwards", "afterwards handles|needs|purpose"],
     besides: "leader handles purpose acts elects election follower when",
   },
   {
-    card: { myth: "majority-ends-it" },
+    entry: { myth: "majority-ends-it" },
     asked: ["ends election|elects|vote"],
     besides: "when leader vote majority who howLong",
   },
   {
-    card: { terms: ["finalizeWait"] },
+    entry: { terms: ["finalizeWait"] },
     asked: ["finalizeWait why|howLong"],
     besides: "majority vote election howMany",
   },
-  { card: { terms: ["ports"] }, asked: ["ports howMany|why|differ"], besides: "purpose howMany" },
-  { card: { terms: ["pk"] }, asked: ["changes vote", "pk when|why"], besides: "when why handles" },
-  { card: { terms: ["participant"] }, asked: ["who vote", "who vote election"], besides: "joins election" },
+  { entry: { terms: ["ports"] }, asked: ["ports howMany|why|differ"], besides: "purpose howMany" },
+  { entry: { terms: ["pk"] }, asked: ["changes vote", "pk when|why"], besides: "when why handles" },
+  { entry: { terms: ["participant"] }, asked: ["who vote", "who vote election"], besides: "joins election" },
   {
-    card: { myth: "newest-for-speed" },
+    entry: { myth: "newest-for-speed" },
     asked: ["why most zxid|data", "why zxid elects"],
     besides: "leader election elects vote data",
   },
   {
-    card: { myth: "read-only" },
+    entry: { myth: "read-only" },
     asked: ["reads", "works|fails election|looking", "during works|reads|data", "not leader reads|works"],
     besides: "elects election when data works looking handles clients request during fails leader follower observer",
   },
   {
-    card: { terms: ["election"] },
+    entry: { terms: ["election"] },
     asked: [
       "how elects leader",
       "how fails elects|election leader",
@@ -298,16 +298,16 @@ export const faqAnswers: readonly Answer[] = [
     besides: "howMany when leader election vote fails",
   },
   {
-    card: { terms: ["observer"] },
+    entry: { terms: ["observer"] },
     asked: ["why observer", "observer vote|election|elects|leader|majority"],
     besides: "joins vote election elects leader majority tally",
   },
-  { card: { terms: ["partition"] }, asked: ["partition handles"], besides: "when works differ" },
-  { card: { terms: ["session"] }, asked: ["session ends|loses|fails"], besides: "handles when" },
+  { entry: { terms: ["partition"] }, asked: ["partition handles"], besides: "when works differ" },
+  { entry: { terms: ["session"] }, asked: ["session ends|loses|fails"], besides: "handles when" },
   {
-    card: { terms: ["split-brain"] },
+    entry: { terms: ["split-brain"] },
     asked: ["split-brain prevents|handles", "majority split-brain prevents"],
     besides: "handles why leader majority",
   },
-  { card: { terms: ["herd-effect"] }, asked: ["herd-effect prevents"], besides: "handles" },
+  { entry: { terms: ["herd-effect"] }, asked: ["herd-effect prevents"], besides: "handles" },
 ];

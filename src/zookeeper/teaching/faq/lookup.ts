@@ -71,13 +71,13 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
  * Returns the page that answers the whole question, preceded by quorum arithmetic if the question has server counts.
  */
 function findAnswerPage(question: string, words: readonly Token[], language: Language): FaqPage | undefined {
-  const card = findFaqEntry(words);
+  const entry = findFaqEntry(words);
   const counts = isAboutUncoveredSystem(question) ? [] : parseQuorumQuestion(question);
-  const counting = counts.length > 0 ? findQuorumFaqEntry(card, counts, words) : undefined;
-  const page = (counting ?? card) && buildPageForEntry((counting ?? card) as FaqEntry, language);
+  const counting = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
+  const page = (counting ?? entry) && buildPageForEntry((counting ?? entry) as FaqEntry, language);
   if (!page) return undefined;
   // A request for a definition names its terms, so it needs no list of other matches.
-  if (!counting && !faqAnswers.some((answer) => answer.card === card)) return page;
+  if (!counting && !faqAnswers.some((answer) => answer.entry === entry)) return page;
   const listed = appendRelatedEntries(page, words, language);
   if (!counting) return markAsBestMatch(listed, language);
   const computed = prependQuorumAnswers(counts, listed, language);
@@ -87,15 +87,15 @@ function findAnswerPage(question: string, words: readonly Token[], language: Lan
 
 /** Returns the page of the misconception with this id. The list of other matches names misconceptions by id. */
 function findPageForEntryId(id: string, language: Language): FaqPage | undefined {
-  const found = faqAnswers.find(({ card }) => "myth" in card && card.myth === id);
-  return found && buildPageForEntry(found.card, language);
+  const found = faqAnswers.find(({ entry }) => "myth" in entry && entry.myth === id);
+  return found && buildPageForEntry(found.entry, language);
 }
 
 /** Lists the names (`called`) and search keywords (`found`) of all rules, terms and Java members, each with its id. */
 function listAllNames(language: Language) {
   const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
-  const walked = sourceTourNames.map((name) => [memberOf(name), name] as const);
-  return { called: [...rules.called, ...terms.called], found: [...rules.found, ...terms.found, ...walked] };
+  const javaNames = sourceTourNames.map((name) => [memberOf(name), name] as const);
+  return { called: [...rules.called, ...terms.called], found: [...rules.found, ...terms.found, ...javaNames] };
 }
 
 /** Lists the question vocabulary of all languages as pairs of word and meaning. */

@@ -32,15 +32,15 @@ function findBestEntry(
   words: readonly Token[],
   fits: (parts: Parts, besides: readonly string[]) => boolean,
 ): FaqEntry | undefined {
-  const fitting = faqAnswers.flatMap(({ card, asked, besides = "" }) =>
+  const fitting = faqAnswers.flatMap(({ entry, asked, besides = "" }) =>
     asked
       .map(parsePattern)
       .filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))))
       .filter((parts) => fits(parts, besides.split(" ")))
-      .map((parts) => ({ card, parts: parts.length })),
+      .map((parts) => ({ entry, parts: parts.length })),
   );
   const [best] = fitting.toSorted((a, b) => b.parts - a.parts);
-  return best?.card;
+  return best?.entry;
 }
 
 /** Returns the FAQ entry that covers every word of the question, or undefined if there is none. */
@@ -60,19 +60,19 @@ export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
   const words = withoutNumerals(question);
   const common = [...neutralMeanings, ...generalTerms.flat(), ...questionMeanings, "elects", "not"];
   const specific = words.filter((word) => !canMean(word, common));
-  const scored = faqAnswers.map(({ card, asked, besides = "" }) => {
+  const scored = faqAnswers.map(({ entry, asked, besides = "" }) => {
     const patterns = asked.map(parsePattern);
     const matching = patterns.filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))));
     const longest = Math.max(0, ...matching.map(({ length }) => length));
     const named = specific.filter((word) => canMean(word, patterns.flat(2)));
     const rarity = named.reduce((sum, word) => sum + 2 / countEntriesWith(word), 0);
     const covered = words.filter((word) => canMean(word, [...patterns.flat(2), ...besides.split(" ")])).length;
-    return { card, score: longest + rarity + covered / (4 * words.length) };
+    return { entry, score: longest + rarity + covered / (4 * words.length) };
   });
   return scored
     .filter(({ score }) => score > 0)
     .toSorted((a, b) => b.score - a.score)
-    .map(({ card }) => card);
+    .map(({ entry }) => entry);
 }
 
 /** Drops the numbers from a question. A question that mentions "5 servers" need not be about the number of servers. */
@@ -95,20 +95,20 @@ const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "wor
 /**
  * Returns the entry to print below a computed quorum answer, or undefined if the question is not about quorum sizes.
  *
- * @param card the entry that the question's words match, if any
+ * @param entry the entry that the question's words match, if any
  */
 export function findQuorumFaqEntry(
-  card: FaqEntry | undefined,
+  entry: FaqEntry | undefined,
   counts: readonly QuorumCounts[],
   words: readonly Token[],
 ): FaqEntry | undefined {
-  const id = card && ("question" in card ? card.question : "myth" in card ? card.myth : "");
+  const id = entry && ("question" in entry ? entry.question : "myth" in entry ? entry.myth : "");
   const isAsked =
     withoutNumerals(words).some((word) => canMean(word, quorumMeanings)) &&
     !words.some((word) => canMean(word, ["who", "why", "howLong"]));
-  if (card ? !quorumEntryIds.includes(id ?? "") : !isAsked) return undefined;
+  if (entry ? !quorumEntryIds.includes(id ?? "") : !isAsked) return undefined;
   if (counts.every(({ servers }) => servers <= 2)) return { myth: "two-at-least" };
-  return card && id !== "two-at-least" ? card : { question: "service" };
+  return entry && id !== "two-at-least" ? entry : { question: "service" };
 }
 
 /**

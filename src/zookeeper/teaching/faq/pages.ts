@@ -60,17 +60,17 @@ export function buildPageForNames(names: readonly string[], language: Language):
 }
 
 /** Builds the page for an FAQ entry, including related content. */
-export function buildPageForEntry(card: FaqEntry, language: Language): FaqPage | undefined {
-  if ("terms" in card) {
-    const page = buildPageForNames(card.terms, language);
-    const first = card.question && buildPageForEntry({ question: card.question }, language);
+export function buildPageForEntry(entry: FaqEntry, language: Language): FaqPage | undefined {
+  if ("terms" in entry) {
+    const page = buildPageForNames(entry.terms, language);
+    const first = entry.question && buildPageForEntry({ question: entry.question }, language);
     return page && first ? joinPages(first, page) : page;
   }
-  if ("myth" in card) {
-    const myths = listMyths(mythMessagesOf(language)).filter(({ id }) => id === card.myth);
+  if ("myth" in entry) {
+    const myths = listMyths(mythMessagesOf(language)).filter(({ id }) => id === entry.myth);
     return buildPage({ about: findRulesForTerm(rulesMessagesOf(language)), entries: [], myths }, language);
   }
-  const id = "question" in card ? card.question : card.misunderstanding;
+  const id = "question" in entry ? entry.question : entry.misunderstanding;
   const found = findRulesForTerm(rulesMessagesOf(language), id);
   const questions = found.questions.filter((one) => one.id === id);
   const page = buildPage({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);

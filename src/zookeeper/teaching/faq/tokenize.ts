@@ -42,7 +42,7 @@ function formsOf(word: string): Set<string> {
  * Splits a phrase into tokens, taking the longest known expression at each position. English words also match by stem.
  */
 export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
-  // Always end with "?", so that dictionary entries such as `for ?` can match the last word.
+  // Append "?" as an end marker. A dictionary entry such as `for ?` then matches only at the end of a phrase.
   const parts = piecesOf(`${phrase.replace(/[\s?？。.!！]+$/, "")} ?`);
   const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {

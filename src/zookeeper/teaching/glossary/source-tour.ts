@@ -51,7 +51,7 @@ export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, te
 }
 
 /** One step of the tour through ZooKeeper's source. */
-interface WalkedStep {
+interface TourStepData {
   readonly method: string;
   /** The name of the step. Absent for a branch of lookForLeader. */
   readonly step?: string;
@@ -62,7 +62,7 @@ interface WalkedStep {
 }
 
 /** Returns the steps of the source tour as data, in execution order. */
-export function buildSourceTourData(texts: SourceTourMessages): WalkedStep[] {
+export function buildSourceTourData(texts: SourceTourMessages): TourStepData[] {
   return [
     ...sourceTour.flatMap(({ method, steps }) =>
       steps.map((id) => ({ method, step: getTourStep(id).name, text: texts.steps[id], java: getTourStep(id).java })),

@@ -9,7 +9,7 @@ export interface Entry {
   readonly text: string;
   /** The election rule that uses the term, if the term also has a separate definition. */
   readonly rule?: { readonly term: string; readonly text: string };
-  /** What the term is often mistaken for. */
+  /** A common misunderstanding of the term. It is printed after the label "is not". */
   readonly not?: string;
   readonly names: readonly string[];
   readonly java: readonly string[];

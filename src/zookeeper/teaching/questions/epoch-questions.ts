@@ -25,8 +25,8 @@ export function epochQuestions(view: ZooKeeperView): EpochQuestion[] {
   });
 }
 
-/** What has happened to one server since it became LOOKING. */
-interface Search {
+/** The events of one server since it became LOOKING. */
+interface LookingServer {
   readonly was: number;
   changes: number;
   clock: number;
@@ -37,7 +37,7 @@ interface Search {
 
 export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
   const questions: ClockQuestion[] = [];
-  const searches = new Map<number, Search>();
+  const searches = new Map<number, LookingServer>();
   view.trace.events.forEach((event, index) => {
     if (event.type === "state") begin(event, index);
     if (event.type === "vote" && event.by !== "initial") change(event, index);

@@ -49,8 +49,8 @@ class Listener {
   }
 
   /**
-   * Adds a received vote to the current question. Returns false if the question has ended, is full, or has that sender
-   * already.
+   * Adds a received vote to the current question. Returns false if the question has ended, is full, or already has a
+   * vote from that sender.
    */
   hears({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
     if (!this.#since || this.#heard.length === maxReceivedVotes || this.#heard.some((one) => one.from === from))

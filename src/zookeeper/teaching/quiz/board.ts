@@ -31,7 +31,7 @@ export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Ques
   return { split: split || needsEpochs([...zxids, ...asked]), withEpoch };
 }
 
-interface BoardWordsAndSigns {
+interface BoardContext {
   readonly words: BoardMessages;
   readonly signs: Symbols;
   readonly notation: BoardNotation;
@@ -40,7 +40,7 @@ interface BoardWordsAndSigns {
 /**
  * Renders the board up to an event index, with a legend. The board stops before the row that would reveal the answer.
  */
-export function renderBoardBefore(view: ZooKeeperView, index: number, context: BoardWordsAndSigns): Block[] {
+export function renderBoardBefore(view: ZooKeeperView, index: number, context: BoardContext): Block[] {
   const { header, events } = view.trace;
   const chapters = buildChapters(new TraceView({ header, events: events.slice(0, index), result: undefined }));
   const isShown = ({ cause }: Frame) => cause.kind !== "nobody";

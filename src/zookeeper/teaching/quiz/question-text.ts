@@ -1,4 +1,4 @@
-/** One choice of a quiz question, in the user's language. */
+/** Renders quiz questions in the user's language. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
@@ -13,7 +13,8 @@ import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../../view
 import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "../questions/question.ts";
 import { chooseQuizNotation, renderBoardBefore } from "./board.ts";
 
-export interface ToldChoice {
+/** One choice of a quiz question, in the user's language. */
+export interface RenderedChoice {
   /** The letter to type for this choice: a, b, c or d. */
   readonly key: string;
   readonly text: string;
@@ -28,7 +29,7 @@ export interface RenderedQuestion {
   readonly kind: Question["kind"] | "myth";
   readonly board: readonly Block[];
   readonly text: string;
-  readonly choices: readonly ToldChoice[];
+  readonly choices: readonly RenderedChoice[];
   /** The key of the right choice. */
   readonly answer: string;
   readonly because?: string;
@@ -100,9 +101,9 @@ function textsOf(question: Question, view: ZooKeeperView, notation: BoardNotatio
       const { leads, votes, choices } = question;
       // With many servers, votes with epochs are too wide for the board, so the question lists them instead.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
-      const told = isWide ? votes.map((vote) => formatBoardVote(vote, notation)) : [];
+      const rendered = isWide ? votes.map((vote) => formatBoardVote(vote, notation)) : [];
       return {
-        text: words.leader(leads, told),
+        text: words.leader(leads, rendered),
         choices: choices.map(({ value }) => (value === null ? words.nobody : `S${value}`)),
         because: explainLeaderAnswer(question, view, notation, words),
       };
@@ -148,9 +149,9 @@ function textsOf(question: Question, view: ZooKeeperView, notation: BoardNotatio
     case "last-write": {
       const { failed, leader, writes, choices } = question;
       const groups = groupBy(writes, (write) => String(write.zxid));
-      const told = groups.map((group) => ({ sids: sidsOf(group), zxid: zxid(group[0].zxid) }));
+      const rendered = groups.map((group) => ({ sids: sidsOf(group), zxid: zxid(group[0].zxid) }));
       return {
-        text: words.lastWrite(failed, leader, told),
+        text: words.lastWrite(failed, leader, rendered),
         choices: choices.map(({ value }) => zxid(value)),
         because: because.lastWrite,
       };
@@ -162,23 +163,23 @@ function voteTexts(question: VoteQuestion, notation: BoardNotation, words: QuizM
   const { sid, holds, electionEpoch, hasQuorum, heard, choices, initial } = question;
   const write = (vote: Vote) => formatBoardVote(vote, notation);
   const isOneElection = heard.every((one) => one.electionEpoch === electionEpoch);
-  const told = heard.map(({ from, vote, electionEpoch: epoch }) => ({
+  const rendered = heard.map(({ from, vote, electionEpoch: epoch }) => ({
     ...{ from, vote: write(vote) },
     election: epoch === electionEpoch ? undefined : { epoch, isNewer: epoch > electionEpoch },
   }));
   const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? holds;
   const newest = Math.max(...heard.map((one) => one.electionEpoch));
-  const anew = newest > electionEpoch ? [words.anew(sid, newest, write(initial))] : [];
+  const restarts = newest > electionEpoch ? [words.restarts(sid, newest, write(initial))] : [];
   const over = (votes: readonly Vote[]) => {
     const worse = distinct(votes).filter((vote) => isBetterVote(right, vote));
     const texts = worse.map((vote) => ({ vote: write(vote), sign: formatComparison(right, vote, notation) }));
-    return worse.length === 0 ? undefined : words.wins(anew.length > 0 ? write(right) : undefined, texts);
+    return worse.length === 0 ? undefined : words.wins(restarts.length > 0 ? write(right) : undefined, texts);
   };
   const wins = over([holds, ...heard.map(({ vote }) => vote)]) ?? words.older(sid);
   return {
-    text: words.vote(sid, write(holds), isOneElection ? undefined : electionEpoch, hasQuorum, told),
+    text: words.vote(sid, write(holds), isOneElection ? undefined : electionEpoch, hasQuorum, rendered),
     choices: choices.map(({ value }) => write(value)),
-    because: words.reasons([...anew, wins]),
+    because: words.reasons([...restarts, wins]),
     against: choices.map(({ value }) => (isOneElection ? over([value]) : undefined)),
   };
 }

@@ -2,7 +2,7 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
 import type { QuizMessages } from "../../locales/en/quiz.ts";
-import type { RenderedQuestion, ToldChoice } from "./question-text.ts";
+import type { RenderedChoice, RenderedQuestion } from "./question-text.ts";
 
 interface Words {
   readonly quiz: QuizMessages;
@@ -25,7 +25,7 @@ function rightChoiceText({ choices, answer }: RenderedQuestion): string {
 }
 
 /** Returns the explanation for a chosen answer: why it is wrong, or else why the right answer is right. */
-function explainChoice({ because }: RenderedQuestion, chosen: ToldChoice | undefined, { board }: Words): string[] {
+function explainChoice({ because }: RenderedQuestion, chosen: RenderedChoice | undefined, { board }: Words): string[] {
   if (chosen?.why !== undefined) return [chosen.why];
   return because === undefined ? [] : [board.ends(because)];
 }
