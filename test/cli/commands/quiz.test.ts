@@ -46,7 +46,7 @@ test("a right answer scores, and a wrong answer gets an explanation and a comman
   const { out } = await typed([], [`${first?.answer.toUpperCase()})`, "nonsense", wrong?.key ?? "", "q"]);
   expect(out).toContain("Right: ");
   expect(out).toContain("Question 2 of 6, 1 right so far");
-  expect(out).toMatch(/Type a, b.* or .\. No: /);
+  expect(out).toMatch(/Type a, b.* or .\. Wrong\. The answer: /);
   expect(out).toContain(`See it happen: ${wrong?.command}`);
   expect(out).toContain("1 of 2 right.");
   const command = (wrong?.command ?? "").split(" ").slice(1);
@@ -58,7 +58,7 @@ test("the final question simulates any change that the user types", async () => 
   const keys = questions.map(({ answer }) => answer);
   const { out, err } = await typed([], [...keys, "4.zxid=5", "what?", "1.down 4.zxid=9", "4.epoch=3"]);
   expect(out).toContain("6 of 6 right.");
-  expect(out).toContain("No: with 4.zxid=5, S2 leads.");
+  expect(out).toContain("Wrong: with 4.zxid=5, S2 leads.");
   expect(err).toContain('found "what?"');
   expect(out).toContain("That is 2 changes, but one is enough.");
   expect(out).toContain("Right: with 4.epoch=3, S4 leads.");

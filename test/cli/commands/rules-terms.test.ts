@@ -245,7 +245,9 @@ test("a common misunderstanding can answer a question", async () => {
   for (const phrase of ["reads", "read only", "Can clients read during an election?"]) {
     expect((await lookedUp(phrase)).myths.map(({ id }) => id)).toEqual(["read-only"]);
   }
-  expect((await run(["rules", "lowest sequence number"])).out).toContain("The lowest znode number leads.");
+  expect((await run(["rules", "lowest sequence number"])).out).toContain(
+    "The server with the lowest znode number leads.",
+  );
 });
 
 /** Questions without an exact answer, after the ids of the terms that are shown as the nearest match. */

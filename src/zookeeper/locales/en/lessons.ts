@@ -61,7 +61,7 @@ export const en: LessonMessages = {
     rounds: {
       title: "an election, round by round",
       lines: [
-        "Read it downwards: a column is a server, and a row is one moment or round.",
+        "Read the table downwards: a column is a server, and a row is a moment or round.",
         "Leader S3 and S5 fail. Round 1: the others are LOOKING and vote for themselves.",
         "Round 2: they receive each other's votes. S1 and S4 change their votes (*).",
         "S2 has 3 of 5 votes, a majority. After 200 ms without a better vote, it leads.",
@@ -112,7 +112,7 @@ export const en: LessonMessages = {
       title: "from elected to serving",
       lines: [
         "An elected leader does not serve at once. First, a majority must follow it.",
-        "They start a new epoch: the highest epoch that any of them knows, plus one.",
+        "Together they start a new epoch: the highest that any of them knows, plus one.",
         "Then the leader brings each follower up to date.",
         "It sends the missing writes, or a full snapshot if a follower is too far behind.",
         "When a majority is up to date, clients can write again:",
@@ -132,9 +132,9 @@ export const en: LessonMessages = {
       title: "dead, or only slow?",
       lines: [
         "No server can tell whether another one is dead, paused, or cut off.",
-        "So if the leader is silent for some seconds, its followers start an election.",
+        "So if the leader is silent for several seconds, its followers elect a new one.",
         "The old leader may wake up and still believe that it is the leader.",
-        "This does no harm: without a majority, it cannot confirm any write.",
+        "It may answer reads with old data, but without a majority it confirms no write.",
         "Here S5 is paused for 30 s, and then follows the new leader:",
       ],
     },
@@ -154,7 +154,7 @@ export const en: LessonMessages = {
         "Raft: the first server to time out asks for votes, and wins if it is not behind.",
         "ZooKeeper's clients use znodes: the client with the lowest number leads.",
         "If they all watch the same znode, one failure wakes them all: the herd effect.",
-        "Kafka with ZooKeeper: brokers race for a znode, and the winner picks leaders.",
+        "Kafka with ZooKeeper: the first broker to create a znode becomes the controller.",
         "Here is how Raft handles the failure from lesson 3:",
       ],
     },
@@ -165,7 +165,7 @@ export const en: LessonMessages = {
         "This is the vote (2, 8) in election 2. n.state shows if the sender has decided.",
         "zk-elect trace logs/ | zk-elect explain shows why your servers chose a leader.",
         "zk-elect diagnose logs/ shows what is wrong with them and how to fix it.",
-        "S1 received that vote in this election:",
+        "In the election below, S1 receives that vote from S2:",
       ],
     },
   },

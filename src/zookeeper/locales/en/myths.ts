@@ -57,16 +57,16 @@ export const en = {
         "No server sends a result: each one counts the votes that it receives. Afterwards it only replies to servers that are still LOOKING.",
     },
     "late-vote-loses": {
-      claim: "A late server is outvoted, 3 to 1.",
+      claim: "A server that starts late is outvoted by the others.",
       truth: "Its vote is not counted at all. The others tell it who leads, and it follows.",
     },
     "held-vote-stays": {
-      claim: "On joining a newer election, a server compares its current vote.",
+      claim: "A server that joins a newer election starts from its current vote.",
       truth:
-        "On joining a newer election, a server restarts from its initial vote. It also discards the votes that it has counted.",
+        "A server that joins a newer election starts from its initial vote. It also discards the votes that it has counted.",
     },
     "round-is-epoch": {
-      claim: "The election round is the leader's epoch.",
+      claim: "The election round (n.round in logs) is the leader's epoch.",
       truth:
         "The election round and the leader's epoch are different numbers. The round increases when a server starts an election, and the epoch when a leader has gathered its followers.",
     },

@@ -32,7 +32,6 @@ export const en = {
   /** @param of the total number of questions; undefined if the quiz is endless or is printed as a sheet */
   progress: (number: number, of: number | undefined, right: number | undefined) =>
     `Question ${number}${of === undefined ? "" : ` of ${of}`}${right === undefined ? "" : `, ${right} right so far`}`,
-  board: "So far",
 
   vote: (sid: number, holds: string, election: number | undefined, hasQuorum: boolean, heard: readonly HeardText[]) => {
     const where = election === undefined ? "" : `, in election ${election}`;
@@ -85,14 +84,13 @@ export const en = {
   prompt: (keys: readonly string[]) => `${keys.join(", ")}? (Enter: show the answer, q: stop) `,
   unknownKey: (keys: readonly string[]) => `Type ${keys.slice(0, -1).join(", ")} or ${keys.at(-1)}.`,
   right: (answer: string) => `Right: ${answer}.`,
-  wrong: (answer: string) => `No: ${answer}.`,
+  wrong: (answer: string) => `Wrong. The answer: ${answer}.`,
   shown: (answer: string) => `The answer: ${answer}.`,
   score: (right: number, of: number) => `${right} of ${of} right.`,
   key: "Answers",
   nothing: "This run has no election to ask about. To cause one, add --fail with the leader's sid.",
-  noAnswer: "no answer",
   see: (command: string) => `See it happen: ${command}`,
-  explainElection: "And this election:",
+  explainElection: "To explain the election in this question:",
   more: "For more questions: zk-elect quiz --random",
 
   /** Joins several reasons into one sentence. */
@@ -170,11 +168,11 @@ export const en = {
    * @param other another server, used in the syntax examples
    */
   open: (sid: number, other: number) =>
-    `Your turn: which single change makes S${sid} the leader? (Examples: ${other}.zxid=5 sets a last write, ${other}.epoch=2 an epoch, start=1+2,3 the start order; also ${other}.up or ${other}.down)`,
+    `Your turn: which single change makes S${sid} the leader? For example, ${other}.zxid=5 sets the last write of S${other}, ${other}.epoch=2 sets its epoch, and start=1+2,3 sets the start order. You can also type ${other}.up or ${other}.down.`,
   openPrompt: "Your change? (Enter: show an answer, q: stop) ",
   openRight: (sid: number, change: string) => `Right: with ${change}, S${sid} leads.`,
   openWrong: (change: string, leader: number | null) =>
-    `No: with ${change}, ${leader === null ? "nobody leads" : `S${leader} leads`}. Try again.`,
+    `Wrong: with ${change}, ${leader === null ? "nobody leads" : `S${leader} leads`}. Try again.`,
   openSeveral: (changes: number) => `That is ${changes} changes, but one is enough. Try again.`,
   openSmallest: (sid: number, change: string) => `For example, with ${change}, S${sid} leads.`,
 };

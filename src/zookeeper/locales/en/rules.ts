@@ -25,7 +25,7 @@ export const en = {
     "split-brain": {
       question: "Can there be two leaders at once?",
       answer:
-        "A paused leader may briefly believe that it still leads. Only the leader with a majority can commit writes.",
+        "Briefly, yes: a paused leader may believe that it still leads, or slow messages may get two servers elected. Only the leader with a majority can commit writes.",
     },
     service: {
       question: "When is the service available?",
@@ -90,7 +90,7 @@ export const en = {
     noticed: {
       question: "How do followers detect that the leader has failed?",
       answer:
-        "If the leader's process dies, its connections break at once. If the leader is only silent, its followers leave after syncLimit ticks, which is 10 s with the sample configuration.",
+        "If the leader's process dies, its connections break at once. If the leader is only silent, its followers disconnect after syncLimit ticks, which is 10 s with the sample configuration.",
     },
     "for-clients": {
       question: "What happens to clients during an election?",
@@ -273,7 +273,7 @@ export const en = {
   notTrue: { title: "Common misconceptions", note: "each with a command that demonstrates it" },
   misunderstandings: {
     "lowest-znode": {
-      claim: "The lowest znode number leads.",
+      claim: "The server with the lowest znode number leads.",
       truth: "That is how applications elect a leader. ZooKeeper's own servers vote, and the newest write wins.",
     },
     "clock-decides": {

@@ -28,7 +28,7 @@ export interface GlossaryMessages {
 
 /** The glossary, in English. */
 export const en: GlossaryMessages = {
-  labels: { not: "not", java: "Java", names: "also", run: "see", between: ", " },
+  labels: { not: "is not", java: "Java", names: "synonyms", run: "example", between: ", " },
 
   terms: {
     election: {

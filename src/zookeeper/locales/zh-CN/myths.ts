@@ -48,7 +48,7 @@ export const zhCN: MythMessages = {
       truth: "没有服务器发送结果：每台自己统计收到的选票。之后它只回复还在寻找 Leader 的服务器。",
     },
     "late-vote-loses": {
-      claim: "后来的服务器以 1 比 3 落败，只好服从多数。",
+      claim: "晚启动的服务器是因为票数不够才落败的。",
       truth: "它的选票根本不参加统计。其他服务器告诉它谁是 Leader，它就跟随。",
     },
     "held-vote-stays": {
@@ -56,7 +56,7 @@ export const zhCN: MythMessages = {
       truth: "遇到较新的选举时，服务器从最初投给自己的选票重新开始。它还会清空已统计的选票。",
     },
     "round-is-epoch": {
-      claim: "选举轮次就是 Leader 的 epoch。",
+      claim: "选举轮次（日志里的 n.round）就是 Leader 的 epoch。",
       truth:
         "选举轮次和 Leader 的 epoch 是两个不同的数。前者在服务器发起选举时增加，后者在 Leader 得到足够的跟随者时增加。",
     },

@@ -5,7 +5,6 @@ import type { QuizMessages } from "../en/quiz.ts";
 export const zhCN: QuizMessages = {
   progress: (number, of, right) =>
     `第 ${number} 题${of === undefined ? "" : `（共 ${of} 题）`}${right === undefined ? "" : `，已答对 ${right} 题`}`,
-  board: "到目前为止",
 
   vote: (sid, holds, election, hasQuorum, heard) => {
     const where = election === undefined ? "" : `（选举轮次 ${election}）`;
@@ -55,9 +54,8 @@ export const zhCN: QuizMessages = {
   score: (right, of) => `答对 ${right}/${of} 题。`,
   key: "答案",
   nothing: "这次运行没有选举，无法出题。可以用 --fail 加上 Leader 的 sid，让它宕机。",
-  noAnswer: "未作答",
   see: (command) => `查看经过：${command}`,
-  explainElection: "还有这次选举：",
+  explainElection: "查看本题这次选举的解释：",
   more: "更多题目，每次不同：zk-elect quiz --random",
 
   reasons: (texts) => texts.join("；"),

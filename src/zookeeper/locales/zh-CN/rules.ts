@@ -25,7 +25,8 @@ export const zhCN: RulesMessages = {
     },
     "split-brain": {
       question: "会有两个 Leader（脑裂）吗？",
-      answer: "暂停过的 Leader 可能一时还以为自己是 Leader。只有得到过半支持的那个能提交写入。",
+      answer:
+        "短时间内可能会。暂停过的 Leader 可能还以为自己是 Leader，消息很慢时也可能有两台同时当选。但只有得到过半支持的那个能提交写入。",
     },
     service: {
       question: "服务什么时候可用？",
@@ -243,7 +244,7 @@ export const zhCN: RulesMessages = {
   notTrue: { title: "常见误解", note: "每条都附有可以验证的命令" },
   misunderstandings: {
     "lowest-znode": {
-      claim: "znode 序号最小的当选。",
+      claim: "znode 序号最小的服务器当选。",
       truth: "那是 ZooKeeper 的客户端之间的选举。服务器靠投票，写入最新的优先。",
     },
     "clock-decides": {
