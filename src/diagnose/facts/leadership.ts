@@ -371,7 +371,9 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
  */
 export function isDeposed({ sid, foundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
   return logs.some(({ service: { leaderSilent, terms }, start }) => {
-    const leftMs = (leaderSilent?.leader === sid && leaderSilent.last.ms) || Number.NEGATIVE_INFINITY;
+    // A follower whose log begins after the election does not name its leader, which may then be this one.
+    const leftMs =
+      (leaderSilent && (leaderSilent.leader ?? sid) === sid && leaderSilent.last.ms) || Number.NEGATIVE_INFINITY;
     // Ignore a follower that restarted after the timeout, because it may now lead a second ensemble with another server
     // list.
     return leftMs > Math.max(foundMs, start?.ms ?? foundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;

@@ -28,6 +28,7 @@ const knownCuts: Readonly<Record<string, readonly (readonly [from: number, to: n
   "cold-start-sequential": [[116, 228, true]],
   "damaged-log": [[223, 224, false]],
   "deposed-leader-late": [[309, 327, true]],
+  "five-strimzi": [[570, 699, false]],
   hierarchical: [[809, 1031, false]],
   "joined-between-epochs": [[177, 232, true]],
   "leader-crash": [[212, 276, true]],
@@ -45,13 +46,17 @@ const knownCuts: Readonly<Record<string, readonly (readonly [from: number, to: n
     [0, 225, true],
     [0, 248, true],
   ],
-  "paused-leader": [[0, 534, false]],
+  "paused-leader": [
+    [0, 534, false],
+    [324, 537, false],
+  ],
   "rejoin-established": [[174, 204, false]],
   "removed-member": [[0, 61, true]],
   "skewed-clocks": [
     [0, 83, true],
     [143, 243, false],
   ],
+  "swapped-ids": [[163, 206, false]],
 };
 
 /** Cuts off the end, the start, and both in turn. Positions are chosen by entry, so most fall within elections. */

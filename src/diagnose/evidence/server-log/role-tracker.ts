@@ -265,6 +265,8 @@ export class RoleTracker {
         this.#hasPhases = true;
         if (!this.#hasStates && (!this.#period || entry.state === "LOOKING"))
           this.#period = newRolePeriod(entry.state, ms);
+        // The follower has connected to its leader, so its earlier attempts no longer count as failing.
+        if (entry.phase === "synchronization") this.refused = undefined;
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":

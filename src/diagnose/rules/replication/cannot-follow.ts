@@ -284,8 +284,9 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   if (!refused || refused.count < 2) return [];
   const triedMs = (refused.last.ms ?? 0) - (refused.first.ms ?? 0);
   const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isDone && triedMs >= openingMs;
-  // In a fragment, even brief failures count, but only if all logs are fragments that the user selected.
-  const isChosen = isFragment(log) && (triedMs >= openingMs || logs.every(isFragment));
+  // A new leader needs a moment to open its port, so brief failures count only in fragments that do not show it.
+  const isChosen =
+    isFragment(log) && (triedMs >= openingMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isChosen && !(isTrying && log.until - (refused.last.ms ?? 0) < partitionWindowMs)) return [];
   const { reason, address } = refused;
   const cause = classifyFollowError(reason || "refused");

@@ -30,8 +30,8 @@ export const followerSilentRule: Rule<"follower-silent"> = {
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
   const { sid, service } = log;
   const { followerSilent, quorumLost, neverSynchronised, lost } = service;
-  // Count closed connections only in a fragment. A complete log shows better what happened to those followers.
-  const ended = isFragment(log) ? lost.together : new Map<string, Occurrence>();
+  // Count closed connections only if this fragment is the only log. More logs show better what happened to the followers.
+  const ended = isFragment(log) && logs.length === 1 ? lost.together : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();
   const silent = followerSilent ?? (closed && { ...closed, followers: nobody, loading: nobody, late: false });
