@@ -6,15 +6,20 @@ import type { TraceLine } from "../../trace/format/events.ts";
 import { openLogs } from "./open-logs.ts";
 import { type ElectionFilter, type ReplayTally, tallyElections, traceElections } from "./read-elections.ts";
 
-/**
- * Returns the trace of the scenario's elections, and the check of all elections against the algorithm. The trace omits
- * the election that only set up the initial leader, unless there was no other.
- */
+interface LabLogs {
+  /** The trace. It omits the election that set up the initial leader, unless `isOnlyPrelude` is true. */
+  readonly lines: readonly TraceLine[];
+  /** True if the scenario has an initial leader, and its steps caused no election. */
+  readonly isOnlyPrelude: boolean;
+  /** The check of all elections against the algorithm. */
+  readonly tally: ReplayTally;
+}
+
 export async function readLabLogs(
   plan: Plan,
   logs: LabRun["logs"],
   warn: (warning: LogWarning) => void,
-): Promise<{ readonly lines: readonly TraceLine[]; readonly tally: ReplayTally }> {
+): Promise<LabLogs> {
   const members = plan.members.map(({ sid, role, weight, group }) => {
     return { sid, role, ...(weight !== undefined && { weight }), ...(group !== undefined && { group }) };
   });
@@ -26,9 +31,10 @@ export async function readLabLogs(
   const isInScenario: ElectionFilter = ({ start }) =>
     logs.some(({ file, preludeLines }) => file === start.file && start.line > preludeLines);
   const lines: TraceLine[] = [];
-  const wanted = plan.prelude && tally.elections.some(isInScenario) ? isInScenario : "all";
+  const isOnlyPrelude = plan.prelude !== undefined && !tally.elections.some(isInScenario);
+  const wanted = plan.prelude && !isOnlyPrelude ? isInScenario : "all";
   await traceElections(await open(() => {}), wanted, (line) => lines.push(line));
-  return { lines, tally };
+  return { lines, isOnlyPrelude, tally };
 }
 
 async function* toChunks(text: string): AsyncGenerator<Uint8Array> {

@@ -5,7 +5,7 @@ import { readLabLogs } from "../../app/logs/lab-logs.ts";
 import { formatDivergences } from "../../app/logs/read-elections.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../app/protocols/scenarios.ts";
-import { formatProblem } from "../../errors/input-error.ts";
+import { formatProblem, InputError } from "../../errors/input-error.ts";
 import { LabError } from "../../lab/lab-error.ts";
 import type { LabRun } from "../../lab/lab-run.ts";
 import { formatVerdict } from "../../lab/locales/format-verdict.ts";
@@ -52,6 +52,8 @@ function folderOption(name: string): Option {
 }
 
 async function run(scenario: string | undefined, options: LabOptions, context: CommandContext): Promise<number> {
+  // The trace comes from the logs, which have no steps.
+  if (options.step !== undefined) throw new InputError([{ path: "--step", fault: ["goesNotWith", "lab"] }]);
   const flags = toScenarioFlags(options);
   const cluster = await loadCluster(await resolveInputName(scenario, flags, context), flags, context, options);
   const notices = new LogNotices(context);
@@ -112,16 +114,20 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const { io, language } = context;
   const folder = options.keep?.replace(/\/*$/, "/") ?? "";
   const logs = labRun.logs.map((log) => ({ ...log, file: folder + log.file }));
-  const { lines, tally } = await readLabLogs(plan, logs, (warning) => notices.warn(warning));
+  const { lines, isOnlyPrelude, tally } = await readLabLogs(plan, logs, (warning) => notices.warn(warning));
   const verdict = judgeRun(labRun.leaders, plan.simulatedLeaders, tally.divergences.length);
-  const report = formatVerdict(verdict, formatDivergences(tally, language, undefined), labMessagesOf(language));
+  const messages = labMessagesOf(language);
+  const intro = isOnlyPrelude && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
+  const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
   const isBoard = options.format === "table";
   // In other formats, standard output is only the trace. `--quiet` must not hide a negative verdict.
   if (!isBoard) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    for (const line of lines) printer.line(line);
-    if (isBoard) output.write(`\n${report}`);
+    // The board of the prelude would show zxids that are not in the scenario.
+    const isOmitted = isBoard && intro !== "";
+    if (!isOmitted) for (const line of lines) printer.line(line);
+    if (isBoard) output.write(isOmitted ? report : `\n${report}`);
     // This skips the pager, which would block the proxies between the servers.
     if (options.stay) output.flush();
   });

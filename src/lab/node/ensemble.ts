@@ -106,7 +106,9 @@ export class Ensemble {
   }
 
   #createFiles(): void {
-    fs.mkdirSync(this.folder, this.#options.keep === undefined ? { mode: 0o700 } : { recursive: true });
+    // Not recursive: Node.js would loop forever on a path in /proc.
+    if (this.#options.keep === undefined) fs.mkdirSync(this.folder, { mode: 0o700 });
+    else if (!fs.existsSync(this.folder)) fs.mkdirSync(this.folder);
     for (const [name, text] of Object.entries(loggingFiles)) fs.writeFileSync(join(this.folder, name), text);
     for (const { sid, dataDir } of this.servers) {
       fs.mkdirSync(dataDir, { recursive: true });

@@ -48,8 +48,14 @@ test("--keep refuses a folder that has files, and leaves them alone", async () =
   expect(readdirSync(lib)).toEqual(["zookeeper-3.8.0.jar"]);
 });
 
+test("--keep names a folder that cannot be created", async () => {
+  const folder = join(home, "missing/kept");
+  expect(await problems(["lab", "--keep", folder], { env })).toEqual([expect.stringContaining(`${folder}: `)]);
+});
+
 test("bad output options are reported before any server starts", async () => {
   expect(await problems(["lab", "--json", "--rounds", "1"], { env })).toEqual([expect.stringContaining("ndjson")]);
+  expect(await problems(["lab", "--step", "1"], { env })).toEqual([expect.stringMatching(/^--step: .*lab/)]);
 });
 
 test("a server that exits is reported with its error, and --keep has its log", async () => {

@@ -62,6 +62,7 @@ export const texts = {
   changedZxids: (zxids: string) => `note: a real leader writes in its own epoch, so the zxids are ${zxids}`,
   prelude: (servers: number, leader: number) => `Starting ${plural(servers, "server")} with S${leader} as the leader`,
   waiting: (seconds: number) => `waiting for the servers: ${seconds} s`,
+  onlyPrelude: "The steps caused no election. The only election in the logs set up the initial leader.",
   sameLeader: (leader: number | null) => `On the real servers ${leads(leader)}, as in the simulation.`,
   otherLeader: (real: number | null, expected: number | null) =>
     `On the real servers ${leads(real)}, but in the simulation ${simulated(expected)}.`,

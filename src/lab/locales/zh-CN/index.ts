@@ -60,6 +60,7 @@ export const texts: LabMessages = {
   changedZxids: (zxids) => `提示：真实的 Leader 只在自己的 epoch 中写入，所以各台的 zxid 是 ${zxids}`,
   prelude: (servers, leader) => `启动 ${servers} 台服务器，让 S${leader} 担任 Leader`,
   waiting: (seconds) => `正在等待服务器：${seconds} 秒`,
+  onlyPrelude: "这些步骤没有引发选举。日志中唯一的一次选举是为了产生初始 Leader。",
   sameLeader: (leader) => `真实集群${leads(leader)}，与模拟结果一致。`,
   otherLeader: (real, expected) => `真实集群${leads(real)}，而模拟中${leads(expected)}。`,
   firstDifference: (step, real, expected) => `第 ${step} 步之后，真实集群${leads(real)}，而模拟中${leads(expected)}。`,
