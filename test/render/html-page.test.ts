@@ -80,7 +80,7 @@ test("the lessons page is small and has the same questions as learn in every lan
   const { lessons = {}, lesson } = JSON.parse(gunzipSync(Buffer.from(packed, "base64")).toString()) as PageData;
   expect([lesson, Object.keys(lessons)]).toEqual([2, ["en", "zh-CN", "zh-TW"]]);
   for (const [language, all] of Object.entries(lessons)) {
-    expect(all).toHaveLength(13);
+    expect(all).toHaveLength(15);
     for (const { choices, text } of all.flatMap(({ questions }) => questions)) {
       expect(
         choices.filter(({ isRight }) => isRight),

@@ -35,7 +35,7 @@ export function loadLessonMessages(language: Language) {
   const texts = lessonMessagesOf(language);
   return {
     ...texts,
-    /** The heading of each lesson, such as `Lesson 3 of 13: …`. */
+    /** The heading of each lesson, such as `Lesson 3 of 15: …`. */
     headings: lessonIds.map((id, at) => texts.heading(at + 1, lessonIds.length, texts.lessons[id].title)),
   };
 }

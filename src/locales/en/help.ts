@@ -48,7 +48,7 @@ export const en = {
     examples: [
       ["zk-elect simulate", "the classic example: five servers, two fail"],
       ["zk-elect explain", "why that server won"],
-      ["zk-elect learn", "learn the election in thirteen short lessons"],
+      ["zk-elect learn", "learn the election in fifteen short lessons"],
       ["zk-elect scenarios", "list the built-in examples"],
       ["zk-elect diagnose logs/", "find problems in your own ensemble"],
       ["zk-elect explain logs/", "explain its last election"],
@@ -263,8 +263,8 @@ export const en = {
       ],
     },
     learn: {
-      description: "thirteen short lessons on elections, each with questions",
-      arguments: { n: "lesson number, 1 to 13; omit it to see the list and your progress" },
+      description: "fifteen short lessons on elections, each with questions",
+      arguments: { n: "lesson number, 1 to 15; omit it to see the list and your progress" },
       options: {
         "no-save": "do not save your progress (normally saved in $XDG_STATE_HOME/zk-elect/learn.json)",
         json: "print JSON (the same as --format json)",

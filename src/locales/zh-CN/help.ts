@@ -36,7 +36,7 @@ export const zhCN: HelpMessages = {
     examples: [
       ["zk-elect simulate", "经典例子：五台服务器，两台宕机"],
       ["zk-elect explain", "用文字说明为什么是这个结果"],
-      ["zk-elect learn", "十三节短课，从头学起"],
+      ["zk-elect learn", "十五节短课，从头学起"],
       ["zk-elect scenarios", "列出全部例子"],
       ["zk-elect diagnose logs/", "诊断自己的集群：哪里出了问题"],
       ["zk-elect explain logs/", "说明自己的集群为什么选出了这个 Leader"],
@@ -242,8 +242,8 @@ export const zhCN: HelpMessages = {
       ],
     },
     learn: {
-      description: "十三节关于选举的短课，每课有几道题",
-      arguments: { n: "第几课，1 到 13；不写则列出全部课程和学习进度" },
+      description: "十五节关于选举的短课，每课有几道题",
+      arguments: { n: "第几课，1 到 15；不写则列出全部课程和学习进度" },
       options: {
         "no-save": "不保存学习进度（保存在 $XDG_STATE_HOME/zk-elect/learn.json）",
         json: "输出 JSON（等同于 --format json）",

@@ -13,7 +13,7 @@ interface Lesson {
   questions: { answer: string; choices: { key: string; text: string; mistake?: string }[] }[];
 }
 
-const numbers = Array.from({ length: 13 }, (_, at) => at + 1);
+const numbers = Array.from({ length: 15 }, (_, at) => at + 1);
 
 async function lesson(number: number, lang = "en"): Promise<Lesson> {
   const { code, out, err } = await run(["learn", String(number), "--json", "--lang", lang]);
@@ -44,7 +44,8 @@ describe.each(languages)("lessons in %s", (lang) => {
     const { out } = await run(["learn", String(number), "--lang", lang]);
     for (const line of out.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
     expect(out).toMatch(/^ +S1 /m);
-    expect(await run(argumentsOf(more))).toMatchObject({ code: 0 });
+    // `check` exits with 1, because it finds the violation that its lesson is about.
+    expect(await run(argumentsOf(more))).toMatchObject({ code: more === "zk-elect check" ? 1 : 0 });
   });
 });
 
@@ -100,7 +101,7 @@ test("--ascii prints only ASCII", async () => {
 
 test("a lesson as Markdown has its board as a table, and the answers at the end", async () => {
   const { out } = await run(["learn", "2", "-f", "markdown"]);
-  expect(out).toMatch(/^## Lesson 2 of 13/);
+  expect(out).toMatch(/^## Lesson 2 of 15/);
   expect(out).toContain("| --- |");
   expect(out.indexOf("### Answers")).toBeGreaterThan(out.indexOf("### Question 2"));
 });
@@ -109,14 +110,34 @@ test("a returning user continues at the saved lesson", async () => {
   const { questions } = await lesson(1);
   const keys = questions.map(({ answer }) => answer);
   const first = await typed([], ["", ...keys, "", "q"]);
-  expect(first.out).toContain("Lesson 1 of 13");
-  expect(first.out).toContain("Lesson 2 of 13");
+  expect(first.out).toContain("Lesson 1 of 15");
+  expect(first.out).toContain("Lesson 2 of 15");
   const state = String(first.files[stateFile]);
   expect(JSON.parse(state)).toEqual({ version: 1, at: 2, done: { 1: { right: 2, of: 2 } } });
   const second = await typed([], ["q"], { state });
   expect(second.out).toContain("why more than half (done, 2 of 2 right)");
   expect(second.out).toContain("what is in a vote (you are here)");
   expect(second.out).toContain("(Enter: lesson 2,");
+});
+
+test("a user who finished the 13 lessons of version 0.2 continues with lesson 14", async () => {
+  const state = JSON.stringify({ version: 1, at: 13, done: { 13: { right: 1, of: 2 } } });
+  const { out } = await typed([], ["q"], { state });
+  expect(out).toContain("votes in real logs (done, 1 of 2 right)");
+  expect(out).toContain("your own servers (you are here)");
+});
+
+test("the last lesson shows two servers that are LEADING at once, and check finds such a run", async () => {
+  expect((await run(["learn", "15"])).out).toMatch(/ \(LEADING\) +LEADING$/m);
+  const { violations } = JSON.parse((await run(["check", "--json"])).out) as { violations: { property: string }[] };
+  expect(violations.map(({ property }) => property)).toContain("one-leader");
+});
+
+test("every command that a lesson names exists", async () => {
+  const text = (await Promise.all(numbers.map((number) => lesson(number)))).flatMap(({ lines }) => lines).join(" ");
+  const commands = new Set([...text.matchAll(/zk-elect (\w+)/g)].map(([, name = ""]) => name));
+  expect([...commands]).toEqual(expect.arrayContaining(["status", "lab", "diagnose", "check"]));
+  for (const name of commands) expect(await run(["help", name]), name).toMatchObject({ code: 0 });
 });
 
 test("--no-save saves nothing, and a failure to save is reported", async () => {
@@ -141,11 +162,11 @@ test.each([
 
 test("in a pipe, learn asks no questions and saves no progress", async () => {
   const { out, files } = await run(["learn"]);
-  expect(out.trimEnd().split("\n")).toHaveLength(16);
+  expect(out.trimEnd().split("\n")).toHaveLength(18);
   expect(files).toEqual({});
   expect(await run(["learn", "13"])).toMatchObject({ code: 0, files: {} });
 });
 
-test.each(["0", "14", "x", "1.5"])("the lesson number %s is rejected", async (number) => {
-  expect(await problems(["learn", number])).toEqual([`learn: expected an integer from 1 to 13, found "${number}"`]);
+test.each(["0", "16", "x", "1.5"])("the lesson number %s is rejected", async (number) => {
+  expect(await problems(["learn", number])).toEqual([`learn: expected an integer from 1 to 15, found "${number}"`]);
 });

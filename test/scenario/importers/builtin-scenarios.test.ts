@@ -41,6 +41,7 @@ describe("built-in scenarios", () => {
       "three-server-same-zxid",
       "too-early",
       "truncated-but-not-gone",
+      "two-elected",
     ]);
   });
 

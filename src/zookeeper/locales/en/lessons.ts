@@ -25,7 +25,7 @@ export interface LessonMessages {
 
 /** The lessons, in English. */
 export const en: LessonMessages = {
-  title: "How ZooKeeper elects its leader, in thirteen short lessons",
+  title: "How ZooKeeper elects its leader, in fifteen short lessons",
   heading: (number, of, title) => `Lesson ${number} of ${of}: ${title}`,
   notes: (texts) => texts.join("; "),
   done: (right, of) => `done, ${right} of ${of} right`,
@@ -159,13 +159,33 @@ export const en: LessonMessages = {
       ],
     },
     logs: {
-      title: "your own servers",
+      title: "votes in real logs",
       lines: [
         "A server logs each vote that it receives: n.leader:2, n.round:0x2, n.zxid:0x8.",
         "This is the vote (2, 8) in election 2. n.state shows if the sender has decided.",
         "zk-elect trace logs/ | zk-elect explain shows why your servers chose a leader.",
         "zk-elect diagnose logs/ shows what is wrong with them and how to fix it.",
         "In the election below, S1 receives that vote from S2:",
+      ],
+    },
+    live: {
+      title: "your own servers",
+      lines: [
+        "zk-elect status zk1,zk2,zk3 asks each running server for its state and zxid.",
+        "It changes nothing, and predicts who would be elected if the leader failed now.",
+        "If something is wrong, zk-elect diagnose logs/ looks for the cause and a fix.",
+        "To experiment safely, zk-elect lab runs a scenario on real, temporary servers.",
+        "The lab needs Java and ZooKeeper. It compares them with a simulation like this:",
+      ],
+    },
+    guarantee: {
+      title: "two servers can be elected, and why that is safe",
+      lines: [
+        "The election alone does not guarantee one leader: it relies on fast messages.",
+        "Below, S1 changes its vote to S3, but S2 does not hear it. Both become LEADING.",
+        "This is safe: a leader commits nothing until a majority joins its new epoch.",
+        "S1 follows only S3, so S2 gives up after initLimit. That costs time, not data.",
+        "zk-elect check tries every order of messages, and finds runs like this one:",
       ],
     },
   },

@@ -47,6 +47,15 @@ export const en = {
       truth:
         "A failure starts an election only if the leader fails or loses its majority. Any other failure changes nothing.",
     },
+    "same-winner-always": {
+      claim: "Servers with the same data always elect the same leader.",
+      truth: "Timing can make another server win. A better vote that arrives after the 200 ms wait is too late.",
+    },
+    "only-one-elected": {
+      claim: "The election guarantees that only one server becomes LEADING.",
+      truth:
+        "If messages are slow, two servers can become LEADING. Each counts a majority, but one of them counts a vote that has since changed.",
+    },
     "majority-ends-it": {
       claim: "The election is over as soon as one server has more than half of the votes.",
       truth: "A server with enough votes still waits 200 ms. During that time a better vote can arrive and win.",
@@ -88,6 +97,16 @@ export const en = {
     "logs-stay-apart": {
       claim: "When an old leader returns, its log stays different forever.",
       truth: "It discards the writes that only it has, and copies the new leader's writes.",
+    },
+    "both-leaders-commit": {
+      claim: "If two servers are LEADING, both can commit writes.",
+      truth:
+        "Only a leader that a majority follows can commit writes. A server follows one leader at a time, so the other leader gets no majority and gives up.",
+    },
+    "reported-leader-commits": {
+      claim: "A server that reports Mode: leader can always commit writes.",
+      truth:
+        "A leader that is cut off still reports Mode: leader for a while. It commits nothing, and steps down after about syncLimit ticks. So ask all servers, not just one.",
     },
     "client-port": {
       claim: "cnxnFactory.start() opens the network for the election.",

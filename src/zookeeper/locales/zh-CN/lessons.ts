@@ -2,7 +2,7 @@ import type { LessonMessages } from "../en/lessons.ts";
 
 /** The lessons, in simplified Chinese. */
 export const zhCN: LessonMessages = {
-  title: "十三节短课：ZooKeeper 怎样选出 Leader",
+  title: "十五节短课：ZooKeeper 怎样选出 Leader",
   heading: (number, of, title) => `第 ${number}/${of} 课：${title}`,
   notes: (texts) => texts.join("；"),
   done: (right, of) => `已学，答对 ${right}/${of}`,
@@ -136,13 +136,33 @@ export const zhCN: LessonMessages = {
       ],
     },
     logs: {
-      title: "你自己的服务器",
+      title: "真实日志里的选票",
       lines: [
         "日志记录收到的每张选票：n.leader:2, n.round:0x2, n.zxid:0x8 等等。",
         "这一张是选举轮次 2 中的 (2, 8)。n.state 说明发送者是否已选定。",
         "zk-elect trace logs/ | zk-elect explain 说明你的服务器为什么这样选，",
         "zk-elect diagnose logs/ 说明哪里有问题，以及怎样解决。",
         "在下面的选举中，S1 从 S2 收到这张选票：",
+      ],
+    },
+    live: {
+      title: "你自己的服务器",
+      lines: [
+        "zk-elect status zk1,zk2,zk3 向每台运行中的服务器询问状态和 zxid。",
+        "它不做任何修改，还会预测：如果 Leader 现在宕机，谁会当选。",
+        "如果有问题，zk-elect diagnose logs/ 会查找原因和解决办法。",
+        "想放心地做实验，可以用 zk-elect lab 在临时启动的真实服务器上运行场景。",
+        "lab 需要 Java 和 ZooKeeper。它把真实的结果与下面这样的模拟对比：",
+      ],
+    },
+    guarantee: {
+      title: "可能有两台当选，为什么仍然安全",
+      lines: [
+        "选举本身不保证只有一个 Leader：它依赖消息及时送达。",
+        "下面 S1 改投了 S3，但 S2 没有收到。于是 S2 和 S3 都进入 LEADING。",
+        "这是安全的：过半的服务器加入新的 epoch 之前，Leader 不能提交任何写入。",
+        "S1 只跟随 S3，所以 S2 在 initLimit 之后放弃。损失的是时间，不是数据。",
+        "zk-elect check 尝试消息的每一种顺序，能找出下面这样的过程：",
       ],
     },
   },

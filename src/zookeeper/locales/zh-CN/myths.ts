@@ -39,6 +39,14 @@ export const zhCN: MythMessages = {
       claim: "每次宕机都会引起选举。",
       truth: "只有 Leader 宕机，或宕机使它失去过半的支持，才会重新选举。其他宕机没有影响。",
     },
+    "same-winner-always": {
+      claim: "数据不变时，每次选出的 Leader 都相同。",
+      truth: "消息到达的先后可能让另一台服务器当选。更优的选票如果在 200 ms 的等待结束后才到，就来不及了。",
+    },
+    "only-one-elected": {
+      claim: "选举保证只有一台服务器进入 LEADING。",
+      truth: "消息很慢时，两台服务器可能都进入 LEADING。它们都统计到过半的选票，但其中一台算上了一张已经改投的选票。",
+    },
     "majority-ends-it": {
       claim: "得票一过半，选举就结束。",
       truth: "票数够了，还要等 200 ms。这期间更优的选票仍可能到达并胜出。",
@@ -75,6 +83,16 @@ export const zhCN: MythMessages = {
     "logs-stay-apart": {
       claim: "旧 Leader 回来后，日志就一直不同。",
       truth: "它丢弃只有自己才有的写入，并接收新 Leader 的写入。",
+    },
+    "both-leaders-commit": {
+      claim: "两台服务器都处于 LEADING 时，它们都能提交写入。",
+      truth:
+        "只有得到过半服务器跟随的 Leader 才能提交写入。每台服务器同时只跟随一个 Leader，所以另一个 Leader 无法过半，最终放弃。",
+    },
+    "reported-leader-commits": {
+      claim: "报告 Mode: leader 的服务器一定能提交写入。",
+      truth:
+        "被隔离的 Leader 在一段时间内仍会报告 Mode: leader。它无法提交写入，大约 syncLimit 个 tick 之后退位。所以要询问所有服务器，不能只问一台。",
     },
     "client-port": {
       claim: "cnxnFactory.start() 打开选举用的网络。",

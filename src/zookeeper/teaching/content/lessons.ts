@@ -32,7 +32,7 @@ const leaderFails: ScenarioFlags = {
   steps: [{ flag: "fail", text: "2" }],
 };
 
-/** The lessons, in teaching order. */
+/** The lessons, in teaching order. Add new ones at the end, because saved progress refers to lessons by number. */
 export const lessons = {
   majority: {
     shows: "no-quorum",
@@ -122,6 +122,18 @@ export const lessons = {
     shows: "five-server-restart",
     more: "zk-elect help diagnose",
     asks: [{ myth: "round-is-epoch" }, { myth: "id-in-zoo-cfg" }],
+    answers: "ba",
+  },
+  live: {
+    shows: "five-server-zxid-wins",
+    more: "zk-elect help lab",
+    asks: [{ myth: "reported-leader-commits" }, { myth: "same-winner-always" }],
+    answers: "ab",
+  },
+  guarantee: {
+    shows: "two-elected",
+    more: "zk-elect check",
+    asks: [{ myth: "only-one-elected" }, { myth: "both-leaders-commit" }],
     answers: "ba",
   },
 } as const satisfies Record<string, Lesson>;

@@ -16,6 +16,8 @@ export const myths = {
     "two-at-least": { run: "simulate --servers 1", about: ["ensemble", "majority"] },
     "last-one-goes-on": { run: "simulate no-quorum", about: ["majority"] },
     "every-failure-elects": { run: "simulate rolling-restart", about: ["leader", "follower"] },
+    "same-winner-always": { run: "simulate late-vote", about: ["finalizeWait"] },
+    "only-one-elected": { run: "simulate two-elected", about: ["decided"] },
   },
   votes: {
     "majority-ends-it": { run: "simulate better-vote-in-time", about: ["finalizeWait", "majority"] },
@@ -29,6 +31,8 @@ export const myths = {
   data: {
     "minority-writes-go": { run: "simulate leader-fails-while-committing", about: ["commit", "synchronization"] },
     "logs-stay-apart": { run: "simulate deposed-leader", about: ["TRUNC", "synchronization"] },
+    "both-leaders-commit": { run: "simulate two-elected", about: ["decided", "established"] },
+    "reported-leader-commits": { run: "simulate partition", about: ["partition"] },
   },
   source: {
     "client-port": { run: "rules --source", about: ["QuorumCnxManager"] },
