@@ -66,7 +66,8 @@ export function parseVotingView(text: string): Membership | undefined {
 }
 
 function toMembership(members: Member[], votersOnly: boolean): Membership | undefined {
-  const isValid = members.some(isVoter) && members.every(({ weight = 1 }) => Number.isSafeInteger(weight));
+  const isValid =
+    members.some(isVoter) && members.every(({ weight = 1 }) => Number.isSafeInteger(weight) && weight >= 0);
   return isValid ? { members: members.sort((a, b) => a.sid - b.sid), votersOnly } : undefined;
 }
 

@@ -80,6 +80,15 @@ describe("a zoo.cfg", () => {
     });
   });
 
+  test.each([
+    ["tickTime=1000\nsyncLimit=2", 2000],
+    ["", null],
+  ])("with the timing %j gives %s ms until a partition shows", async (timing, ms) => {
+    const hosts = { zk1: srvrOnly(healthy.zk1), zk2: srvrOnly(healthy.zk2), zk3: srvrOnly(healthy.zk3) };
+    const { notes } = await status(hosts, ["zoo.cfg"], { "zoo.cfg": `${timing}\n${servers}` });
+    expect(notes).toEqual([{ kind: "partition-delay", ms }]);
+  });
+
   test("gives each server's client address", () => {
     const text =
       "clientPort=2000\nserver.1=a:1:2\nserver.2=b:1:2;2001\nserver.3=c:1:2;front:2002\nserver.4=d:1:2;127.0.0.1:2003";

@@ -2,6 +2,7 @@
 import type { Membership } from "../../live/membership.ts";
 import type { Target } from "../../live/targets.ts";
 import { readZooCfgTargets } from "../../live/zoo-cfg-targets.ts";
+import { readProperties } from "../../parsers/properties.ts";
 import { readZooCfg } from "../../scenario/importers/config/zoo-cfg.ts";
 import type { Io } from "../files/io.ts";
 import { readInputText } from "../input/load-scenario.ts";
@@ -15,8 +16,14 @@ export async function readStatusConfig(
   const text = await readInputText(file, io);
   const { servers, timing } = normalize(readZooCfg(text, file));
   const { tickTime, initLimit, syncLimit } = timing;
+  // A dynamic configuration file has no timing, and the defaults of a scenario are not the servers' values.
+  const hasTiming = readProperties(text).some(({ key }) => key === "syncLimit");
   return {
     targets: readZooCfgTargets(text, file, tls),
-    membership: { members: servers, votersOnly: false, timing: { tickTime, initLimit, syncLimit } },
+    membership: {
+      members: servers,
+      votersOnly: false,
+      ...(hasTiming && { timing: { tickTime, initLimit, syncLimit } }),
+    },
   };
 }

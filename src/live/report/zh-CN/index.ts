@@ -42,7 +42,7 @@ export const texts: StatusMessages = {
 
   error: (names, { kind, detail }) => `${list(names)}：${errors[kind](detail ?? "")}`,
   notServing: (names) => `${list(names)}：正在运行，但不提供服务。选举期间或无法过半时会这样。`,
-  readOnly: (names) => `${list(names)}：与过半的服务器失去联系，只为只读客户端提供服务。`,
+  readOnly: (names) => `${list(names)}：没有加入多数派，只为只读客户端提供服务。`,
 
   quorum: ({ voters, serving, mayFail, assumes }) => {
     if (serving === null) return `共有 ${voters} 个投票成员，不知道其中几个在提供服务。`;
