@@ -1,28 +1,36 @@
+import type { Scene } from "../render/animation/animation.ts";
 import type { PageMessages } from "../render/animation/page-data.ts";
 
+/** The label of a step, and the index of its first scene. */
+export interface StepEntry {
+  readonly label: string;
+  readonly scene: number;
+}
+
+export function listSteps(scenes: readonly Scene[]): StepEntry[] {
+  return scenes.flatMap(({ begins: label }, scene) => (label === undefined ? [] : [{ label, scene }]));
+}
+
 interface Props {
-  readonly title: string;
-  /** The label of each step and the zero-based index of its first scene. */
-  readonly steps: readonly { readonly label: string; readonly number: number }[];
-  readonly words: PageMessages;
+  readonly steps: readonly StepEntry[];
+  readonly messages: PageMessages;
   readonly onOpen: (scene: number) => void;
 }
 
 /** The table of contents that is shown first if an animation has many steps. */
-export function Contents({ title, steps, words, onOpen }: Props) {
+export function Contents({ steps, messages, onOpen }: Props) {
   return (
-    <div class="page contents">
-      <h1>{title}</h1>
-      <p class="caption">{words.contents}</p>
+    <main class="contents">
+      <p class="caption">{messages.contents}</p>
       <ol>
-        {steps.map(({ label, number }) => (
-          <li key={number}>
-            <button type="button" class="small" onClick={() => onOpen(number)}>
+        {steps.map(({ label, scene }) => (
+          <li key={scene}>
+            <button type="button" class="small" onClick={() => onOpen(scene)}>
               {label}
             </button>
           </li>
         ))}
       </ol>
-    </div>
+    </main>
   );
 }

@@ -1,73 +1,88 @@
-/** The page header: the title, and the selectors for the scenario, the step and the language. */
+/** The page header: the title, the selectors for the scenario, the step and the language, and the share button. */
 import type { PageData, PageMessages } from "../render/animation/page-data.ts";
+import type { StepEntry } from "./contents.tsx";
 
 interface Props {
   readonly data: PageData;
   readonly language: string;
-  readonly words: PageMessages;
+  readonly messages: PageMessages;
   readonly title: string;
   /** The name of the current scenario, or the number of the current lesson, starting at 1. */
-  readonly shown: string | number | undefined;
-  /** The label of each step and the zero-based index of its first scene. */
-  readonly steps: readonly { readonly label: string; readonly number: number }[];
+  readonly show: string | undefined;
+  readonly steps: readonly StepEntry[];
+  /** The index of the current scene. */
   readonly scene: number;
-  readonly onShow: (what: string | number) => void;
+  readonly onShow: (show: string) => void;
   readonly onScene: (scene: number) => void;
   readonly onLanguage: (language: string) => void;
+  readonly onShare: (() => void) | undefined;
 }
 
-export function Header({ data, language, words, title, shown, steps, scene, ...on }: Props) {
+/** With fewer steps, the slider is enough to find one. */
+const minStepsInList = 4;
+
+export function Header({ data, language, messages, title, show, steps, scene, ...on }: Props) {
   const lessons = data.lessons?.[language] ?? [];
-  const step = steps.findLast(({ number }) => number <= scene)?.number;
   return (
     <header>
-      {data.scenarios && (
-        <select
-          aria-label={words.scenario}
-          value={String(shown)}
-          onChange={({ currentTarget: { value } }) => on.onShow(/^\d+$/.test(value) ? Number(value) : value)}
-        >
-          <optgroup label={words.examples}>
-            {data.scenarios.map(({ name, title }) => (
-              <option key={name} value={name}>
-                {titleIn(title, language) ?? name}
-              </option>
-            ))}
-          </optgroup>
-          {lessons.length > 0 && (
-            <optgroup label={words.lessons}>
-              {lessons.map(({ heading }, at) => (
-                <option key={heading} value={String(at + 1)}>
-                  {heading}
+      <h1>{title}</h1>
+      <nav>
+        {data.scenarios && (
+          <select
+            class="examples"
+            aria-label={messages.scenario}
+            value={show}
+            onChange={({ currentTarget }) => on.onShow(currentTarget.value)}
+          >
+            <optgroup label={messages.examples}>
+              {data.scenarios.map(({ name, title }) => (
+                <option key={name} value={name}>
+                  {titleIn(title, language) ?? name}
                 </option>
               ))}
             </optgroup>
-          )}
-        </select>
-      )}
-      <h1>{title}</h1>
-      <nav>
-        {steps.length > 3 && (
-          <select aria-label={words.steps} onChange={({ currentTarget }) => on.onScene(Number(currentTarget.value))}>
-            {steps.map(({ label, number }) => (
-              <option key={number} value={number} selected={number === step}>
-                {label}
+            {lessons.length > 0 && (
+              <optgroup label={messages.lessons}>
+                {lessons.map(({ heading }, at) => (
+                  <option key={heading} value={String(at + 1)}>
+                    {heading}
+                  </option>
+                ))}
+              </optgroup>
+            )}
+          </select>
+        )}
+        {steps.length >= minStepsInList && (
+          <select
+            class="steps"
+            aria-label={messages.steps}
+            value={steps.findLast((step) => step.scene <= scene)?.scene}
+            onChange={({ currentTarget }) => on.onScene(Number(currentTarget.value))}
+          >
+            {steps.map((step) => (
+              <option key={step.scene} value={step.scene}>
+                {step.label}
               </option>
             ))}
           </select>
         )}
-        {Object.entries(data.words).map(([code, { name }]) => (
-          <button
-            key={code}
-            type="button"
-            class="small"
-            lang={code}
-            aria-pressed={code === language}
-            onClick={() => on.onLanguage(code)}
-          >
-            {name}
+        <select
+          class="languages"
+          aria-label={messages.language}
+          value={language}
+          onChange={({ currentTarget }) => on.onLanguage(currentTarget.value)}
+        >
+          {Object.entries(data.messages).map(([code, { name }]) => (
+            <option key={code} value={code} lang={code}>
+              {name}
+            </option>
+          ))}
+        </select>
+        {on.onShare && (
+          <button type="button" class="small" data-action="share" onClick={on.onShare}>
+            {messages.share}
           </button>
-        ))}
+        )}
       </nav>
     </header>
   );
@@ -75,6 +90,6 @@ export function Header({ data, language, words, title, shown, steps, scene, ...o
 
 function titleIn(title: unknown, language: string): string | undefined {
   if (typeof title === "string") return title;
-  const texts = (title ?? {}) as Readonly<Record<string, string>>;
-  return texts[language] ?? texts["en"];
+  const titles = (title ?? {}) as Readonly<Record<string, string>>;
+  return titles[language] ?? titles["en"];
 }

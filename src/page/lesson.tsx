@@ -1,60 +1,65 @@
 /** The components for a lesson's text, shown before its animation, and its questions, shown afterwards. */
 import { useState } from "preact/hooks";
 import type { PageLesson, PageMessages, PageQuestion } from "../render/animation/page-data.ts";
+import { BoardTable } from "./board-view.tsx";
+import { useKeys } from "./hooks.ts";
 
 interface Props {
   readonly lesson: PageLesson;
-  readonly words: PageMessages;
+  readonly messages: PageMessages;
 }
 
-export function LessonText({ lesson: { heading, lines }, words, onNext }: Props & { readonly onNext: () => void }) {
+export function LessonText({ lesson: { lines }, messages, onNext }: Props & { readonly onNext: () => void }) {
+  useKeys({ ArrowRight: onNext, PageDown: onNext });
   return (
-    <article class="lesson">
-      <h2>{heading}</h2>
+    <main class="lesson">
       {lines.map((line) => (
         <p key={line}>{line}</p>
       ))}
-      <button type="button" class="next" onClick={onNext}>
-        {words.see} ›
-      </button>
-    </article>
+      <p>
+        <button type="button" class="next" onClick={onNext}>
+          {messages.see} ›
+        </button>
+      </p>
+    </main>
   );
 }
 
+interface QuestionsProps extends Props {
+  readonly onBack: () => void;
+  /** Absent in the last lesson. */
+  readonly onNext: (() => void) | undefined;
+}
+
 /** Shows a lesson's questions, revealing each one after the previous one is answered. */
-export function Questions({
-  lesson: { heading, questions },
-  words,
-  onNext,
-}: Props & { readonly onNext: (() => void) | undefined }) {
+export function Questions({ lesson: { questions }, messages, onBack, onNext }: QuestionsProps) {
   /** The index of the chosen answer for each answered question. */
   const [given, setGiven] = useState<readonly number[]>([]);
   const shown = questions.slice(0, given.length + 1);
   const right = given.filter((choice, at) => questions[at]?.choices[choice]?.isRight).length;
+  const isDone = given.length === questions.length;
+  useKeys({ ArrowLeft: onBack });
   return (
-    <article class="lesson">
-      <h2>{heading}</h2>
+    <main class="lesson">
       {shown.map((question, at) => (
-        <Question
-          key={question.text}
-          question={question}
-          given={given[at]}
-          onAnswer={(choice) => setGiven([...given, choice])}
-        />
+        <Question key={at} question={question} given={given[at]} onAnswer={(choice) => setGiven([...given, choice])} />
       ))}
-      {given.length === questions.length && (
-        <p>
+      <p class="choices">
+        <button type="button" class="back" onClick={onBack}>
+          ‹ {messages.back}
+        </button>
+        {isDone && (
           <b>
             {right} / {questions.length}
-          </b>{" "}
-          {onNext && (
-            <button type="button" class="next" onClick={onNext}>
-              {words.nextLesson} ›
-            </button>
-          )}
-        </p>
-      )}
-    </article>
+          </b>
+        )}
+        {isDone && onNext && (
+          <button type="button" class="next" onClick={onNext}>
+            {messages.nextLesson} ›
+          </button>
+        )}
+      </p>
+    </main>
   );
 }
 
@@ -68,29 +73,9 @@ function Question({ question: { above, board, text, choices }, given, onAnswer }
   return (
     <section>
       {board && (
-        <div class="board">
-          <table>
-            <thead>
-              <tr>
-                <td />
-                {board.columns.map((column) => (
-                  <th key={column} scope="col">
-                    {column}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {board.rows.map(({ label, cells }) => (
-                <tr key={label}>
-                  <th scope="row">{label}</th>
-                  {cells.map((cell, column) => (
-                    <td key={board.columns[column]}>{cell}</td>
-                  ))}
-                </tr>
-              ))}
-            </tbody>
-          </table>
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll a wide table
+        <div class="table-scroller" tabIndex={0}>
+          <BoardTable {...board} />
         </div>
       )}
       {above.map((line) => (
@@ -98,7 +83,7 @@ function Question({ question: { above, board, text, choices }, given, onAnswer }
           {line}
         </p>
       ))}
-      <h3>{text}</h3>
+      <h2>{text}</h2>
       <p class="choices">
         {choices.map((choice, at) => (
           <button

@@ -1,16 +1,26 @@
-/** The entry point of the page: reads the embedded data and renders the root component. */
+/** The entry point of the page: unpacks the embedded data and simulator, and renders the root component. */
 import { render } from "preact";
-import type { PageData } from "../render/animation/page-data.ts";
+import type { Engine } from "./engine.ts";
 import { Page } from "./page.tsx";
 
-/** Parses the embedded page data. Large data is stored as base64-encoded gzip. */
-async function dataOf(script: HTMLElement): Promise<PageData> {
-  const text = script.textContent ?? "";
-  if (script.dataset["packed"] === undefined) return JSON.parse(text);
-  const bytes = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
-  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
-  return new Response(stream).json();
+/** Returns the text of an embedded script element. Large texts are stored as base64-encoded gzip. */
+async function readEmbedded(id: string): Promise<string | undefined> {
+  const script = document.getElementById(id);
+  if (script?.dataset["packed"] === undefined) return script?.textContent ?? undefined;
+  const binary = atob(script.textContent ?? "");
+  const bytes = new Uint8Array(binary.length);
+  for (let index = 0; index < bytes.length; index++) bytes[index] = binary.charCodeAt(index);
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))).text();
 }
 
-const [script, root] = ["data", "page"].map((id) => document.getElementById(id));
-if (script && root) dataOf(script).then((data) => render(<Page data={data} />, root));
+/** Runs the simulator's script. The page's content security policy allows inline scripts, but not `eval`. */
+function loadEngine(source: string): Engine | undefined {
+  document.head.append(Object.assign(document.createElement("script"), { textContent: source }));
+  return (globalThis as { zkElectEngine?: Engine }).zkElectEngine;
+}
+
+Promise.all([readEmbedded("data"), readEmbedded("engine")]).then(([data, source]) => {
+  const root = document.getElementById("page");
+  const engine = source === undefined ? undefined : loadEngine(source);
+  if (data !== undefined && root) render(<Page data={JSON.parse(data)} engine={engine} />, root);
+});

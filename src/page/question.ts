@@ -16,20 +16,22 @@ export function createSceneQuestion(
   animation: Animation,
   scene: Scene,
   next: Scene | undefined,
-  words: PageMessages,
+  messages: PageMessages,
 ): Question | undefined {
-  const { message } = next ?? {};
-  const [about = -1] = message?.to ?? [];
-  const name = animation.columns[about];
-  if (!next || !message || name === undefined || message.kind === "sent") return undefined;
-  if (message.kind === "counted") {
-    const able = animation.columns.filter((_, column) => next.cells[column]?.text === next.cells[about]?.text);
-    return able.length > 1 ? { text: words.askLeader, choices: able.slice(0, maxChoices), answer: name } : undefined;
+  const [column = -1] = next?.focus?.columns ?? [];
+  const name = animation.columns[column];
+  if (!next?.focus || name === undefined) return undefined;
+  const { kind, vote } = next.focus;
+  if (kind === "counted") {
+    const voters = animation.columns.filter((_, other) => next.cells[other]?.text === next.cells[column]?.text);
+    const choices = [...voters.filter((other) => other !== name).slice(0, maxChoices - 1), name];
+    return voters.length > 1
+      ? { text: messages.askLeader, choices: voters.filter((one) => choices.includes(one)), answer: name }
+      : undefined;
   }
-  const [own, answer] = [scene.cells[about]?.text, next.cells[about]?.text];
+  const [own, answer] = [scene.cells[column]?.text, next.cells[column]?.text];
   if (own === undefined || answer === undefined) return undefined;
-  const votes = message.from.map((column) => scene.cells[column]?.text ?? message.text);
-  const choices = [...new Set([own, ...votes, message.text, answer])].sort();
-  const text = words.askVote.replace("{name}", name).replace("{own}", own).replace("{vote}", message.text);
-  return choices.length > 1 && choices.length <= maxChoices ? { text, choices, answer } : undefined;
+  const choices = [...new Set([own, vote, answer])].sort();
+  const text = messages.askVote.replace("{name}", name).replace("{own}", own).replace("{vote}", vote);
+  return choices.length > 1 ? { text, choices, answer } : undefined;
 }

@@ -1,40 +1,45 @@
-/** Downloads the current scene as a PNG at twice its size, with the caption above it. */
-import { colours } from "../render/picture/colours.ts";
+import { colours, darkRules } from "../render/picture/colours.ts";
 import { saveAs, toSafeFileName } from "./save.ts";
 
-export function savePng(title: string, caption: string): void {
-  const picture = document.querySelector<SVGSVGElement>(".stage svg");
-  if (!picture) return;
-  const isDark = matchMedia("(prefers-color-scheme: dark)").matches;
-  const paint = isDark ? "dark" : "light";
-  const [width, height] = [picture.width.baseVal.value, picture.height.baseVal.value];
+/** The space around the pictures and the height of the caption, in px. */
+const margin = 16;
+const captionHeight = 56;
+
+/** Downloads the current scene as a PNG at twice its size: the caption, and below it the cluster and the board. */
+export async function savePng(title: string, caption: string): Promise<void> {
+  const theme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
+  const pictures = [...document.querySelectorAll<SVGSVGElement>("svg.picture")];
+  const [cluster, headings, rows] = await Promise.all(pictures.map((picture) => toImage(picture, theme === "dark")));
+  const canvas = document.createElement("canvas");
+  const context = canvas.getContext("2d");
+  if (!cluster || !headings || !rows || !context) return;
+  const width = cluster.width + rows.width + 3 * margin;
+  const height = captionHeight + Math.max(cluster.height, headings.height + rows.height) + margin;
+  Object.assign(canvas, { width: width * 2, height: height * 2 });
+  context.scale(2, 2);
+  context.fillStyle = colours.background[theme];
+  context.fillRect(0, 0, width, height);
+  context.fillStyle = colours.text[theme];
+  context.font = "700 20px system-ui, sans-serif";
+  context.fillText(caption, margin, 36, width - 2 * margin);
+  context.drawImage(cluster, margin, captionHeight);
+  context.drawImage(headings, cluster.width + 2 * margin, captionHeight);
+  context.drawImage(rows, cluster.width + 2 * margin, captionHeight + headings.height);
+  saveAs(`${toSafeFileName(title)}.png`, canvas.toDataURL("image/png"));
+}
+
+/** Converts an inline SVG to an image. An image cannot use the page's CSS, so the styles are embedded. */
+async function toImage(picture: SVGSVGElement, isDark: boolean): Promise<HTMLImageElement> {
   const copy = picture.cloneNode(true) as SVGSVGElement;
-  copy.setAttribute("xmlns", "http://www.w3.org/2000/svg");
-  // A standalone SVG image cannot use the page's CSS, so embed the styles.
+  const { width, height } = picture.viewBox.baseVal;
+  copy.removeAttribute("style");
+  copy.setAttribute("width", String(width));
+  copy.setAttribute("height", String(height));
   const style = document.createElementNS("http://www.w3.org/2000/svg", "style");
   style.textContent = `text{font-family:system-ui,sans-serif}${isDark ? darkRules() : ""}`;
   copy.prepend(style);
   const image = new Image();
-  image.onload = () => {
-    const canvas = document.createElement("canvas");
-    canvas.width = width * 2;
-    canvas.height = (height + 60) * 2;
-    const context = canvas.getContext("2d");
-    if (!context) return;
-    context.scale(2, 2);
-    context.fillStyle = colours.background[paint];
-    context.fillRect(0, 0, width, height + 60);
-    context.fillStyle = colours.text[paint];
-    context.font = "700 20px system-ui, sans-serif";
-    context.fillText(caption, 12, 34, width - 24);
-    context.drawImage(image, 0, 60);
-    saveAs(`${toSafeFileName(title)}.png`, canvas.toDataURL("image/png"));
-  };
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(new XMLSerializer().serializeToString(copy))}`;
-}
-
-function darkRules(): string {
-  return Object.entries(colours)
-    .map(([name, { dark }]) => `.f-${name}{fill:${dark}}.s-${name}{stroke:${dark}}`)
-    .join("");
+  await image.decode();
+  return image;
 }

@@ -1,49 +1,40 @@
-/**
- * The side panel for the selected server, or else the scene's receiver: its vote comparison and the votes that it
- * knows.
- */
+/** The panel below the board: the scene's vote comparison, details of the selected server, or else the election rule. */
+import { useState } from "preact/hooks";
 import type { Animation, Scene } from "../render/animation/animation.ts";
 import type { PageMessages } from "../render/animation/page-data.ts";
 
 interface Props {
   readonly animation: Animation;
   readonly scene: Scene;
-  readonly chosen: number | undefined;
-  readonly words: PageMessages;
-  readonly onChoose: (column: number | undefined) => void;
+  readonly selected: number | undefined;
+  readonly messages: PageMessages;
+  /** Changes a server's initial zxid, and returns false if the zxid is impossible. */
+  readonly onZxid: ((name: string, zxid: string) => boolean) | undefined;
 }
 
-export function ServerDetails({ animation, scene, chosen, words, onChoose }: Props) {
-  const about = chosen ?? scene.message?.to[0];
-  const name = about === undefined ? undefined : animation.columns[about];
-  const isAbout = chosen === undefined || scene.message === undefined || scene.message.to.includes(chosen);
-  const isCompared = scene.compared !== undefined && isAbout;
-  const known = about === undefined ? [] : (scene.known?.[about] ?? []);
+/** With more columns, the board abbreviates its cells even on a wide screen. */
+const maxWideColumns = 6;
+
+export function ServerDetails({ animation, scene, selected, messages, onZxid }: Props) {
+  const name = animation.columns[selected ?? -1];
+  const isInFocus = selected === undefined || scene.focus === undefined || scene.focus.columns.includes(selected);
+  const compared = isInFocus ? scene.compared : undefined;
+  const known = scene.known?.[selected ?? -1] ?? [];
   return (
-    <section class="lens">
-      <div class="servers">
-        {animation.columns.map((column, at) => (
-          <button
-            key={column}
-            type="button"
-            class="small"
-            aria-pressed={at === chosen}
-            onClick={() => onChoose(at === chosen ? undefined : at)}
-          >
-            {column}
-          </button>
-        ))}
-      </div>
+    <div class="details">
       {name !== undefined && (
-        <h2>
-          {name} <span>{scene.cells[about ?? 0]?.text}</span>
-        </h2>
+        <div class="server-heading">
+          <h2>
+            {name} <span>{scene.cells[selected ?? 0]?.text}</span>
+          </h2>
+          {onZxid && <ZxidField key={name} messages={messages} onZxid={(zxid) => onZxid(name, zxid)} />}
+        </div>
       )}
-      {isCompared && (
+      {compared && (
         <>
-          <h3>{words.compared}</h3>
+          <p class="quiet">{messages.compared}</p>
           <dl>
-            {scene.compared?.map(({ field, text, kind }) => (
+            {compared.map(({ field, text, kind }) => (
               <div key={field} class={kind}>
                 <dt>{field}</dt>
                 <dd>{text}</dd>
@@ -53,23 +44,63 @@ export function ServerDetails({ animation, scene, chosen, words, onChoose }: Pro
         </>
       )}
       {known.length > 0 && (
-        <>
-          <h3>{words.known}</h3>
-          <ul>
-            {known.map(({ from, text, agrees }) => (
-              <li key={from} class={agrees ? "agrees" : ""}>
-                {from} {text}
-                {agrees && " ✓"}
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
-      {scene.source !== undefined && isAbout && (
-        <p class="source">
-          {words.source}: <code>{scene.source}</code>
+        <p class="known">
+          <span class="quiet">{messages.known}</span>
+          {known.map(({ from, text, agrees }) => (
+            <span key={from} class={agrees ? "agrees" : ""}>
+              {from} {text}
+              {agrees && " ✓"}
+            </span>
+          ))}
         </p>
       )}
-    </section>
+      {name !== undefined && scene.source !== undefined && isInFocus && (
+        <p class="quiet source">
+          {messages.source} <code>{scene.source}</code>
+        </p>
+      )}
+      {name === undefined && !compared && (
+        <p class="quiet">
+          {/* A vote must not break between its fields. */}
+          {animation.rule.replace(/\([^()]{1,20}\)/g, (vote) => vote.replaceAll(" ", "\u00a0"))}{" "}
+          {scene.writes && messages.logMeaning}{" "}
+          {scene.follows && (
+            <span class={animation.columns.length > maxWideColumns ? "" : "phone-only"}>{messages.arrowMeaning}</span>
+          )}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function ZxidField({
+  messages,
+  onZxid,
+}: {
+  readonly messages: PageMessages;
+  readonly onZxid: (zxid: string) => boolean;
+}) {
+  const [zxid, setZxid] = useState("");
+  const [isRefused, setRefused] = useState(false);
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        setRefused(!onZxid(zxid.trim()));
+      }}
+    >
+      <label class="quiet">
+        {messages.initialZxid}{" "}
+        <input type="text" size={5} value={zxid} onInput={({ currentTarget }) => setZxid(currentTarget.value)} />
+      </label>
+      <button type="submit" class="small" disabled={zxid.trim() === ""}>
+        {messages.runAgain}
+      </button>
+      {isRefused && (
+        <p role="alert" class="warning">
+          {messages.badZxid}
+        </p>
+      )}
+    </form>
   );
 }

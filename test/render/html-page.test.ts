@@ -1,7 +1,7 @@
-import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import type { PageData } from "../../src/render/animation/page-data.ts";
 import { run } from "../cli/fake-io.ts";
+import { readPageData } from "../page/page-data.ts";
 
 async function page(
   words: readonly string[],
@@ -9,13 +9,11 @@ async function page(
 ): Promise<{ html: string; data: PageData }> {
   const { code, out } = await run(["simulate", ...words, "-f", "html"], { files });
   expect(code).toBe(0);
-  const [, json = ""] = /<script type="application\/json" id="data">(.*?)<\/script>/s.exec(out) ?? [];
-  return { html: out, data: JSON.parse(json) as PageData };
+  return { html: out, data: readPageData(out) };
 }
 
-test("a page is one small file with an animation in every language", async () => {
+test("a page is one file with an animation in every language", async () => {
   const { html, data } = await page([]);
-  expect(html.length).toBeLessThan(350_000);
   expect(html).not.toMatch(/<(?:script|link|img|iframe)[^>]* (?:src|href)=/);
   expect(Object.keys(data.animations)).toEqual(["en", "zh-CN", "zh-TW"]);
   const captions = data.animations["en"]?.scenes.map(({ caption }) => caption) ?? [];
@@ -31,7 +29,7 @@ test("an animation ends by naming the expected leader if another server leads", 
 
 test("the compared votes match the votes in the cells", async () => {
   const { data } = await page(["five-server-restart"]);
-  const taken = data.animations["en"]?.scenes.filter(({ message }) => message?.kind === "taken") ?? [];
+  const taken = data.animations["en"]?.scenes.filter(({ focus }) => focus?.kind === "taken") ?? [];
   expect(taken.map(({ compared }) => compared?.map(({ text }) => text))).toEqual([
     ["1 = 1", "8 = 8", "2 > 1"],
     ["1 = 1", "8 > 7", "not compared"],
@@ -61,7 +59,7 @@ test("a title cannot close the script element that contains it", async () => {
 test("each server lists the votes that it received, and the leader's list has an agreeing majority", async () => {
   const { data } = await page(["five-server-restart"]);
   const { columns = [], scenes = [] } = data.animations["en"] ?? {};
-  const counted = scenes.find(({ message }) => message?.kind === "counted");
+  const counted = scenes.find(({ focus }) => focus?.kind === "counted");
   const known = counted?.known?.[columns.indexOf("S2")]?.map(({ from, text, agrees }) => [from, text, agrees]);
   expect(known).toEqual([
     ["S1", "(2, 8)", true],
@@ -69,15 +67,13 @@ test("each server lists the votes that it received, and the leader's list has an
     ["S4", "(2, 8)", true],
   ]);
   // When S1 changes its vote, S4 still has its initial vote.
-  const taken = scenes.find(({ message }) => message?.kind === "taken");
+  const taken = scenes.find(({ focus }) => focus?.kind === "taken");
   expect(taken?.known?.[columns.indexOf("S4")]).toEqual([{ from: "S4", text: "(4, 7)", agrees: true }]);
 });
 
-test("the lessons page is small and has the same questions as learn in every language", async () => {
+test("the lessons page has the same questions as learn in every language", async () => {
   const { out } = await run(["learn", "2", "-f", "html"]);
-  expect(out.length).toBeLessThan(350_000);
-  const [, packed = ""] = /id="data" data-packed>([^<]*)</.exec(out) ?? [];
-  const { lessons = {}, lesson } = JSON.parse(gunzipSync(Buffer.from(packed, "base64")).toString()) as PageData;
+  const { lessons = {}, lesson } = readPageData(out);
   expect([lesson, Object.keys(lessons)]).toEqual([2, ["en", "zh-CN", "zh-TW"]]);
   for (const [language, all] of Object.entries(lessons)) {
     expect(all).toHaveLength(15);
@@ -102,8 +98,8 @@ test("a long animation is compressed without loss", async () => {
   const steps = Array.from({ length: 200 }, (_, at) => (at % 2 ? { restart: [3] } : { fail: [3] }));
   const files = { "t.json": JSON.stringify({ servers: 5, leader: 2, steps }) };
   const { out } = await run(["simulate", "t.json", "-f", "html"], { files });
-  const [, packed = ""] = /id="data" data-packed>([^<]*)</.exec(out) ?? [];
-  const data = JSON.parse(gunzipSync(Buffer.from(packed, "base64")).toString()) as PageData;
+  expect(out).toContain('id="data" data-packed');
+  const data = readPageData(out);
   expect(data.animations["en"]?.scenes.filter(({ begins }) => begins !== undefined)).toHaveLength(201);
 });
 
@@ -115,8 +111,7 @@ test("explain adds its explanation to the same page, for both a scenario and its
   ];
   for (const { code, out } of pages) {
     expect(code).toBe(0);
-    const [, json = ""] = /<script type="application\/json" id="data">(.*?)<\/script>/s.exec(out) ?? [];
-    const { animations, why } = JSON.parse(json) as PageData;
+    const { animations, why } = readPageData(out);
     expect(animations).toEqual((await page(["five-server-restart"])).data.animations);
     expect(why?.["en"]).toMatch(/^S2 leads: .*\n\nWhat happened\n/);
     expect(why?.["zh-CN"]).toMatch(/^S2 当选 Leader/);

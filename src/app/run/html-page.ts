@@ -24,7 +24,7 @@ export async function loadPageRenderer(): Promise<PageRenderer> {
   return (animations, language, more = {}) => pageHtml({ ...files, pack }, animations, language, more);
 }
 
-/** Page data longer than this many characters is compressed. */
+/** Page data longer than this many characters is compressed. The simulator is always compressed. */
 const maxPlainDataLength = 60_000;
 
 interface Files extends Readonly<Record<"player" | "engine" | "style", string>> {
@@ -36,12 +36,12 @@ function pageHtml(
   { player, engine, style, pack }: Files,
   ...[animations, language, more = {}]: Parameters<PageRenderer>
 ): string {
-  const words = Object.fromEntries(languages.map((code) => [code, pageMessagesOf(code)]));
-  const data: PageData = { language, animations, words, ...more };
+  const messages = Object.fromEntries(languages.map((code) => [code, pageMessagesOf(code)]));
+  const data: PageData = { language, animations, messages, ...more };
   const text = JSON.stringify(data);
   const isLong = text.length > maxPlainDataLength;
   const canRun = more.description !== undefined || more.scenarios !== undefined;
-  const title = animations[language]?.title ?? "zk-elect";
+  const title = animations[language]?.subject ?? "zk-elect";
   // The content security policy blocks all network access, whatever the trace contains.
   const policy = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:";
   return `<!doctype html>
@@ -56,7 +56,7 @@ function pageHtml(
 <body>
 <div id="page"><noscript>${escapeXml(animations[language]?.scenes.map(({ caption }) => caption).join(" ") ?? "")}</noscript></div>
 <script type="application/json" id="data"${isLong ? " data-packed" : ""}>${isLong ? pack(text) : escapeScript(text)}</script>
-${canRun ? `<script>${escapeScript(engine)}</script>\n` : ""}<script>${escapeScript(player)}</script>
+${canRun ? `<script type="text/plain" id="engine" data-packed>${pack(engine)}</script>\n` : ""}<script>${escapeScript(player)}</script>
 </body>
 </html>
 `;

@@ -1,36 +1,86 @@
-/** English labels for the controls of the interactive HTML page. */
+/** English labels of the interactive HTML page. The page replaces placeholders such as `{name}`. */
 export const en = {
-  /** The language's own name, shown on the button that switches to it. */
+  /** The language's own name, shown in the list of languages. */
   name: "English",
+  language: "Language",
+  /** The heading of a scenario without a title, until its result is known. */
+  untitled: "Leader election",
+
+  // Moving through the scenes.
   back: "Back",
   next: "Next",
   play: "Play",
   stop: "Stop",
+  scene: "Scene",
   steps: "Go to a step",
   contents: "Choose a step, or start with the first.",
-  compared: "Compared, in this order",
-  known: "Votes known to this server",
-  source: "In FastLeaderElection.lookForLeader",
-  keys: "← →: previous or next; Home, End: first or last; Space: play; p: quiz me",
+  keys: "← → or PageUp, PageDown: previous or next; Home, End: first or last; Space: play; p: quiz me",
+
+  // The drawing.
+  cluster: "Cluster",
+  board: "Board: the state of each server, step by step",
+  /** A server's last write. It must fit on the rim of the server's circle. */
+  log: "log {zxid}",
+  logMeaning: "“log” is the zxid of a server's last write.",
+  /** Explains the short form of FOLLOWING, which narrow cells use. */
+  arrowMeaning: "“→” points to the leader that a server follows.",
+  quorum: "quorum",
+  candidate: "For {name}:",
+  eachCandidate: "Each candidate:",
+  waits: "Waiting {time}",
+  fates: {
+    sent: "sent",
+    adopted: "wins",
+    rejected: "loses",
+    counted: "same vote: counted",
+    reply: "reply that names the leader",
+    lost: "does not arrive",
+  },
+  compared: "The received vote against the server's own, in this order:",
+  known: "Votes known to this server:",
+  source: "In FastLeaderElection.lookForLeader:",
+
+  // The quiz.
   ask: "Quiz me",
-  /** A quiz question. `{name}` is the server, `{own}` its current vote and `{vote}` the vote that it receives. */
+  /** `{name}` is the server, `{own}` its current vote and `{vote}` the vote that it receives. */
   askVote: "{name} votes {own} and receives {vote}. What is its vote now?",
   askLeader: "Who will be the leader?",
   right: "Right.",
   wrong: "Wrong.",
-  savePng: "Save as PNG",
-  tryIt: "Click a server to change what happens",
-  /** In the labels of these four buttons, `{name}` is replaced by the selected server. */
+
+  // Changes. `{name}` is the selected server.
+  tryIt: "Click a server to change it now.",
+  start: "Start {name}",
   fail: "Fail {name}",
   restart: "Restart {name}",
   pause: "Pause {name}",
   resume: "Resume {name}",
-  /** The label in front of a drop-down list of servers. */
-  cut: "Cut its link to",
-  heal: "Restore all links",
-  undo: "Undo the last change",
-  saveTrace: "Save this run as a trace",
+  cut: "Cut a link",
+  pickOtherEnd: "Click the server at the other end.",
+  split: "Split network",
+  pickSide: "Click the servers of one side.",
+  confirmSplit: "Split now",
+  cancel: "Cancel",
+  heal: "Heal network",
+  undo: "Undo",
+  initialZxid: "Initial zxid",
+  runAgain: "Run again",
+  badZxid: "This scenario cannot start with that zxid. Enter a zxid such as 9 or 1:9.",
+  skippedChanges: "This link has impossible changes. They were skipped.",
+
+  // Sharing.
+  share: "Share",
+  link: "Link to this moment",
+  command: "Command for the same run",
+  copy: "Copy",
+  copied: "Copied",
+  saveScenario: "Save scenario",
+  saveTrace: "Save trace",
   traceIsFor: "Open the file with zk-elect explain or zk-elect table",
+  savePng: "Save as PNG",
+  close: "Close",
+
+  // Lessons.
   scenario: "Example or lesson",
   examples: "Examples",
   lessons: "Lessons",

@@ -1,7 +1,8 @@
 import { boardMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
-import { type Language, languages } from "../../locales/languages.ts";
-import { type Animation, buildAnimation } from "../../render/animation/animation.ts";
-import type { Block } from "../../render/blocks.ts";
+import { languages } from "../../locales/languages.ts";
+import type { Animation } from "../../render/animation/animation.ts";
+import { animateBoard } from "../../render/animation/from-board.ts";
+import { titleOf } from "../../render/headings.ts";
 import { blocksToMermaid, type DiagramMessage } from "../../render/mermaid.ts";
 import { isPicture, printBoard } from "../../render/picture/picture.ts";
 import { eventsToCsv } from "../../render/protocol/csv.ts";
@@ -59,7 +60,11 @@ export function createTracePrinter(
     if (presenter.board && (isPicture(format) || !options.messages)) {
       checkStep(step, viewOf(trace));
       const board = presenter.board(trace, { language, signs, full, step, isSlide: isPicture(format) });
-      if (format === "mermaid") return renderDiagram(board, presenter, trace, language, full);
+      if (format === "mermaid")
+        return blocksToMermaid(board, findElectionMessages(presenter, trace), {
+          words: boardMessagesOf(language),
+          full,
+        });
       return printBoard(board, { format, command: options.command }, look);
     }
     const tell = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
@@ -74,30 +79,30 @@ export function createTracePrinter(
   }
 }
 
-/** Renders an election table as a sequence diagram with the messages of the election. */
-function renderDiagram(
-  board: readonly Block[],
+/** Returns the messages that are part of the election, with their labels. */
+function findElectionMessages(
   { labelMessage }: ProtocolModule["presenter"],
   { events }: ProtocolTrace,
-  language: Language,
-  full: boolean,
-): string {
-  const messages = events.flatMap((event, index): DiagramMessage[] => {
+): DiagramMessage[] {
+  return events.flatMap((event, index): DiagramMessage[] => {
     if (event.type !== "message") return [];
     const message = event as MessageEvent;
     const label = labelMessage(message);
     return label ? [{ ...label, line: lineOf(index), from: message.from, to: message.to }] : [];
   });
-  return blocksToMermaid(board, messages, { words: boardMessagesOf(language), full });
 }
 
 /** Builds the trace's animation in every language, keyed by language. */
 function animationsOf(
-  { board }: ProtocolModule["presenter"],
+  presenter: ProtocolModule["presenter"],
   trace: ProtocolTrace,
 ): Record<string, Animation | undefined> {
-  const options = { signs: symbolsFor(false), full: true, step: undefined };
+  const options = { signs: symbolsFor(false), full: true, step: undefined, isSlide: true };
+  const messages = findElectionMessages(presenter, trace);
   return Object.fromEntries(
-    languages.map((language) => [language, buildAnimation(board?.(trace, { ...options, language }) ?? [])]),
+    languages.map((language) => {
+      const blocks = presenter.board?.(trace, { ...options, language }) ?? [];
+      return [language, animateBoard(blocks, messages, titleOf(trace.header, language))];
+    }),
   );
 }

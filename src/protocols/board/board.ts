@@ -13,6 +13,7 @@ import { boardMessagesOf, protocolBoardMessagesOf } from "../../locales/index.ts
 import type { Block } from "../../render/blocks.ts";
 import type { BoardRow } from "../../render/board/board.ts";
 import { maxSlideRows } from "../../render/board/collapse-rows.ts";
+import { addNetwork, trackNetwork } from "../../render/board/network.ts";
 import { buildBoardHeading } from "../../render/board-heading.ts";
 import { buildFailedExpectationBlocks } from "../../render/failed-expectation.ts";
 import { titleOf } from "../../render/headings.ts";
@@ -48,18 +49,19 @@ export function renderProtocolBoard<E extends OwnEvent>(
   const subject = title ?? describeSubject(asked, context);
   const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
   const counts = rows.some(({ count }) => count !== undefined) ? part.counts : undefined;
+  const board = {
+    columns: [
+      ...sidsOf(view.trace.header.cluster.servers).map(words.server),
+      ...(part.extraColumn ? [part.extraColumn.head] : []),
+    ],
+    ...(counts !== undefined && { counts }),
+    rows: dimUnchangedCells(rows),
+  };
   return [
     ...buildBoardHeading({ subject, outcome, legend: part.above }, trace.header, words),
     {
       kind: "board",
-      board: {
-        columns: [
-          ...sidsOf(view.trace.header.cluster.servers).map(words.server),
-          ...(part.extraColumn ? [part.extraColumn.head] : []),
-        ],
-        ...(counts !== undefined && { counts }),
-        rows: dimUnchangedCells(rows),
-      },
+      board: isSlide ? addNetwork(board, trackNetwork(view, part.extraColumn !== undefined)) : board,
       join: (heads) => joinHeadings(heads, words.columns),
     },
     ...part.below(asked.map(({ segment }) => segment)).map(sanitizeBlock),

@@ -1,14 +1,13 @@
-/** An election as an animation. Each scene makes one point and shows the board rows reached so far. */
-
-import { groupBy } from "../../trace/view/group-by.ts";
-import type { Block } from "../blocks.ts";
-import type { BoardCell, BoardRow } from "../board/board.ts";
-import { buildSlide } from "../picture/slide.ts";
-import { splitIntoCaptions } from "./captions.ts";
+/** An election as an animation. Each scene makes one point, and shows the cluster and the board up to that moment. */
+import type { Presence } from "../../trace/trackers/server-status.ts";
+import type { BoardCell, BoardRow, NetworkState } from "../board/board.ts";
 
 export interface Animation {
+  /** What happens, without the result. Absent if the scenario has no title and no single cause. */
+  readonly subject?: string | undefined;
+  /** The subject and the result. */
   readonly title: string;
-  /** The election rule: what a vote is, and how many votes are needed. */
+  /** The election rule: what a vote is, and how many votes are needed. It does not reveal the result. */
   readonly rule: string;
   /** The column headings: the servers, followed by any extra column. */
   readonly columns: readonly string[];
@@ -20,27 +19,74 @@ export interface Scene {
   readonly caption: string;
   /** The current state of each column. */
   readonly cells: readonly BoardCell[];
-  /** The range of board rows to show. `from` is inclusive and `to` is exclusive. */
-  readonly rows: readonly [from: number, to: number];
-  readonly message?: Message;
+  /** The number of board rows that are visible. */
+  readonly rowCount: number;
+  /** The step's label, if this scene starts a step. The page lets the user jump to such scenes. */
+  readonly begins?: string;
+  /** Set if nothing more happens after this scene, so the heading may name the result. */
+  readonly isOver?: true;
+  readonly network?: NetworkState | undefined;
+  readonly flights?: readonly Flight[];
+  /** Pairs of columns: a server, and the leader that it follows. */
+  readonly follows?: readonly (readonly [follower: number, leader: number])[];
+  readonly tallies?: readonly Tally[];
+  /** The server in this column waits for a better vote. `text` is the length of the wait, such as "200 ms". */
+  readonly wait?: { readonly column: number; readonly text: string };
+  readonly focus?: Focus;
   /** A comparison of two votes, with the fields in the order in which they are compared. */
   readonly compared?: readonly ComparedField[];
   /** The votes that each server has received, by column. */
   readonly known?: readonly (readonly KnownVote[])[];
   /** The place in the real system's source code that this scene corresponds to. */
   readonly source?: string;
-  /** Each server's last write, if known. */
+  /** Each server's last write. Only simulations of ZooKeeper have this field and the next two. */
   readonly writes?: readonly string[];
-  /** The step's label, if this scene starts a step. The page lets the user jump to such scenes. */
-  readonly begins?: string;
+  readonly presence?: readonly Presence[];
+  readonly moment?: Moment;
 }
 
-/** A message between columns. `taken`: a vote is adopted. `refused`: it is not. `counted`: the votes elect a leader. */
-export interface Message {
-  readonly kind: "taken" | "refused" | "counted" | "sent";
-  readonly from: readonly number[];
-  readonly to: readonly number[];
+/** A point in a simulated run, between two milliseconds, at which another step can be inserted. */
+export interface Moment {
+  /** The number of steps that have begun. */
+  readonly steps: number;
+  /** How long the last of these steps has run, in ms. Absent if it has settled, or if there is none. */
+  readonly ms?: number | undefined;
+}
+
+/** The vote that a scene is about. `taken`: it is adopted. `refused`: it is not. `counted`: it elects a leader. */
+export interface Focus {
+  readonly kind: "taken" | "refused" | "counted";
+  /** The columns of the servers that handle the vote. */
+  readonly columns: readonly number[];
+  readonly vote: string;
+}
+
+/**
+ * What becomes of a message. `sent`: it is still on its way. `counted`: it agrees with the receiver's vote. `reply`: it
+ * names an existing leader. `lost`: it does not arrive.
+ */
+export type Fate = "sent" | "adopted" | "rejected" | "counted" | "reply" | "lost";
+
+/** A message that travels from one column to another. */
+export interface Flight {
+  readonly from: number;
+  readonly to: number;
+  readonly fate: Fate;
   readonly text: string;
+  /** Replaces `text` if there is too little room. */
+  readonly short?: string;
+}
+
+/** The number of servers or groups that hold the same vote. */
+export interface Tally {
+  /** The name of the candidate. Absent if several candidates have one vote each. */
+  readonly candidate?: string;
+  /** The count as text, such as "3 of 5 votes". */
+  readonly text: string;
+  readonly have: number;
+  readonly need: number;
+  readonly of: number;
+  readonly isEnough: boolean;
 }
 
 /** A vote that a server has received. `agrees` is true if it matches the server's own vote. */
@@ -58,38 +104,5 @@ export interface ComparedField {
   readonly kind: "equal" | "decides" | "idle";
 }
 
-/** Builds an animation with one scene per board row. Returns undefined if the blocks contain no board. */
-export function buildAnimation(blocks: readonly Block[]): Animation | undefined {
-  const slide = buildSlide(blocks);
-  if (!slide) return undefined;
-  const { columns, rows } = slide.board;
-  const after = blocks.slice(blocks.findIndex(({ kind }) => kind === "board") + 1);
-  const notes = after.flatMap((block) => ("text" in block && block.text !== "" ? splitIntoCaptions(block.text) : []));
-  let cells: readonly BoardCell[] = [];
-  const scenes = rows.map((row, at): Scene => {
-    if (row.cells.length > 0) cells = row.cells;
-    const begins = row.within ? {} : { begins: row.label };
-    return {
-      caption: row.within ? `${row.label}: ${describeChanges(row, rows[at - 1], columns)}` : row.label,
-      cells,
-      rows: [Math.max(0, at - maxRowsAbove), at + 1],
-      ...begins,
-    };
-  });
-  const all: Scene["rows"] = [Math.max(0, rows.length - maxRowsAbove - 1), rows.length];
-  const last = notes.map((caption): Scene => ({ caption, cells, rows: all }));
-  return { title: slide.title, rule: [slide.rule, slide.why].join(" "), columns, rows, scenes: [...scenes, ...last] };
-}
-
-/** Describes the cells that changed from the row above, for example "S1 stands · S2, S4 votes S1". */
-function describeChanges(row: BoardRow, above: BoardRow | undefined, columns: readonly string[]): string {
-  const news = row.cells.flatMap(({ text }, column) =>
-    text === above?.cells[column]?.text ? [] : [{ text, name: columns[column] ?? "" }],
-  );
-  return groupBy(news, ({ text }) => text)
-    .map((same) => `${same.map(({ name }) => name).join(", ")} ${same[0].text}`)
-    .join(" · ");
-}
-
-/** Maximum number of earlier rows that stay visible above the newest one. */
-export const maxRowsAbove = 6;
+/** The largest cluster that is drawn with its links and messages. With more servers, they are unreadable. */
+export const maxLinkedServers = 12;

@@ -6,8 +6,9 @@ export type { PageMessages };
 /** The data embedded in a web page, with all text in every language. */
 export interface PageData {
   readonly language: string;
+  /** The animation by language. Empty if the page simulates its scenarios itself. */
   readonly animations: Readonly<Record<string, Animation>>;
-  readonly words: Readonly<Record<string, PageMessages>>;
+  readonly messages: Readonly<Record<string, PageMessages>>;
   /** The scenario, if the page can simulate it again. */
   readonly description?: unknown;
   /** The explanation of the whole run, by language and without line wrapping. */
@@ -39,16 +40,4 @@ export interface PageQuestion {
   readonly text: string;
   /** The possible answers. `feedback` is shown to the user who chooses that answer. */
   readonly choices: readonly { readonly text: string; readonly isRight: boolean; readonly feedback: string }[];
-}
-
-/** The simulator that runs inside the web page. */
-export interface Engine {
-  /**
-   * Simulates a scenario and returns its animation in every language.
-   *
-   * @throws Error with a message for the user if the scenario is invalid
-   */
-  animations(description: unknown): Readonly<Record<string, Animation>>;
-  /** Simulates a scenario and returns its trace, in the format of `simulate --json`. */
-  trace(description: unknown): string;
 }

@@ -37,6 +37,25 @@ export interface BoardRow {
   readonly elected?: ElectedBy;
   /** The last trace line that belongs to this row. The header is line 1. */
   readonly line?: number;
+  /** The splits and cut links at this moment, if there are any. Only pictures have this field. */
+  readonly network?: NetworkState;
+}
+
+/** The broken parts of a network. Servers are given by column. */
+export interface NetworkState {
+  /** The sides of a split. Empty if the network is not split. */
+  readonly sides: readonly (readonly number[])[];
+  /** The cut links between servers on the same side. */
+  readonly cuts: readonly CutLink[];
+  /** Whether a step caused some of these faults, so that a `heal` step would end them. */
+  readonly canHeal: boolean;
+}
+
+export interface CutLink {
+  readonly from: number;
+  readonly to: number;
+  /** Whether messages still travel from `to` to `from`. */
+  readonly isOneWay: boolean;
 }
 
 /** The server in column `to` adopted the vote of the server in column `from`. Columns are numbered from 0. */

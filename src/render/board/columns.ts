@@ -53,8 +53,11 @@ export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: 
   };
 }
 
-/** Updates the column numbers in a row's vote arrows after identical columns have been merged. */
-function remapArrows(row: BoardRow, placeOf: (column: number) => number): BoardRow {
+/**
+ * Updates the column numbers in a row's vote arrows after identical columns have been merged. The row's network is
+ * dropped, because a merged column may span several sides of a split.
+ */
+function remapArrows({ network: _, ...row }: BoardRow, placeOf: (column: number) => number): BoardRow {
   const { taken, elected } = row;
   const once = (columns: readonly number[]) => [...new Set(columns.map(placeOf))];
   const arrows = new Map(

@@ -8,11 +8,10 @@ import { drawCentredText, drawText, fitText } from "./text.ts";
 /** Draws orange arrows for adopted votes, each labelled with the comparison that decided it. */
 export function drawVoteArrows(
   taken: readonly AdoptedVote[],
-  { top, gap, label = 0 }: RowPosition,
+  { top, gap }: RowPosition,
   { lane, cellWidth }: Layout,
 ): string[] {
   const above = top - gap;
-  const free = gap - label;
   const senders = [...new Set(taken.map(({ from }) => from))];
   return senders.flatMap((sender, at) => {
     const own = taken.filter(({ from }) => from === sender);
@@ -25,8 +24,8 @@ export function drawVoteArrows(
         path(`M${lane(to)} ${rail}V${top - 10}`, "changed"),
         arrowhead(lane(to), top, "changed"),
         badge(why, {
-          ...{ x: lane(to), y: above + free * 0.56, colour: "changed", isFilled: closest },
-          ...{ room: cellWidth + 8, high: free * 0.5 },
+          ...{ x: lane(to), y: above + gap * 0.56, colour: "changed", isFilled: closest },
+          ...{ room: cellWidth + 8, high: gap * 0.5 },
         }),
       ]),
     ];
@@ -88,6 +87,7 @@ interface Badge {
 }
 
 function badge(words: string, { x, y, room, high, colour, isFilled }: Badge): string {
+  if (words === "") return "";
   const fit = fitText(words, { width: room - 14, height: high - 6, most: 17, isBold: true });
   const [width, height] = [fit.width + 14, fit.height + 9];
   const own = colour === "leader" ? "onLeader" : "onChanged";

@@ -67,7 +67,7 @@ export function drawCell(cell: BoardCell, column: number, { place, layout, isEnd
   const [x, y] = [lane(column) - cellWidth / 2, place.top - taller];
   const box = { x, y, width: cellWidth, height: high, ...shapeAttributes(cell, shape, isEnd, high) };
   const isStrong = isLeader || cell.changed === true;
-  const room = { width: cellWidth - 10, height: place.bottom - place.top - 10 };
+  const room = { width: cellWidth - Math.min(10, cellWidth / 6), height: place.bottom - place.top - 10 };
   const fit = fitText(cell.text, { ...room, most: Math.min(24, (place.bottom - place.top) * 0.57), isBold: isStrong });
   const colour: Colour = isLeader
     ? isEnd
@@ -99,6 +99,6 @@ function shapeAttributes({ changed }: BoardCell, shape: CellShape, isEnd: boolea
 }
 
 /** Returns the cell's shape, deriving it from the tone if it is not set. */
-function shapeOf({ shape, tone }: BoardCell): CellShape {
+export function shapeOf({ shape, tone }: BoardCell): CellShape {
   return shape ?? (tone === "leads" ? "leads" : tone === "gone" ? "down" : "vote");
 }

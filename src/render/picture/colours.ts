@@ -1,6 +1,6 @@
 /**
- * The colours of all pictures. Blue marks the leader, and orange marks a changed vote with its reason. The light
- * colours are written as attributes, for viewers that ignore CSS. A style sheet overrides them in dark mode.
+ * The colours of all pictures. Blue marks the leader, orange a changed vote with its reason, and red a network fault.
+ * The light colours are written as attributes, for viewers that ignore CSS. A style sheet overrides them in dark mode.
  */
 export const colours = {
   background: { light: "#FFFFFF", dark: "#10151C" },
@@ -15,6 +15,8 @@ export const colours = {
   changed: { light: "#A84300", dark: "#FFB464" },
   onChanged: { light: "#FFFFFF", dark: "#1C1204" },
   changedFill: { light: "#FFF0DC", dark: "#3A2812" },
+  fault: { light: "#B3261E", dark: "#FF8A80" },
+  shade: { light: "#EEF2F6", dark: "#1B2430" },
 } as const;
 
 export type Colour = keyof typeof colours;
@@ -31,6 +33,12 @@ export function paintAttributes(fill: Colour | "none", stroke?: Colour): Readonl
 
 /** Returns the CSS that applies the dark colours if the viewer prefers a dark theme. */
 export function darkStyle(): string {
-  const rules = Object.entries(colours).map(([name, { dark }]) => `.f-${name}{fill:${dark}}.s-${name}{stroke:${dark}}`);
-  return `@media (prefers-color-scheme:dark){${rules.join("")}}`;
+  return `@media (prefers-color-scheme:dark){${darkRules()}}`;
+}
+
+/** Returns the CSS rules that replace the light colours with the dark ones. */
+export function darkRules(): string {
+  return Object.entries(colours)
+    .map(([name, { dark }]) => `.f-${name}{fill:${dark}}.s-${name}{stroke:${dark}}`)
+    .join("");
 }

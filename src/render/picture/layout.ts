@@ -1,6 +1,7 @@
-/** Width of a slide in px. */
 import type { Board } from "../board/board.ts";
+import { findNewCuts, heightOfCuts } from "./network.ts";
 
+/** Width of a slide in px. */
 export const width = 1280;
 const minHeight = 720;
 export const margin = 48;
@@ -30,8 +31,6 @@ export interface RowPosition {
   readonly bottom: number;
   /** The height of the gap above the row. */
   readonly gap: number;
-  /** The part of the gap that the label takes, if it is drawn above the row. */
-  readonly label?: number;
 }
 
 /** Returns the maximum height of a row's label that does not overlap the neighbouring labels. */
@@ -50,7 +49,14 @@ export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): nu
 export function computeLayout({ columns, counts, rows }: Board, top: number, bottom: number): Layout {
   const lanes = width - 2 * margin - labelWidth - (counts === undefined ? 0 : countWidth);
   const each = lanes / Math.max(columns.length, 1);
-  const own = rows.map((row, at) => (at === 0 ? 0 : row.elected ? gaps.elected : row.taken ? gaps.taken : gaps.plain));
+  const own = rows.map((row, at) => {
+    if (at === 0) return 0;
+    return row.elected
+      ? gaps.elected
+      : row.taken
+        ? gaps.taken
+        : gaps.plain + heightOfCuts(findNewCuts(row, rows[at - 1]));
+  });
   const sum = own.reduce((all, gap) => all + gap, 0);
   const room = minHeight - bottom - top;
   const isTight = sum + minRowHeight * rows.length > room && sum * tight.gap + tight.row * rows.length <= room;

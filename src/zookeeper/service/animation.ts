@@ -10,12 +10,12 @@ import { collectView } from "./collect-trace-events.ts";
 /** Creates a printer that turns a trace into JSON for the HTML page, with one animation per language. */
 export function createAnimationPrinter(): TracePrinter {
   return collectView(
-    (type) => type !== "send" && type !== "timeout",
+    (type) => type !== "timeout",
     (view) => {
       const inLanguages = languages.map((language) => {
         const words = {
           words: boardMessagesOf(language),
-          animation: animationMessagesOf(language),
+          messages: animationMessagesOf(language),
           signs: symbolsFor(false),
         };
         return [language, buildElectionAnimation(view, { ...words, title: titleOf(view.trace.header, language) })];

@@ -43,6 +43,13 @@ export const en = {
     ].join(" "),
   fields: { epoch: "epoch", zxid: "last write (zxid)", sid: "id (sid)" },
   notCompared: "not compared",
+  duration,
+  voteNotation: (withEpoch: boolean) => `A vote is (sid, zxid${withEpoch ? ", epoch" : ""}) of the proposed leader.`,
+  /** @param hasEpochStart whether a vote has a zxid with counter 0 */
+  zxidNotation: (hasEpochStart: boolean) =>
+    `A zxid is epoch:counter.${hasEpochStart ? " Counter 0 marks the start of an epoch; it is not a write." : ""}`,
+  /** Replaces the title of a scenario that the user has changed. */
+  changedRun: "With your changes",
 };
 
 export type AnimationMessages = typeof en;

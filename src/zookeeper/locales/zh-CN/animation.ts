@@ -31,4 +31,9 @@ export const zhCN: AnimationMessages = {
     `S${leader} 当选${followers.length > 0 ? `，${servers(followers)} 跟随它` : ""}。${rivals.length > 0 ? `${servers(rivals)} 也处于 LEADING。` : ""}`,
   fields: { epoch: "epoch", zxid: "最后一次写入（zxid）", sid: "ID（sid）" },
   notCompared: "不比较",
+  duration,
+  voteNotation: (withEpoch) => `选票是被推举者的 (sid, zxid${withEpoch ? ", epoch" : ""})。`,
+  zxidNotation: (hasEpochStart) =>
+    `zxid 写作 epoch:计数器。${hasEpochStart ? "计数器为 0 表示 epoch 刚开始，不是一次写入。" : ""}`,
+  changedRun: "改动之后",
 };

@@ -6,7 +6,7 @@ import type { PlannedScene } from "./scene.ts";
 
 interface Context {
   readonly words: BoardMessages;
-  readonly animation: AnimationMessages;
+  readonly messages: AnimationMessages;
   readonly notation: BoardNotation;
 }
 
@@ -19,25 +19,25 @@ export function renderCaption({ label, statement }: PlannedScene, context: Conte
   ]);
 }
 
-function renderStatement(statement: CaptionStatement, { animation, notation }: Context): string {
+function renderStatement(statement: CaptionStatement, { messages, notation }: Context): string {
   switch (statement.kind) {
     case "initial":
-      return animation.initial(statement, formatBoardZxid(statement.zxid, notation));
+      return messages.initial(statement, formatBoardZxid(statement.zxid, notation));
     case "looking":
-      return animation.looking(statement);
+      return messages.looking(statement);
     case "own-votes":
-      return animation.ownVotes(statement.sids);
+      return messages.ownVotes(statement.sids);
     case "sent":
-      return animation.sent(statement.sids);
+      return messages.sent(statement.sids);
     case "taken":
-      return animation.taken(statement, formatBoardVote(statement.vote, notation));
+      return messages.taken(statement, formatBoardVote(statement.vote, notation));
     case "refused":
-      return animation.refused(statement);
+      return messages.refused(statement);
     case "majority":
-      return animation.majority(statement, formatBoardVote(statement.vote, notation));
+      return messages.majority(statement, formatBoardVote(statement.vote, notation));
     case "waited":
-      return animation.waited(statement);
+      return messages.waited(statement);
     case "leading":
-      return animation.leading(statement);
+      return messages.leading(statement);
   }
 }

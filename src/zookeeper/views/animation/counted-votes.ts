@@ -18,7 +18,7 @@ const maxServers = 9;
 export function findCountedVotes(
   frame: Frame,
   now: ReadonlyMap<number, CellState>,
-  { view, context: { notation } }: SceneContext,
+  { view, rows: { notation } }: SceneContext,
 ): readonly (readonly KnownVote[])[] | undefined {
   const { election, holdings, depth = Number.POSITIVE_INFINITY } = frame;
   if (!election || holdings.size > maxServers) return undefined;

@@ -1,10 +1,10 @@
 /** Builds the animation of a ZooKeeper election from the frames of its board. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Animation, Scene } from "../../../render/animation/animation.ts";
-import { maxRowsAbove } from "../../../render/animation/animation.ts";
+import type { Animation, Moment, Scene } from "../../../render/animation/animation.ts";
 import { splitIntoCaptions } from "../../../render/animation/captions.ts";
 import { dropShortOnlyRows } from "../../../render/board/columns.ts";
+import { addNetwork, trackNetwork } from "../../../render/board/network.ts";
 import { buildFailedExpectationBlocks } from "../../../render/failed-expectation.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
@@ -16,7 +16,7 @@ import { renderFooter } from "../board/footer.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../board/header.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "../board/row-types.ts";
 import { buildBoard, type RowContext } from "../board/rows.ts";
-import { chooseBoardNotation, formatBoardZxid } from "../common/notation.ts";
+import { chooseBoardNotation } from "../common/notation.ts";
 import { renderCaption } from "./captions.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
 import { buildLabelScene, type PlannedScene, type SceneContext } from "./scene.ts";
@@ -26,70 +26,108 @@ type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
 
 interface Options {
   readonly words: BoardMessages;
-  readonly animation: AnimationMessages;
+  readonly messages: AnimationMessages;
   readonly signs: Symbols;
   readonly title: string | undefined;
 }
 
-/** Plans the scenes for all rows of the board. Without `receive` events, the view gives no scenes of rejected votes. */
+/** Plans the scenes for all rows of the board. Without `send` and `receive` events, no votes travel or are rejected. */
 export function planScenes(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
-  context: RowContext,
-  animation: AnimationMessages,
+  rows: RowContext,
+  messages: AnimationMessages,
 ): PlannedScene[] {
-  const writes = trackLastWrites(view);
+  const context: SceneContext = {
+    view,
+    rows,
+    messages,
+    lastWrites: trackLastWrites(view),
+    networkAt: trackNetwork(view),
+  };
   const frames = chapters.flatMap((chapter) => chapter.frames);
   let row = -1;
   return chapters.flatMap((chapter) => {
-    const known = writes.at(chapter.segment.from);
-    const stage: SceneContext = { view, context, animation, writes: formatWrites(known, context) };
-    return chapter.frames.flatMap((frame) => {
+    const scenes = chapter.frames.flatMap((frame) => {
       row++;
-      if (frame.cause.kind === "first") return [buildInitialScene(frame, row, stage, known)];
-      return buildElectionScenes(frame, frames[row - 1], row, stage);
+      if (frame.cause.kind === "first") return [buildInitialScene(frame, row, context)];
+      return buildElectionScenes(frame, frames[row - 1], row, context);
     });
+    if (view.trace.header.source === "log") return scenes;
+    return scenes.map((scene, at) => ({ moment: momentOf(scene, chapter, at === scenes.length - 1), ...scene }));
   });
 }
 
-/** @param view a ZooKeeper trace, which may lack `send` and `receive` events */
-export function buildElectionAnimation(view: ZooKeeperView, { words, animation, signs, title }: Options): Animation {
+/** Returns the point in its step that a scene shows. The last scene of a step stands for the step's end. */
+function momentOf({ t }: PlannedScene, { segment }: Chapter, isLast: boolean): Moment {
+  const { number: steps, start, end, settled } = segment;
+  return isLast && settled ? { steps } : { steps, ms: Math.max(0, (isLast ? end : t) - start) };
+}
+
+/** @param view a ZooKeeper trace, which may lack `timeout` events */
+export function buildElectionAnimation(view: ZooKeeperView, { words, messages, signs, title }: Options): Animation {
   const chapters = buildChapters(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const notation = chooseBoardNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
-  const board = dropShortOnlyRows(buildBoard(frames, context));
-  const scenes = planScenes(view, chapters, context, animation).map((planned): Scene => {
-    const { label: _, statement: __, ...scene } = planned;
-    return { caption: renderCaption(planned, { words, animation, notation }), ...scene };
+  const { columns, rows } = addNetwork(dropShortOnlyRows(buildBoard(frames, context)), trackNetwork(view));
+  const scenes = planScenes(view, chapters, context, messages).map((planned, at, all): Scene => {
+    const { label: _label, statement: _statement, t: _t, ...scene } = planned;
+    const caption = renderCaption(planned, { words, messages, notation });
+    return { caption, ...scene, ...(at === all.length - 1 && { isOver: true }) };
   });
-  const last = scenes.at(-1);
-  const below = [...renderFooter(view, chapters, context), ...buildFailedExpectationBlocks(view.trace, words.expected)];
-  const ends = below.flatMap((block) => ("text" in block ? splitIntoCaptions(block.text) : []));
-  const writes = formatWrites(trackLastWrites(view).at(view.trace.events.length), context);
-  const rows: Scene["rows"] = [Math.max(0, board.rows.length - maxRowsAbove - 1), board.rows.length];
+  const footer = [
+    ...renderFooter(view, chapters, context),
+    ...buildFailedExpectationBlocks(view.trace, words.expected),
+  ];
+  const notes = footer.flatMap((block) => ("text" in block ? splitIntoCaptions(block.text) : []));
   const subject = title ?? describeSubject(view, chapters, words);
   return {
+    subject,
     title: words.headline(subject, describeOutcome(view, chapters, words)).replace(/[.。]$/, ""),
-    rule: renderLegend(view, frames, context),
-    columns: board.columns,
-    rows: board.rows,
-    scenes: [...scenes, ...ends.map((caption): Scene => ({ caption, rows, cells: last?.cells ?? [], writes }))],
+    rule: describeRule(view, frames, context, messages),
+    columns,
+    rows,
+    scenes: [...scenes, ...notes.map((caption) => buildClosingScene(caption, scenes.at(-1), rows.length))],
   };
 }
 
-function formatWrites(writes: Writes, { notation }: RowContext): string[] {
-  return [...writes].sort(([a], [b]) => a - b).map(([, { zxid }]) => formatBoardZxid(zxid, notation));
+/** Returns a scene that shows a closing note with the final state of the cluster. */
+function buildClosingScene(caption: string, last: Scene | undefined, rowCount: number): Scene {
+  const { cells = [], follows, network, writes, presence, moment } = last ?? {};
+  const simulated = writes && presence && moment && { writes, presence, moment };
+  const settled = cells.map(({ changed: _, ...cell }) => cell);
+  return { caption, cells: settled, rowCount, network, follows: follows ?? [], isOver: true, ...simulated };
 }
 
-/** The scene before the first step says which servers lack the leader's data. */
-function buildInitialScene(frame: Frame, row: number, stage: SceneContext, writes: Writes): PlannedScene {
-  const scene = buildLabelScene(frame, row, stage);
-  const [leader, rival] = [...frame.holdings].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
+/** Explains the quorum and the votes. The board's legend is not used, because its example vote names the winner. */
+function describeRule(
+  view: ZooKeeperView,
+  frames: readonly Frame[],
+  context: RowContext,
+  messages: AnimationMessages,
+): string {
+  const { words, notation } = context;
+  const hasEpochStart = frames.flatMap(votesIn).some(({ zxid }) => zxid > 0n && counterOf(zxid) === 0);
+  return words.sentences([
+    renderLegend(view, [], context),
+    messages.voteNotation(notation.withEpoch),
+    words.rule,
+    ...(notation.split ? [messages.zxidNotation(hasEpochStart)] : []),
+  ]);
+}
+
+/** Returns the scene before the first step, which says which servers lack the leader's data. */
+function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
+  const scene = buildLabelScene(frame, row, context);
   // Logs show a server's data only when it votes.
-  if (leader === undefined || rival !== undefined || stage.view.trace.header.source === "log") return scene;
+  if (context.view.trace.header.source === "log") return scene;
+  const moment = { steps: 0 };
+  const [leader, rival] = [...frame.holdings].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
+  if (leader === undefined || rival !== undefined) return { ...scene, moment };
   const { label: _, ...rest } = scene;
-  return { ...rest, statement: { kind: "initial", leader, ...comparedWith(leader, writes), events: [1] } };
+  const compared = comparedWith(leader, context.lastWrites.at(0));
+  return { ...rest, moment, statement: { kind: "initial", leader, ...compared, events: [1] } };
 }
 
 /**

@@ -13,80 +13,95 @@ import { decidingRuleOf } from "../board/vote-change-reasons.ts";
 import { formatBoardVote, formatBoardZxid } from "../common/notation.ts";
 import { isRestartedWait } from "../common/outage-text.ts";
 import { findCountedVotes } from "./counted-votes.ts";
-import { buildLabelScene, buildScene, type PlannedScene, type SceneContext } from "./scene.ts";
+import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./scene.ts";
 import { sceneSourceCode } from "./scene-source-code.ts";
+import { FlightFinder } from "./vote-flights.ts";
 
-/** @param above the row above this one */
+/**
+ * Returns the scenes for one row of the board.
+ *
+ * @param above the row above this one
+ * @param row the index of this row
+ */
 export function buildElectionScenes(
   frame: Frame,
   above: Frame | undefined,
   row: number,
-  stage: SceneContext,
+  context: SceneContext,
 ): PlannedScene[] {
-  const { cause, counts, changes } = frame;
-  if (cause.kind === "elected") return buildElectedScenes(cause.leader, frame, above, row, stage);
+  const { cause, changes } = frame;
+  if (cause.kind === "elected") return buildElectedScenes(cause.leader, frame, above, row, context);
   if (above && changes.length > 0)
-    return [...buildRefusedScene(frame, above, row, stage), ...buildTakenScenes(frame, above, row, stage)];
-  return counts.length > 0 ? buildFirstVoteScenes(frame, above, row, stage) : [buildLabelScene(frame, row, stage)];
+    return [...buildRefusedScene(frame, above, row, context), ...buildTakenScenes(frame, above, row, context)];
+  return buildOpeningScenes(frame, above, row, context);
 }
 
-function buildFirstVoteScenes(
+/** Returns the scene with a row's label. If the row opens an election, two scenes with the first votes follow. */
+function buildOpeningScenes(
   frame: Frame,
   above: Frame | undefined,
   row: number,
-  stage: SceneContext,
+  context: SceneContext,
 ): PlannedScene[] {
-  const { view } = stage;
-  const { holdings, moment } = frame;
+  const { view } = context;
+  const { holdings, moment, cause, counts } = frame;
   const voters = [...holdings].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
   // Other servers may have been LOOKING since an earlier row.
-  const firsts = voters.flatMap((sid) => {
+  const casts = voters.flatMap((sid) => {
     const cast = timelineOf(view).voteAt(sid, moment);
-    const isFirst = cast?.event.was === null && cast.event.vote.leader === sid && cast.index >= (above?.moment ?? 0);
-    return isFirst ? [{ sid, line: cast.line }] : [];
+    return cast?.event.was === null && cast.event.vote.leader === sid && cast.index >= (above?.moment ?? 0)
+      ? [cast]
+      : [];
   });
-  const plain = buildLabelScene(frame, row, stage);
-  if (firsts.length === 0) return [plain];
+  const plain = buildLabelScene(frame, row, context);
+  const finder = new FlightFinder(frame, context);
+  const [dropped, sent] = [finder.droppedVotes(plain.network), finder.firstVotes(casts, plain.network)];
+  if (casts.length === 0 || counts.length === 0) {
+    const joiners = cause.kind === "joined" ? cause.sids : cause.kind === "step" ? cause.joins : [];
+    const flights = [dropped, sent, finder.replies(joiners)].find(({ length }) => length > 0);
+    return [{ ...plain, ...(flights && { flights }) }];
+  }
   const before = new Map<number, CellState>(holdings);
-  for (const { sid, line } of firsts) before.set(sid, { kind: "looking", line: line - 1 });
+  for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
   const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
   // Logs may not show every server that is LOOKING.
   const isCounted = support.unit === "votes" && view.trace.header.source === "simulation";
-  const own = buildScene(holdings, row, stage);
-  const votes = { sids: sidsOf(firsts), events: sortUnique(firsts.map(({ line }) => line)) };
-  const columns = columnsOf(frame, votes.sids);
+  const own = buildScene(frame, row + 1, context);
+  const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
   return [
-    { ...plain, ...buildScene(before, row - 1, stage), ...(isCounted && { statement: looking }) },
-    { ...own, statement: { kind: "own-votes", ...votes }, source: sceneSourceCode.looking },
     {
-      ...own,
-      statement: { kind: "sent", ...votes },
-      message: { kind: "sent", from: columns, to: columns, text: columns.length === 1 ? "" : "→" },
-      source: sceneSourceCode.sent,
+      ...plain,
+      ...buildScene({ holdings: before, moment }, row, context),
+      network: plain.network,
+      flights: dropped,
+      ...(isCounted && { statement: looking }),
     },
+    { ...own, statement: { kind: "own-votes", ...votes }, source: sceneSourceCode.looking },
+    { ...own, statement: { kind: "sent", ...votes }, flights: sent, source: sceneSourceCode.sent },
   ];
 }
 
 /** Returns one scene for each group of servers that change to the same vote for the same reason. */
-function buildTakenScenes(frame: Frame, above: Frame, row: number, stage: SceneContext): PlannedScene[] {
-  const now = new Map(above.holdings);
+function buildTakenScenes(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
+  const holdings = new Map(above.holdings);
   const keyOf = (change: VoteChange) =>
     [decidingRuleOf(change), change.vote.leader, change.vote.zxid, change.vote.peerEpoch].join(" ");
-  return groupBy(frame.changes, keyOf).map((group) => {
+  return groupBy(frame.changes, keyOf).map((group, at, groups) => {
     const [change] = group;
     const { vote } = change;
     const sids = sidsOf(group);
-    for (const sid of sids) now.set(sid, frame.holdings.get(sid) ?? { kind: "vote", vote });
+    for (const sid of sids) holdings.set(sid, frame.holdings.get(sid) ?? { kind: "vote", vote });
     const rule = decidingRuleOf(change);
-    const text = formatBoardVote(vote, stage.context.notation);
-    const compared = rule === "restart" ? undefined : comparedIn(closestOf(group), stage);
-    const known = findCountedVotes(frame, now, stage);
+    const compared = rule === "restart" ? undefined : compareFields(closestOf(group), context);
+    const known = findCountedVotes(frame, holdings, context);
+    const rowCount = at === groups.length - 1 ? row + 1 : row;
     return {
-      ...buildScene(now, row - 1, stage, new Set(sids)),
+      ...buildScene({ holdings, moment: frame.moment }, rowCount, context, new Set(sids)),
       statement: { kind: "taken", sids, vote, rule, events: sortUnique(group.map(({ line }) => line)) },
-      message: { kind: "taken", from: columnsOf(frame, [vote.leader ?? change.sid]), to: columnsOf(frame, sids), text },
-      source: rule === "restart" ? sceneSourceCode.anew : sceneSourceCode.taken,
+      focus: { kind: "taken", columns: columnsOf(frame, sids), vote: formatBoardVote(vote, context.rows.notation) },
+      flights: new FlightFinder(frame, context).changedVotes(group),
+      source: rule === "restart" ? sceneSourceCode.newerElection : sceneSourceCode.taken,
       ...(compared && { compared }),
       ...(known && { known }),
     };
@@ -99,8 +114,8 @@ function closestOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange 
 }
 
 /** Many readers expect the highest sid to win. This scene shows its vote being rejected for a lower zxid or epoch. */
-function buildRefusedScene(frame: Frame, above: Frame, row: number, stage: SceneContext): PlannedScene[] {
-  const { view, context } = stage;
+function buildRefusedScene(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
+  const { view, rows } = context;
   const firsts = new Map(
     [...above.holdings].flatMap(([sid, cell]) =>
       cell.kind === "vote" && cell.vote.leader === sid ? [[sid, cell.vote]] : [],
@@ -119,14 +134,14 @@ function buildRefusedScene(frame: Frame, above: Frame, row: number, stage: Scene
   const sids = sidsOf(received.map(({ event }) => event));
   const own = firsts.get(sids[0] ?? -1);
   if (!own) return [];
-  const text = formatBoardVote(loss.was, context.notation);
   return [
     {
-      ...buildScene(above.holdings, row - 1, stage),
+      ...buildScene(above, row, context),
       statement: { kind: "refused", sids, from, rule, events: received.map(({ line }) => line) },
-      message: { kind: "refused", from: columnsOf(frame, [from]), to: columnsOf(frame, sids), text },
+      focus: { kind: "refused", columns: columnsOf(frame, sids), vote: formatBoardVote(loss.was, rows.notation) },
+      flights: new FlightFinder(frame, context).rejectedVotes(received.map(({ event }) => event)),
       source: sceneSourceCode.refused,
-      compared: comparedIn({ was: own, vote: loss.was }, stage),
+      compared: compareFields({ was: own, vote: loss.was }, context),
     },
   ];
 }
@@ -136,9 +151,9 @@ function buildElectedScenes(
   frame: Frame,
   above: Frame | undefined,
   row: number,
-  stage: SceneContext,
+  context: SceneContext,
 ): PlannedScene[] {
-  const { view, context } = stage;
+  const { view, rows } = context;
   const { holdings, moment } = frame;
   const timeline = timelineOf(view);
   const rivals = [...holdings].flatMap(([sid, { kind }]) =>
@@ -146,51 +161,58 @@ function buildElectedScenes(
   );
   const followers = timeline.followersAt(leader, moment);
   const leading: PlannedScene = {
-    ...buildScene(holdings, row, stage),
+    ...buildScene(frame, row + 1, context),
     statement: { kind: "leading", leader, followers, rivals, events: [view.lineBefore(moment)] },
     source: sceneSourceCode.leads,
   };
   const count = above?.counts.find(({ isEnough, guessed, vote }) => (isEnough || guessed) && vote.leader === leader);
   if (!above || !count) return [leading];
   const { depth: _, ...allRounds } = above;
-  const known = findCountedVotes(allRounds, above.holdings, stage);
-  const held = { ...buildScene(above.holdings, row - 1, stage), ...(known && { known }) };
+  const known = findCountedVotes(allRounds, above.holdings, context);
+  const tallies = buildTallies([count], rows.words);
+  const held = { ...buildScene(above, row, context), tallies, ...(known && { known }) };
   const { sids, vote } = count;
-  const majority: PlannedScene = {
-    ...held,
-    statement: { kind: "majority", sids, vote, support: count, events: [view.lineBefore(above.moment)] },
-    message: {
-      kind: "counted",
-      from: columnsOf(frame, sids),
-      to: columnsOf(frame, [leader]),
-      text: context.words.votes(count),
-    },
-    source: sceneSourceCode.majority,
-  };
   const decision = timeline.terms.findLast(
     ({ sid, began }) => sid === leader && began && began.index < moment,
   )?.decision;
   const wait = decision && findWait(decision, timeline);
-  if (!wait || wait.ms === 0) return [majority, leading];
-  const statement = { ...wait, isRestarted: isRestartedWait(wait.ms, view) };
-  return [majority, { ...held, statement, source: sceneSourceCode.wait }, leading];
+  // The cells of the next two scenes show votes, which hold until the millisecond in which the first server decides.
+  const lastMs = Math.max(held.t, (view.trace.events[above.moment]?.t ?? 0) - 1);
+  const [column = 0] = columnsOf(frame, [leader]);
+  const majority: PlannedScene = {
+    ...held,
+    ...(wait && { t: Math.min(lastMs, Math.max(held.t, decision.event.t - wait.ms)) }),
+    statement: { kind: "majority", sids, vote, support: count, events: [view.lineBefore(above.moment)] },
+    focus: { kind: "counted", columns: [column], vote: formatBoardVote(vote, rows.notation) },
+    flights: new FlightFinder(frame, context).countedVotes(vote),
+    source: sceneSourceCode.majority,
+  };
+  if (!wait || wait.ms === 0) return [majority, { ...leading, tallies }];
+  const waiting: PlannedScene = {
+    ...held,
+    t: lastMs,
+    statement: { ...wait, isRestarted: isRestartedWait(wait.ms, view) },
+    wait: { column, text: context.messages.duration(wait.ms) },
+    source: sceneSourceCode.wait,
+  };
+  return [majority, waiting, { ...leading, tallies }];
 }
 
 /** Compares two votes field by field, in the order of totalOrderPredicate. The received vote's value comes first. */
-function comparedIn(
+function compareFields(
   { was, vote }: Pick<VoteChange, "was" | "vote">,
-  { context, animation }: SceneContext,
+  { rows, messages }: SceneContext,
 ): ComparedField[] {
   const fields = [
-    [animation.fields.epoch, BigInt(vote.peerEpoch), BigInt(was.peerEpoch)],
-    [animation.fields.zxid, vote.zxid, was.zxid],
-    [animation.fields.sid, BigInt(vote.leader ?? -1), BigInt(was.leader ?? -1)],
+    [messages.fields.epoch, BigInt(vote.peerEpoch), BigInt(was.peerEpoch)],
+    [messages.fields.zxid, vote.zxid, was.zxid],
+    [messages.fields.sid, BigInt(vote.leader ?? -1), BigInt(was.leader ?? -1)],
   ] as const;
   let isDecided = false;
   return fields.map(([field, theirs, own]): ComparedField => {
-    if (isDecided) return { field, text: animation.notCompared, kind: "idle" };
+    if (isDecided) return { field, text: messages.notCompared, kind: "idle" };
     const write = (value: bigint) =>
-      field === animation.fields.zxid ? formatBoardZxid(value, context.notation) : String(value);
+      field === messages.fields.zxid ? formatBoardZxid(value, rows.notation) : String(value);
     const sign = theirs === own ? "=" : theirs > own ? ">" : "<";
     isDecided = theirs !== own;
     return { field, text: `${write(theirs)} ${sign} ${write(own)}`, kind: isDecided ? "decides" : "equal" };

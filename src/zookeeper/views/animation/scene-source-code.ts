@@ -2,7 +2,7 @@
 export const sceneSourceCode = {
   looking: "logicalclock.incrementAndGet(), updateProposal(getInitId(), …)",
   sent: "sendNotifications()",
-  anew: "n.electionEpoch > logicalclock: recvset.clear(), updateProposal(…), sendNotifications()",
+  newerElection: "n.electionEpoch > logicalclock: recvset.clear(), updateProposal(…), sendNotifications()",
   taken: "totalOrderPredicate(…) is true: updateProposal(n.leader, …), sendNotifications()",
   refused: "totalOrderPredicate(…) is false: recvset.put(n.sid, …)",
   majority: "getVoteTracker(recvset, …).hasAllQuorums()",

@@ -1,0 +1,86 @@
+/** The board next to the cluster. It grows row by row, and screen readers get it as a table. */
+import { useLayoutEffect, useMemo } from "preact/hooks";
+import type { Animation } from "../render/animation/animation.ts";
+import { drawBoard } from "../render/animation/draw-board.ts";
+import type { PageMessages } from "../render/animation/page-data.ts";
+import { labelWithCount } from "../render/board/board.ts";
+import { useSize } from "./cluster/use-size.ts";
+
+/** Only the newest rows are drawn, up to this many cells, so that a step stays fast in a long run. */
+const maxCells = 200;
+/** The number of rows that are drawn however many servers there are. */
+const minRows = 5;
+
+interface Props {
+  readonly animation: Animation;
+  readonly rowCount: number;
+  readonly messages: PageMessages;
+}
+
+export function BoardView({ animation, rowCount, messages }: Props) {
+  const [scroller, size] = useSize();
+  const { columns } = animation;
+  const first = Math.max(0, rowCount - Math.max(minRows, Math.floor(maxCells / columns.length)));
+  const rows = animation.rows.slice(first, rowCount);
+  const drawing = useMemo(() => size && drawBoard(animation, rows, size.width), [animation, rowCount, size?.width]);
+  useLayoutEffect(() => scroller.current?.scrollTo({ top: scroller.current.scrollHeight }), [drawing, size]);
+  return (
+    <>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll the board */}
+      <div class="board-scroller" ref={scroller} tabIndex={0} role="img" aria-label={messages.board}>
+        {drawing &&
+          (["headings", "rows"] as const).map((part) => (
+            <svg
+              key={part}
+              class={`picture board-${part}`}
+              aria-hidden="true"
+              viewBox={`0 0 ${drawing.width} ${drawing[part].height}`}
+              style={{ width: `${drawing.width / 16}rem` }}
+              dangerouslySetInnerHTML={{ __html: drawing[part].markup }}
+            />
+          ))}
+      </div>
+      <div class="screen-reader-only">
+        <BoardTable
+          caption={messages.board}
+          columns={columns}
+          rows={rows.map((row) => ({ label: labelWithCount(row), cells: row.cells.map(({ text }) => text) }))}
+        />
+      </div>
+    </>
+  );
+}
+
+interface Table {
+  readonly caption?: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];
+}
+
+export function BoardTable({ caption, columns, rows }: Table) {
+  return (
+    <table>
+      {caption !== undefined && <caption>{caption}</caption>}
+      <thead>
+        <tr>
+          <td />
+          {columns.map((column) => (
+            <th key={column} scope="col">
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ label, cells }, at) => (
+          <tr key={at}>
+            <th scope="row">{label}</th>
+            {columns.map((column, number) => (
+              <td key={column}>{cells[number]}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

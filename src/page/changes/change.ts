@@ -1,0 +1,81 @@
+/** The changes that a user can make to a scenario on the page, and their form in the address. */
+import type { Moment, Scene } from "../../render/animation/animation.ts";
+import type { Presence } from "../../trace/trackers/server-status.ts";
+
+const serverActions = ["start", "fail", "restart", "pause", "resume"] as const;
+export type ServerAction = (typeof serverActions)[number];
+
+/** A step that the user inserts. `sids` is one server, both ends of a cut link, one side of a split, or empty. */
+export interface InsertedStep {
+  readonly kind: ServerAction | "cut" | "split" | "heal";
+  readonly sids: readonly number[];
+  readonly at: Moment;
+}
+
+/** A different zxid for a server before the first step, as the user typed it. */
+export interface ChangedZxid {
+  readonly kind: "zxid";
+  readonly sid: number;
+  readonly zxid: string;
+}
+
+export type Change = InsertedStep | ChangedZxid;
+
+/** The steps that are possible for a server. `stopped` means that it refuses to start with the data on its disk. */
+export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
+  off: ["start"],
+  up: ["fail", "pause"],
+  paused: ["resume", "fail"],
+  failed: ["restart"],
+  stopped: [],
+};
+
+/** Adds a change. The user's steps that come later in the run are dropped, because they were made for another past. */
+export function addChange(changes: readonly Change[], added: Change): Change[] {
+  const stays = (old: Change) =>
+    added.kind === "zxid"
+      ? old.kind !== "zxid" || old.sid !== added.sid
+      : old.kind === "zxid" || old.at.steps < added.at.steps;
+  return [...changes.filter(stays), added];
+}
+
+/** Returns the index of the first scene that shows the effect of a change. */
+export function findSceneAfter(scenes: readonly Scene[], change: Change): number {
+  if (change.kind === "zxid") return 0;
+  const index = scenes.findIndex(({ moment }) => moment !== undefined && moment.steps > change.at.steps);
+  return index < 0 ? scenes.length - 1 : index;
+}
+
+/** Returns the index of the last scene at or before the moment of a change, in the run without that change. */
+export function findSceneBefore(scenes: readonly Scene[], change: Change): number {
+  if (change.kind === "zxid") return 0;
+  const { steps, ms = Number.POSITIVE_INFINITY } = change.at;
+  const isEarlier = ({ moment }: Scene) =>
+    moment !== undefined &&
+    (moment.steps < steps || (moment.steps === steps && (moment.ms ?? Number.POSITIVE_INFINITY) <= ms));
+  return Math.max(0, scenes.findLastIndex(isEarlier));
+}
+
+/** Formats changes for the address, as in `zxid-4-9,fail-5@1,cut-1-2@2-1ms`. The number after `@` counts steps. */
+export function formatChanges(changes: readonly Change[]): string {
+  const format = (change: Change) => {
+    if (change.kind === "zxid") return `zxid-${change.sid}-${change.zxid}`;
+    const { steps, ms } = change.at;
+    return `${[change.kind, ...change.sids].join("-")}@${steps}${ms === undefined ? "" : `-${ms}ms`}`;
+  };
+  return changes.map(format).join(",");
+}
+
+/** Parses the result of `formatChanges`. A malformed change gives `undefined`. */
+export function parseChanges(text: string): (Change | undefined)[] {
+  return text === "" ? [] : text.split(",").map(parseChange);
+}
+
+function parseChange(text: string): Change | undefined {
+  const [, sid, zxid] = /^zxid-(\d+)-([\w:]+)$/.exec(text) ?? [];
+  if (zxid !== undefined) return { kind: "zxid", sid: Number(sid), zxid };
+  const [, name, sids = "", steps, ms] = /^([a-z]+)((?:-\d+)*)@(\d+)(?:-(\d+)ms)?$/.exec(text) ?? [];
+  const kind = ([...serverActions, "cut", "split", "heal"] as const).find((known) => known === name);
+  const at = { steps: Number(steps), ...(ms !== undefined && { ms: Number(ms) }) };
+  return kind && { kind, sids: sids.split("-").slice(1).map(Number), at };
+}

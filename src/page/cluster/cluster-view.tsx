@@ -1,0 +1,126 @@
+/**
+ * The drawing of the cluster: servers, links, splits and travelling votes. The attributes describe the finished picture,
+ * and page.css only animates the way to it. So reduced motion and the PNG show the same facts.
+ */
+import { useMemo } from "preact/hooks";
+import { type Animation, maxLinkedServers, type Scene } from "../../render/animation/animation.ts";
+import type { PageMessages } from "../../render/animation/page-data.ts";
+import type { CutLink } from "../../render/board/board.ts";
+import { isLinked } from "../../render/board/network.ts";
+import { paintAttributes } from "../../render/picture/colours.ts";
+import { crossPath, zigzagPath } from "../../render/picture/network.ts";
+import { arrowheadPath, FlightLegend, Flights, linePath } from "./flights.tsx";
+import { along, type ClusterLayout, layOutCluster, lineBetween } from "./layout.ts";
+import { ServerNode } from "./server-node.tsx";
+import { useSize } from "./use-size.ts";
+
+interface Props {
+  readonly animation: Animation;
+  readonly scene: Scene;
+  /** The scene whose states are drawn. It is the previous one while votes are on their way. */
+  readonly shown: Scene;
+  readonly messages: PageMessages;
+  /** The columns of the selected servers. */
+  readonly marked: readonly number[];
+  readonly canPick: (column: number) => boolean;
+  readonly onPick: (column: number) => void;
+}
+
+export function ClusterView({ animation, scene, shown, messages, marked, canPick, onPick }: Props) {
+  const [area, size] = useSize();
+  const { columns } = animation;
+  const sides = scene.network?.sides ?? [];
+  const layout = useMemo(
+    () => size && layOutCluster(columns.length, sides, size),
+    [columns.length, JSON.stringify(sides), size],
+  );
+  const index = animation.scenes.indexOf(scene);
+  return (
+    <>
+      <div class="cluster" ref={area}>
+        {size && layout && (
+          // biome-ignore lint/a11y/noSvgWithoutTitle: the surrounding section has the label, and each server has its own
+          <svg class="picture" viewBox={`0 0 ${size.width} ${size.height}`}>
+            <Sides layout={layout} />
+            {columns.length <= maxLinkedServers && <Links {...{ scene, layout }} />}
+            <Flights key={index} {...{ scene, layout }} />
+            {shown.cells.map((cell, column) => (
+              <ServerNode
+                key={columns[column]}
+                {...{ cell, column, layout }}
+                name={columns[column] ?? ""}
+                log={shown.writes && messages.log.replace("{zxid}", shown.writes[column] ?? "")}
+                isWaiting={scene.wait?.column === column}
+                isMarked={marked.includes(column)}
+                onPick={canPick(column) ? () => onPick(column) : undefined}
+              />
+            ))}
+          </svg>
+        )}
+      </div>
+      <FlightLegend {...{ scene, messages }} />
+    </>
+  );
+}
+
+/** Shades each side of a split, and draws a zigzag between neighbouring sides. */
+function Sides({ layout: { sides } }: { readonly layout: ClusterLayout }) {
+  return (
+    <g>
+      {sides.map(({ x, width, height }, at) => {
+        const next = sides[at + 1];
+        const wall =
+          next && zigzagPath((x + width / 2 + next.x - next.width / 2) / 2, { top: 4, bottom: height - 4 }, 5);
+        return (
+          <g key={x} class="side">
+            <rect x={x - width / 2} {...{ width, height }} rx={16} {...paintAttributes("shade")} />
+            {wall && <path d={wall} {...paintAttributes("none", "fault")} stroke-width={3} stroke-linejoin="round" />}
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+/** Draws a thin line for each working link, a blue one from each follower to its leader, and the cut links. */
+function Links({ scene, layout }: { readonly scene: Scene; readonly layout: ClusterLayout }) {
+  const { cells, network, follows = [] } = scene;
+  const isRunning = (column: number) => cells[column]?.shape !== "down" && cells[column]?.shape !== "off";
+  const pairs = cells.flatMap((_, a) => cells.slice(0, a).map((__, b) => [b, a] as const));
+  return (
+    <g>
+      {pairs.map(([a, b]) => {
+        if (!isLinked(network, a, b) || !isLinked(network, b, a)) return null;
+        const isFollowing = follows.some((pair) => pair.includes(a) && pair.includes(b));
+        const isUsed = isRunning(a) && isRunning(b);
+        return (
+          <path
+            key={`${a} ${b}`}
+            d={linePath(...lineBetween(layout, a, b))}
+            {...paintAttributes("none", isFollowing && isUsed ? "followsLine" : "line")}
+            stroke-width={isFollowing && isUsed ? 4 : 1.2}
+            stroke-linecap="round"
+            opacity={isUsed ? (isFollowing ? 1 : 0.55) : 0.16}
+          />
+        );
+      })}
+      {network?.cuts.map((cut) => (
+        <Cut key={`${cut.from} ${cut.to}`} {...{ cut, layout }} />
+      ))}
+    </g>
+  );
+}
+
+/** A link that is cut in one direction has an arrowhead in that direction. */
+function Cut({ cut, layout }: { readonly cut: CutLink; readonly layout: ClusterLayout }) {
+  const [start, end] = lineBetween(layout, cut.from, cut.to);
+  const { x, y } = along(start, end, 0.5);
+  return (
+    <g class="cut">
+      <path d={linePath(start, end)} {...paintAttributes("none", "fault")} stroke-width={2} stroke-dasharray="6 6" />
+      {cut.isOneWay && <path d={arrowheadPath(start, end)} {...paintAttributes("fault")} />}
+      <circle cx={x} cy={y} r={12} {...paintAttributes("background", "fault")} stroke-width={1.5} />
+      <path d={crossPath(x, y, 5)} {...paintAttributes("none", "fault")} stroke-width={3} stroke-linecap="round" />
+    </g>
+  );
+}

@@ -1,0 +1,151 @@
+/** Draws the messages of a scene. Each has a trail from its sender, and a label that travels along the trail. */
+import { useMemo } from "preact/hooks";
+import type { Fate, Scene } from "../../render/animation/animation.ts";
+import type { PageMessages } from "../../render/animation/page-data.ts";
+import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
+import { crossPath } from "../../render/picture/network.ts";
+import {
+  along,
+  type ClusterLayout,
+  distance,
+  flightFontSize,
+  maxSingleFlights,
+  type PlacedFlight,
+  type Point,
+  placeFlights,
+} from "./layout.ts";
+
+interface Look {
+  readonly colour: Colour;
+  /** The colour of the text on a filled label. Without it, the label is outlined. */
+  readonly onColour?: Colour;
+  /** The mark at the end of the trail. Without one, the trail ends at the label. */
+  readonly end?: "arrow" | "bar" | "cross";
+}
+
+/** Each fate differs in shape too, so colour is never the only signal. */
+const looks: Readonly<Record<Fate, Look>> = {
+  sent: { colour: "text" },
+  adopted: { colour: "changed", onColour: "onChanged", end: "arrow" },
+  rejected: { colour: "quiet", end: "bar" },
+  counted: { colour: "leader", onColour: "onLeader", end: "arrow" },
+  reply: { colour: "leader", end: "arrow" },
+  lost: { colour: "fault", end: "cross" },
+};
+
+export function Flights({ scene, layout }: { readonly scene: Scene; readonly layout: ClusterLayout }) {
+  const { flights = [], network } = scene;
+  const placed = useMemo(() => placeFlights(flights, network?.cuts ?? [], layout), [scene, layout]);
+  const keyOf = ({ flight }: PlacedFlight) => `${flight.from} ${flight.to}`;
+  const isThin = flights.length > maxSingleFlights;
+  return (
+    <g>
+      {placed.map((one) => (
+        <Trail
+          key={keyOf(one)}
+          fate={one.flight.fate}
+          start={one.start}
+          end={looks[one.flight.fate].end ? one.end : one.box}
+          isThin={isThin}
+        />
+      ))}
+      {placed.map((one) => (
+        <Label key={`label ${keyOf(one)}`} {...one} />
+      ))}
+    </g>
+  );
+}
+
+interface TrailProps {
+  readonly fate: Fate;
+  readonly start: Point;
+  readonly end: Point;
+  readonly isThin?: boolean;
+}
+
+function Trail({ fate, start, end, isThin }: TrailProps) {
+  const { colour, end: mark } = looks[fate];
+  const isDotted = mark === "bar" || mark === "cross";
+  const stroke = { ...paintAttributes("none", colour), "stroke-linecap": "round" } as const;
+  const stop = mark === "arrow" ? along(end, start, 8 / (distance(start, end) || 1)) : end;
+  return (
+    <g class={isDotted ? "trail dotted" : "trail"} opacity={isThin && fate !== "adopted" ? 0.6 : 1}>
+      <path
+        d={linePath(start, stop)}
+        {...stroke}
+        stroke-width={isThin ? 1.3 : fate === "adopted" ? 3.5 : 2}
+        {...(isDotted ? { "stroke-dasharray": "1 6" } : { pathLength: 1 })}
+      />
+      {mark === "arrow" && <path d={arrowheadPath(start, end, isThin ? 8 : 13)} {...paintAttributes(colour)} />}
+      {mark === "bar" && (
+        <path d={`M${beside(start, end, 2, 7)}L${beside(start, end, 2, -7)}`} {...stroke} stroke-width={3.5} />
+      )}
+      {mark === "cross" && <path d={crossPath(end.x, end.y, 5)} {...stroke} stroke-width={3} />}
+    </g>
+  );
+}
+
+function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }, text }: PlacedFlight) {
+  const { colour, onColour } = looks[fate];
+  const isFilled = onColour !== undefined || text === "";
+  return (
+    // The dot of a lost message vanishes at its cross.
+    <g
+      class="flight"
+      opacity={fate === "lost" && text === "" ? 0 : 1}
+      data-flight={`${from} ${to} ${fate}`}
+      style={{ "--start": `${start.x - x}px ${start.y - y}px` }}
+    >
+      <rect
+        {...{ x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 }}
+        {...paintAttributes(isFilled ? colour : "background", colour)}
+        stroke-width={1.5}
+      />
+      <text
+        {...{ x, y: y + flightFontSize * 0.35 }}
+        {...paintAttributes(onColour ?? colour)}
+        font-size={flightFontSize}
+        font-weight={700}
+        text-anchor="middle"
+      >
+        {text}
+      </text>
+    </g>
+  );
+}
+
+/** Names the kinds of message in the scene. */
+export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
+  const { flights = [] } = scene;
+  const fates = [...new Set(flights.map(({ fate }) => fate))];
+  // Other protocols name the kind of message, which has no short form and may not fit on a label.
+  const kind = flights.find(({ short }) => short === undefined)?.text;
+  return (
+    <p class="legend quiet">
+      {kind !== undefined && <b>{kind}</b>}
+      {fates.map((fate) => (
+        <span key={fate}>
+          <svg viewBox="0 0 40 16" aria-hidden="true">
+            <Trail fate={fate} start={{ x: 2, y: 8 }} end={{ x: 33, y: 8 }} />
+          </svg>
+          {messages.fates[fate]}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+export function linePath(start: Point, end: Point): string {
+  return `M${start.x.toFixed(1)} ${start.y.toFixed(1)}L${end.x.toFixed(1)} ${end.y.toFixed(1)}`;
+}
+
+export function arrowheadPath(start: Point, tip: Point, size = 13): string {
+  return `M${beside(start, tip, 0, 0)}L${beside(start, tip, size, size / 2)}L${beside(start, tip, size, -size / 2)}Z`;
+}
+
+/** Returns the coordinates of the point that lies `back` px before the end of a line and `aside` px to its side. */
+function beside(start: Point, end: Point, back: number, aside: number): string {
+  const length = distance(start, end) || 1;
+  const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length];
+  return `${(end.x - dx * back - dy * aside).toFixed(1)} ${(end.y - dy * back + dx * aside).toFixed(1)}`;
+}

@@ -1,0 +1,140 @@
+import { chooseCellText } from "../../render/animation/draw-board.ts";
+import type { BoardCell } from "../../render/board/board.ts";
+import { shapeOf } from "../../render/picture/cells.ts";
+import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
+import { drawCentredText, fitText } from "../../render/picture/text.ts";
+import { type ClusterLayout, logLabelBox } from "./layout.ts";
+
+interface Props {
+  readonly name: string;
+  readonly cell: BoardCell;
+  readonly column: number;
+  readonly layout: ClusterLayout;
+  /** The label with the server's last write. */
+  readonly log: string | undefined;
+  /** Whether the server waits for a better vote. */
+  readonly isWaiting: boolean;
+  readonly isMarked: boolean;
+  /** Absent if the server cannot be picked now. */
+  readonly onPick: (() => void) | undefined;
+}
+
+/** The smallest radius, in px, at which a server has room for each of its texts. */
+const minRadius = { name: 12, state: 20, log: 31 };
+
+/** One server of the cluster drawing: a circle with its name and its state or vote. It is also a button. */
+export function ServerNode({ name, cell, column, layout, log, isWaiting, isMarked, onPick }: Props) {
+  const { radius, centres } = layout;
+  const { fill, stroke, text: colour, width, dashes } = lookOf(cell);
+  const hasState = radius >= minRadius.state;
+  const nameFit = fitText(onOneLine(name), {
+    width: radius * 1.5,
+    height: radius * 0.7,
+    most: radius * (hasState ? 0.42 : 0.7),
+    isBold: true,
+  });
+  const room = radius * 1.72;
+  const isBold = cell.changed === true || fill === "leader";
+  const stateFit = fitText(chooseCellText(cell, room), {
+    width: room,
+    height: radius * 0.62,
+    most: radius * 0.42,
+    isBold,
+  });
+  const texts = [
+    radius >= minRadius.name
+      ? drawCentredText(nameFit, { x: 0, y: hasState ? -radius * 0.4 : 0, weight: 800, colour })
+      : "",
+    hasState ? drawCentredText(stateFit, { x: 0, y: radius * 0.2, weight: isBold ? 700 : 500, colour }) : "",
+  ];
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG has no button element
+    <g
+      class="server"
+      role="button"
+      tabindex={0}
+      aria-label={hasState ? undefined : `${name} ${cell.text}`}
+      data-name={name}
+      aria-pressed={isMarked}
+      aria-disabled={!onPick}
+      data-column={column}
+      data-shape={shapeOf(cell)}
+      data-text={cell.text}
+      data-line={cell.line}
+      style={{ transform: `translate(${centres[column]?.x}px, ${centres[column]?.y}px)` }}
+      onClick={onPick}
+      onKeyDown={(event) => {
+        if (event.key !== "Enter" && event.key !== " ") return;
+        event.preventDefault();
+        onPick?.();
+      }}
+    >
+      <circle r={radius + 7} {...paintAttributes("none", "text")} stroke-width={3} opacity={isMarked ? 1 : 0} />
+      <circle r={radius} {...paintAttributes(fill, stroke)} stroke-width={width} stroke-dasharray={dashes} />
+      {isWaiting && (
+        <g class="timer">
+          <circle
+            r={radius + 6}
+            pathLength={1}
+            transform="rotate(-90)"
+            {...paintAttributes("none", "leader")}
+            stroke-width={6}
+          />
+        </g>
+      )}
+      <g dangerouslySetInnerHTML={{ __html: texts.join(" ") }} />
+      {log !== undefined && radius >= minRadius.log && <LogLabel text={log} radius={radius} />}
+    </g>
+  );
+}
+
+function LogLabel({ text, radius }: { readonly text: string; readonly radius: number }) {
+  const { y, height, width: maxWidth } = logLabelBox({ x: 0, y: 0 }, radius);
+  const fit = fitText(onOneLine(text), { width: maxWidth - 8, height, most: 12, isBold: false });
+  const width = fit.width + 10;
+  return (
+    <>
+      <rect
+        x={-width / 2}
+        y={y - height / 2}
+        {...{ width, height }}
+        rx={height / 2}
+        {...paintAttributes("background", "line")}
+      />
+      <g dangerouslySetInnerHTML={{ __html: drawCentredText(fit, { x: 0, y, weight: 500, colour: "quiet" }) }} />
+    </>
+  );
+}
+
+/** Replaces spaces with no-break spaces, at which `fitText` does not wrap. */
+function onOneLine(text: string): string {
+  return text.replaceAll(" ", "\u00a0");
+}
+
+interface Look {
+  readonly fill: Colour;
+  readonly stroke: Colour;
+  readonly text: Colour;
+  readonly width: number;
+  readonly dashes?: string;
+}
+
+/** Returns the colours of a server. They are those of its cell on the board. */
+function lookOf(cell: BoardCell): Look {
+  switch (shapeOf(cell)) {
+    case "leads":
+      return { fill: "leader", stroke: "leader", text: "onLeader", width: 5 };
+    case "elected":
+      return { fill: "background", stroke: "leader", text: "leader", width: 4, dashes: "9 5" };
+    case "follows":
+      return { fill: "follows", stroke: "followsLine", text: "text", width: 2 };
+    case "down":
+      return { fill: "shade", stroke: "vote", text: "quiet", width: 1.5, dashes: "6 5" };
+    case "off":
+      return { fill: "background", stroke: "line", text: "quiet", width: 1.5, dashes: "2 5" };
+    case "vote":
+      return cell.changed
+        ? { fill: "changedFill", stroke: "changed", text: "text", width: 4 }
+        : { fill: "background", stroke: "vote", text: "text", width: 2 };
+  }
+}

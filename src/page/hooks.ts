@@ -1,0 +1,65 @@
+/** Preact hooks for the browser's history and the keyboard. */
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { type Address, formatAddress, parseAddress } from "./address.ts";
+
+/** Changes some fields of the address. With `push`, the browser's Back button undoes the change. */
+export type Navigate = (fields: Address, mode?: "push") => void;
+
+/** Browsers limit how often a page may replace its URL, so rapid steps are written after this delay in ms. */
+const replaceDelayMs = 150;
+
+/** Returns the current address. `onLeave` is called when the user goes back or forward, or edits the URL. */
+export function useAddress(onLeave: () => void): [Address, Navigate] {
+  const [address, setAddress] = useState(() => parseAddress(location.hash));
+  const latest = useRef(address);
+  const timer = useRef<number | undefined>(undefined);
+  const show = (next: Address) => {
+    clearTimeout(timer.current);
+    latest.current = next;
+    setAddress(next);
+  };
+  useLayoutEffect(() => {
+    const onPop = () => {
+      show(parseAddress(location.hash));
+      onLeave();
+    };
+    addEventListener("popstate", onPop);
+    return () => removeEventListener("popstate", onPop);
+  }, []);
+  const navigate: Navigate = (fields, mode) => {
+    const replace = () => history.replaceState(null, "", formatAddress(latest.current));
+    if (mode === "push") replace();
+    show({ ...latest.current, ...fields });
+    if (mode === "push") history.pushState(null, "", formatAddress(latest.current));
+    else timer.current = setTimeout(replace, replaceDelayMs);
+  };
+  return [address, navigate];
+}
+
+/** These keys move through the scenes even while a list or the slider has the focus. */
+const steppingKeys = ["ArrowLeft", "ArrowRight", "PageUp", "PageDown"];
+
+/** Calls the action for a pressed key, unless the focused control needs that key. */
+export function useKeys(actions: Readonly<Record<string, (() => void) | undefined>>): void {
+  // A layout effect installs the handler synchronously, so a key press never sees a stale scene.
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      const { key, target, ctrlKey, metaKey, altKey } = event;
+      const isIn = (selector: string) => target instanceof Element && target.closest(selector) !== null;
+      const isTaken =
+        isIn("dialog, input[type=text]") ||
+        (isIn("select") && !steppingKeys.includes(key)) ||
+        (key === " " && isIn("button, [role=button]"));
+      const act = actions[key];
+      if (!act || isTaken || ctrlKey || metaKey || altKey) return;
+      event.preventDefault();
+      act();
+    };
+    addEventListener("keydown", onKey);
+    return () => removeEventListener("keydown", onKey);
+  });
+}
+
+export function prefersReducedMotion(): boolean {
+  return matchMedia("(prefers-reduced-motion: reduce)").matches;
+}

@@ -1,0 +1,165 @@
+/** Finds the notifications that a scene draws on their way, from the `send` and `receive` events of the trace. */
+import { type Fate, type Flight, maxLinkedServers } from "../../../render/animation/animation.ts";
+import type { NetworkState } from "../../../render/board/board.ts";
+import { isLinked } from "../../../render/board/network.ts";
+import { sameVote } from "../../../trace/cluster/vote-order.ts";
+import type { ReceiveEvent, SendEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
+import type { Occurrence } from "../../../trace/view/event-position.ts";
+import type { Range } from "../../../trace/view/trace-view.ts";
+import { votersOf } from "../../timeline/server-histories.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { isUnresponsive } from "../board/cell-state.ts";
+import type { Frame, VoteChange } from "../board/row-types.ts";
+import { formatBoardVote } from "../common/notation.ts";
+import type { SceneContext } from "./scene.ts";
+
+/** A notification between two servers, which are given by sid. */
+interface Notification {
+  readonly from: number;
+  readonly to: number;
+  readonly vote: Vote;
+  readonly fate: Fate;
+}
+
+/** Finds the flights for the scenes of one row of the board. */
+export class FlightFinder {
+  readonly #frame: Frame;
+  readonly #context: SceneContext;
+  readonly #sids: readonly number[];
+
+  constructor(frame: Frame, context: SceneContext) {
+    this.#frame = frame;
+    this.#context = context;
+    this.#sids = [...frame.holdings.keys()];
+  }
+
+  /** Returns the flights of first votes. A vote for a running voter behind a split or a cut link is `lost`. */
+  firstVotes(casts: readonly Occurrence<VoteEvent>[], network: NetworkState | undefined): Flight[] {
+    const { view } = this.#context;
+    const { holdings, moment, election } = this.#frame;
+    return this.#draw(() => {
+      const voters = [...votersOf(view.clusterAt(moment))].filter((sid) => {
+        const holding = holdings.get(sid);
+        return holding && !isUnresponsive(holding);
+      });
+      return casts.flatMap(({ event: { sid: from, vote }, index }) => [
+        ...voters
+          .filter((to) => !this.#isLinked(network, from, to))
+          .map((to): Notification => ({ from, to, vote, fate: "lost" })),
+        // Logs rarely show what was sent, but a vote that was received must have been sent.
+        ...this.#receives({ from: index, to: view.trace.header.source === "log" ? (election?.to ?? moment) : index })
+          .filter((event) => event.from === from && sameVote(event.vote, vote))
+          .map((event) => received(event, "sent")),
+        ...this.#sends({ from: index, to: moment })
+          .filter((event) => event.sid === from && sameVote(event.vote, vote))
+          .map((event) => sent(event, event.lost ? "lost" : "sent")),
+      ]);
+    });
+  }
+
+  /** Returns the notification that caused each change, and the old vote of that server if the sender rejected it. */
+  changedVotes(changes: readonly VoteChange[]): Flight[] {
+    const { view } = this.#context;
+    const { moment, election } = this.#frame;
+    return this.#draw(() =>
+      changes.flatMap(({ sid, was, vote }) => {
+        const [from, to] = [election?.from ?? moment, timelineOf(view).voteAt(sid, moment)?.index ?? 0];
+        const cause = this.#receives({ from, to }).findLast((event) => event.sid === sid);
+        if (cause?.outcome !== "adopted" || !sameVote(cause.vote, vote)) return [];
+        const loser = this.#receives({ from, to: moment }).findLast(
+          (event) => event.sid === cause.from && event.from === sid && sameVote(event.vote, was) && isRejected(event),
+        );
+        return [received(cause, "adopted"), ...(loser ? [received(loser, "rejected")] : [])];
+      }),
+    );
+  }
+
+  rejectedVotes(events: readonly ReceiveEvent[]): Flight[] {
+    return this.#draw(() => events.map((event) => received(event, "rejected")));
+  }
+
+  /** Returns the notifications in which supporters repeat the winning vote to servers that already hold it. */
+  countedVotes(vote: Vote): Flight[] {
+    const { moment, election } = this.#frame;
+    return this.#draw(() =>
+      this.#receives({ from: election?.from ?? moment, to: moment })
+        .filter((event) => event.outcome === "kept" && event.by === "equal" && sameVote(event.vote, vote))
+        .map((event) => received(event, "counted")),
+    );
+  }
+
+  /** Returns the replies from which joining servers learn of an existing leader. */
+  replies(joiners: readonly number[]): Flight[] {
+    const { moment, election } = this.#frame;
+    return this.#draw(() =>
+      this.#receives({ from: election?.from ?? moment, to: moment })
+        .filter(({ sid, state, vote }) => {
+          const leader = timelineOf(this.#context.view).leaderOf(sid, moment);
+          return joiners.includes(sid) && state !== "LOOKING" && vote.leader === leader;
+        })
+        .map((event) => received(event, "reply")),
+    );
+  }
+
+  /** Returns the votes that were on their way when this row's step crashed a server or broke their link. */
+  droppedVotes(network: NetworkState | undefined): Flight[] {
+    const { view } = this.#context;
+    const { cause, moment } = this.#frame;
+    const before = view.segments.findLast(({ to }) => to < moment);
+    if (cause.kind !== "step" || !before || before.settled) return [];
+    const isDown = (sid: number) => view.servers.of(sid, moment)?.presence === "failed";
+    return this.#draw(() => {
+      const inFlight = new Map<string, SendEvent>();
+      for (const event of before.events) {
+        if (event.type === "send" && !event.lost) inFlight.set(`${event.sid} ${event.to}`, event);
+        if (event.type === "receive") {
+          const link = `${event.from} ${event.sid}`;
+          if (inFlight.has(link) && sameVote(event.vote, inFlight.get(link)?.vote ?? event.vote)) inFlight.delete(link);
+        }
+      }
+      return [...inFlight.values()]
+        .filter(({ to }) => view.servers.of(to, before.to)?.presence === "up")
+        .filter(({ sid, to }) => isDown(sid) || isDown(to) || !this.#isLinked(network, sid, to))
+        .map((event) => sent(event, "lost"));
+    });
+  }
+
+  #receives(range: Range): ReceiveEvent[] {
+    return this.#context.view.ofType("receive", range).map(({ event }) => event);
+  }
+
+  #sends(range: Range): SendEvent[] {
+    return this.#context.view.ofType("send", range).map(({ event }) => event);
+  }
+
+  #isLinked(network: NetworkState | undefined, from: number, to: number): boolean {
+    return isLinked(network, this.#sids.indexOf(from), this.#sids.indexOf(to));
+  }
+
+  /** Converts notifications to flights, keeping the last one on each link. Large clusters have no flights. */
+  #draw(find: () => readonly Notification[]): Flight[] {
+    if (this.#sids.length > maxLinkedServers) return [];
+    const { notation, words } = this.#context.rows;
+    const flights = new Map<string, Flight>();
+    for (const { vote, fate, ...ends } of find()) {
+      const [from, to] = [this.#sids.indexOf(ends.from), this.#sids.indexOf(ends.to)];
+      if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
+      // A reply repeats the vote of an earlier election, whose zxid would only confuse.
+      const text = fate === "reply" ? words.server(vote.leader) : formatBoardVote(vote, notation);
+      flights.set(`${from} ${to}`, { from, to, fate, text, short: String(vote.leader) });
+    }
+    return [...flights.values()];
+  }
+}
+
+function isRejected({ outcome, by }: ReceiveEvent): boolean {
+  return outcome === "kept" && (by === "peerEpoch" || by === "zxid" || by === "sid");
+}
+
+function received({ from, sid, vote }: ReceiveEvent, fate: Fate): Notification {
+  return { from, to: sid, vote, fate };
+}
+
+function sent({ sid, to, vote }: SendEvent, fate: Fate): Notification {
+  return { from: sid, to, vote, fate };
+}
