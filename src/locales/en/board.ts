@@ -177,6 +177,9 @@ export const en = {
   /** The wait between the votes and the decision, in two lines. */
   waited: (ms: number): readonly string[] => [`${duration(ms)} pass:`, "no better vote comes"],
 
+  /** The legend of a slide that has both filled and outlined shapes. */
+  filled: { leader: "Solid blue: the leader at the end.", comparison: "Solid orange: the closest comparison." },
+
   // Labels of rows.
   first: "at first",
   step: stepText,

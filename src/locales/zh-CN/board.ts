@@ -107,6 +107,7 @@ export const zhCN: BoardMessages = {
   votes: ({ have, of, unit, guessed }) => (guessed ? `${have} 票` : `${have}/${of} ${unit === "votes" ? "票" : "组"}`),
   waited: (ms) => [`再等 ${duration(ms)}：`, "没有更优的选票"],
 
+  filled: { leader: "实心蓝色：最终的 Leader。", comparison: "实心橙色：差距最小的比较。" },
   first: "起初",
   step: stepText,
   joins: (text, sids, same) => `${text}，${same ? "" : `${servers(sids)} `}加入`,

@@ -1,13 +1,16 @@
 /** Draws a board as a slide, with one lane per server, time running downwards, and arrows for decisive votes. */
 
+import { boardMessagesOf } from "../../locales/index.ts";
+import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../blocks.ts";
-import type { Board, BoardRow } from "../board/board.ts";
+import type { Board, BoardRow, CutLink } from "../board/board.ts";
 import { labelWithCount } from "../board/board.ts";
 import { dropShortOnlyRows, mergeEqualColumns } from "../board/columns.ts";
 import { drawElectionArrows, drawVoteArrows } from "./arrows.ts";
-import { drawCell, drawLifelines, drawRowLabel } from "./cells.ts";
+import { drawCell, drawLifelines, drawRowLabel, shapeOf } from "./cells.ts";
 import { darkStyle, paintAttributes } from "./colours.ts";
 import { computeLayout, countWidth, type Layout, labelWidth, margin, maxSideLabelHeight, width } from "./layout.ts";
+import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "./network.ts";
 import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
 import { drawCentredText, drawText, fitText } from "./text.ts";
 
@@ -36,16 +39,18 @@ export function buildSlide(blocks: readonly Block[]): Slide | undefined {
 }
 
 /** Renders a slide as SVG. `command` is the command that produced it, and is shown at the bottom if it fits. */
-export function slideToSvg(slide: Slide, command: string | undefined, language: string): string {
+export function slideToSvg(slide: Slide, command: string | undefined, language: Language): string {
   const board = slide.board.columns.length > maxLanesWithCounts ? withoutCounts(slide.board) : slide.board;
   const rule = wrapToEmWidth(slide.rule, (width - 2 * margin) / 18, 2);
   const title = titleLines(slide.title);
   const size = Math.min(34, ...title.map((line) => (width - 2 * margin) / emWidth(line, true)));
   const below = (title.length - 1) * 32;
   const top = 150 + below + (rule.length - 1) * 22;
-  const why = wrapToEmWidth(slide.why, (width - 2 * margin) / 20, 2, true);
-  const layout = computeLayout(board, top, 84 + Math.max(0, why.length - 1) * 26);
+  const why = wrapToEmWidth(slide.why, (width - 2 * margin) / 20, 3, true);
+  const cuts = findLastingCuts(board);
+  const layout = computeLayout(board, top, 84 + Math.max(0, why.length - 1) * 26 + heightOfCuts(cuts));
   const { height } = layout;
+  const end = (layout.rows.at(-1)?.bottom ?? top) + 6;
   const content = [
     svgElement("title", {}, escapeXml(slide.title)),
     svgElement("desc", {}, escapeXml(describe(slide))),
@@ -56,12 +61,11 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
     ...heads(board, layout, top),
     ...(board.counts === undefined ? [] : [drawCount(board.counts, top - 24, false)]),
     ...board.rows.flatMap((row, at) => rowParts(board, row, at, layout)),
+    ...drawCuts(cuts, { top: end, bottom: end + heightOfCuts(cuts) }, layout),
     ...why.map((line, at) =>
       drawText(line, { x: margin, y: height - 40 - (why.length - 1 - at) * 26, size: 20, weight: 600 }),
     ),
-    ...(command === undefined || emWidth(command) * 14 > width - 2 * margin
-      ? []
-      : [drawText(command, { x: width - margin, y: height - 14, size: 14, colour: "quiet", anchor: "end" })]),
+    ...drawSmallPrint(describeFills(board, language), command ?? "", height - 14),
   ];
   const attributes = {
     xmlns: "http://www.w3.org/2000/svg",
@@ -71,6 +75,33 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
       "system-ui, 'Segoe UI', 'DejaVu Sans', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif",
   };
   return `${svgElement("svg", attributes, ...content)}\n`;
+}
+
+/** Returns the links that are still cut in the last row, unless that row already shows them being cut. */
+function findLastingCuts({ rows }: Board): readonly CutLink[] {
+  const [above, last] = [rows.at(-2), rows.at(-1)];
+  const cuts = last?.network?.cuts ?? [];
+  return last && above && findNewCuts(last, above).length === cuts.length ? [] : cuts;
+}
+
+/** Explains why some leaders and comparisons are filled, if the board also has outlined ones. Otherwise returns "". */
+function describeFills({ rows }: Board, language: Language): string {
+  const { filled, sentences } = boardMessagesOf(language);
+  const leads = ({ cells }: BoardRow) => cells.some((cell) => shapeOf(cell) === "leads");
+  const hasBothLeaders = rows.slice(-1).some(leads) && rows.slice(0, -1).some(leads);
+  const hasBothComparisons = rows.some(({ taken }) => taken?.some(({ closest }) => !closest));
+  return sentences([...(hasBothLeaders ? [filled.leader] : []), ...(hasBothComparisons ? [filled.comparison] : [])]);
+}
+
+/** Draws the legend at the left and the command at the right of the last line. The legend is the first to be omitted. */
+function drawSmallPrint(legend: string, command: string, y: number): string[] {
+  const look = { y, size: 14, colour: "quiet" } as const;
+  const room = (width - 2 * margin) / look.size;
+  const shown = emWidth(command) <= room ? command : "";
+  return [
+    ...(legend !== "" && emWidth(legend + shown) + 2 <= room ? [drawText(legend, { ...look, x: margin })] : []),
+    ...(shown !== "" ? [drawText(shown, { ...look, x: width - margin, anchor: "end" })] : []),
+  ];
 }
 
 /** Wraps a title to at most two lines. If it is too long, the subject is truncated so that the result stays visible. */
@@ -109,8 +140,10 @@ function rowParts(board: Board, row: BoardRow, at: number, layout: Layout): stri
   const last = board.rows.length - 1;
   const above = board.rows[at - 1];
   const middle = (place.top + place.bottom) / 2;
+  const gap = { top: place.top - place.gap, bottom: place.top };
   return [
-    ...(above ? drawLifelines(above, row, place, layout) : []),
+    ...drawSplit(row, { top: above?.network ? gap.top + 4 : place.top - 4, bottom: place.bottom + 4 }, layout),
+    ...(above ? [...drawLifelines(above, row, place, layout), ...drawCuts(findNewCuts(row, above), gap, layout)] : []),
     ...drawRowLabel(row, middle, {
       left: margin,
       room: row.cells.length === 0 ? width - 2 * margin : labelWidth - 14,

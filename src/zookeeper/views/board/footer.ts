@@ -88,6 +88,14 @@ export function renderFooter(
   return texts.flatMap((text): Block[] => (known.has(text) ? [] : [{ kind: "line", text }]));
 }
 
+/** Explains the result below a slide: by the order of votes, or else by the reason why the best vote did not win. */
+export function describeSlideResult(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string[] {
+  const exceptions = findElectionStatements(view, chapters)
+    .filter(({ kind }) => kind === "passed-over" || kind === "late-votes")
+    .map((statement) => describeStatement(statement, words));
+  return [exceptions.at(-1) ?? words.rule, ...describeOverlaps(view, chapters, words)];
+}
+
 /** Returns one sentence for each set of servers that were LEADING at the same time. */
 export function describeOverlaps(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string[] {
   const statements = findOverlaps(timelineOf(view), chapters[0]?.segment.from ?? 0);

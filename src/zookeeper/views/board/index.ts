@@ -1,6 +1,7 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Block } from "../../../render/blocks.ts";
 import { maxSlideRows } from "../../../render/board/collapse-rows.ts";
+import { addNetwork, trackNetwork } from "../../../render/board/network.ts";
 import { buildBoardHeading } from "../../../render/board-heading.ts";
 import { buildFailedExpectationBlocks } from "../../../render/failed-expectation.ts";
 import type { Symbols } from "../../../render/style.ts";
@@ -9,7 +10,7 @@ import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import { type BoardNotation, chooseBoardNotation } from "../common/notation.ts";
 import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse-rows.ts";
-import { describeOverlaps, renderFooter, renderVoteReasons } from "./footer.ts";
+import { describeSlideResult, renderFooter, renderVoteReasons } from "./footer.ts";
 import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "./row-types.ts";
 import { buildBoard } from "./rows.ts";
@@ -54,12 +55,13 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
   const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
   // Collect the legend's paragraphs. A slide has no footer, so simultaneous leaders are mentioned here.
   const paragraphs = isSlide
-    ? [words.sentences([needed, special]).trim(), words.rule, ...describeOverlaps(view, all, words)]
+    ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
     : [needed, words.rule, special];
+  const board = buildBoard(frames, context);
   const legend = paragraphs.filter((text) => text !== "");
   return [
     ...buildBoardHeading({ subject, outcome, legend }, view.trace.header, words),
-    { kind: "board", board: buildBoard(frames, context), join: createHeaderJoiner(words) },
+    { kind: "board", board: isSlide ? addNetwork(board, trackNetwork(whole)) : board, join: createHeaderJoiner(words) },
     ...renderVoteReasons(chapters, context),
     ...renderFooter(view, chapters, context, before),
     ...buildFailedExpectationBlocks(whole.trace, words.expected),
