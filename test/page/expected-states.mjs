@@ -1,14 +1,14 @@
-/** Computes a server's state directly from a trace, as an independent check of the server cards on the HTML page. */
+/** Computes a server's state directly from a trace, as an independent check of the servers on the HTML page. */
 
 /**
- * Returns the expected card of a server after a given trace line.
+ * Returns the expected state of a server after a given trace line.
  *
  * @param {readonly object[]} lines the trace, starting with its header
  * @param {number} sid
  * @param {number} until the last line to apply; the header is line 1
  * @returns {{ leads: boolean, text: RegExp | undefined }} `text` is the English label, for ZooKeeper traces only
  */
-export function cardAt(lines, sid, until) {
+export function expectedStateAt(lines, sid, until) {
   const [{ cluster, protocol }] = lines;
   const starts = lines.some((line) => line.type === "state" && line.sid === sid && line.from === "DOWN");
   const firstState = lines.find((line) => line.type === "state" && line.sid === sid);

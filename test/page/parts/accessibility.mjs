@@ -1,0 +1,34 @@
+// Runs axe-core on each kind of view, and checks that the page can be used without seeing it or without a mouse.
+import axe from "axe-core";
+import { clickAction, load, phone, readScene } from "../session.mjs";
+
+export async function run(session) {
+  const { playground } = session;
+  const views = [
+    [`${playground}#scene=7&server=4`],
+    [`${playground}#show=partition&scene=9&lang=zh-CN`, "split"],
+    [`${playground}#changes=fail-1@0,nonsense`, "share"],
+    [`${playground}#show=3`],
+    [`${playground}#show=3&part=questions`],
+    [session.pageOf("explain", "raft-stale-leader")],
+  ];
+  for (const options of [{ colorScheme: "light" }, { colorScheme: "dark", viewport: phone }]) {
+    const page = await session.newPage(options);
+    await page.addInitScript(axe.source);
+    for (const [url, action] of views) {
+      await load(page, url);
+      if (action) await clickAction(page, action);
+      const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"] }));
+      const found = violations.map(({ id, nodes }) => `${id} at ${nodes.map(({ target }) => target).join(", ")}`);
+      session.checkEqual(found, [], `violations in ${options.colorScheme} mode at ${url.replace(/.*\//, "")}`);
+      await page.keyboard.press("Escape");
+    }
+  }
+  const page = await session.open(`${playground}#scene=7`);
+  const cells = await page.getByRole("table").getByRole("row").last().getByRole("cell").allTextContents();
+  session.checkEqual(cells, ["(2, 8)", "(2, 8)", "down", "(2, 8)", "down"], "the last row of the board as a table");
+  await page.getByRole("button", { name: /^S4\s*\(2, 8\)/ }).press("Enter");
+  await page.getByRole("button", { name: "Fail S4" }).press("Space");
+  session.check((await readScene(page)).servers.includes("S4 down"), "a server cannot be failed with the keyboard");
+  return `axe-core finds no violation in ${2 * views.length} views`;
+}

@@ -1,0 +1,58 @@
+// Checks that the address carries the state: reloading, the browser's Back and Forward, old links, and the language.
+import { clickAction, load, readLeaders, readScene } from "../session.mjs";
+
+export async function run(session) {
+  const page = await session.open(`${session.playground}#show=partition`);
+  session.checkEqual(
+    (await readScene(page)).heading,
+    "The network leaves leader S1 in the minority",
+    "a link without a scene",
+  );
+  await load(page, `${session.playground}#show=partition&scene=10&server=4&lang=en`);
+  session.checkEqual(
+    [await readLeaders(page), await page.textContent(".details h2")],
+    [["S1", "S5"], "S4 FOLLOWING S5"],
+    "a link to a scene",
+  );
+  const before = await readScene(page);
+  await clickAction(page, "fail");
+  await page.keyboard.press("ArrowRight");
+  const after = await readScene(page);
+  await page.waitForURL(new RegExp(`changes=fail-4@2-\\d+ms&scene=${Number.parseInt(after.position, 10)}&`));
+  await page.reload();
+  await page.waitForSelector("main");
+  session.checkEqual(await readScene(page), after, "after reloading");
+  await page.goBack();
+  session.checkEqual(await readScene(page), before, "after Back");
+  await page.goForward();
+  session.checkEqual(await readScene(page), after, "after Forward");
+
+  await load(page, `${session.playground}#changes=resume-1@0,nonsense,fail-1@0&scene=2`);
+  session.check(
+    (await readScene(page)).servers.includes("S1 down"),
+    "an impossible change in a link blocks the next one",
+  );
+  session.check(await page.isVisible(".actions .warning"), "an impossible change in a link gives no message");
+  await load(page, `${session.playground}#show=nothing&scene=-3&server=%&lang=xx`);
+  session.check((await readScene(page)).position.startsWith("1 /"), "an invalid address does not open the first scene");
+
+  const chinese = await session.open(session.playground, { locale: "zh-TW" });
+  session.checkEqual(await chinese.getAttribute("html", "lang"), "zh-TW", "the language of the browser");
+  await chinese.selectOption(".languages", "en");
+  await chinese.waitForURL(/lang=en/);
+  await openContents(session, page);
+  return "reload, Back, Forward, old links and the browser's language work";
+}
+
+/** Checks that a long run opens at its table of contents. */
+async function openContents(session, page) {
+  const steps = Array.from({ length: 20 }, (_, at) => (at % 2 ? { restart: [5] } : { fail: [5] }));
+  await load(
+    page,
+    session.pageOf("simulate", session.write("long.json", JSON.stringify({ servers: 5, leader: 4, steps }))),
+  );
+  await page.click(".contents li:nth-child(3) button");
+  session.check((await readScene(page)).caption.startsWith("S5 is back"), "the table of contents opens another step");
+  await page.goBack();
+  session.check(await page.isVisible(".contents"), "Back does not return to the table of contents");
+}

@@ -1,0 +1,110 @@
+// Checks that a change happens in the scene that is shown, and that `simulate` reproduces it from the page's YAML.
+import { readFileSync } from "node:fs";
+import { clickAction, clickServer, load, parseTrace, readLeaders, readScene, zkElect } from "../session.mjs";
+
+/** The time of each scene of the default scenario, in ms. The last three scenes come after the election has settled. */
+const sceneTimes = [0, 0, 0, 0, 0, 1, 1, 2, 201];
+
+export async function run(session) {
+  const page = await session.open(session.playground);
+  const count = Number((await readScene(page)).position.split("/")[1]);
+  const settledMs = parseTrace(zkElect("simulate", "--json")).at(-1).t;
+  for (let scene = 1; scene <= count; scene++) {
+    await load(page, `${session.playground}#scene=${scene}`);
+    const sid = [2, 1, 4][scene % 3];
+    await clickServer(page, sid);
+    await clickAction(page, "fail");
+    const { caption, servers } = await readScene(page);
+    session.check(
+      caption.startsWith(`S${sid} fails`) && servers.includes(`S${sid} down`),
+      `scene ${scene} continues with "${caption}"`,
+    );
+    const failure = (await checkReproduced(session, page)).find(({ action }) => action?.fail?.join() === String(sid));
+    session.checkEqual(failure?.t, sceneTimes[scene - 1] ?? settledMs, `the time of a failure in scene ${scene}`);
+  }
+  await followTeacher(session, page);
+  await offerOnlyPossibleActions(session);
+  return `a change in each of ${count} scenes, and a teacher's walk, give the trace of simulate`;
+}
+
+/** Checks that the page's trace is the one that `simulate` gives for the YAML shown, and returns it. */
+async function checkReproduced(session, page) {
+  await clickAction(page, "share");
+  const yaml = await page.textContent("dialog .yaml");
+  const [download] = await Promise.all([page.waitForEvent("download"), clickAction(page, "save-trace")]);
+  const trace = readFileSync(await download.path(), "utf8");
+  session.check(
+    trace === zkElect("simulate", session.write("scenario.yaml", yaml), "--json"),
+    `simulate gives another trace for\n${yaml}`,
+  );
+  await clickAction(page, "close");
+  return parseTrace(trace);
+}
+
+/** Starts five servers, fails the leader, fails the next one during the vote, splits the network, heals it and shares. */
+async function followTeacher(session, page) {
+  await page.selectOption(".examples", "five-server-cold-start");
+  await page.click("footer .next");
+  await page.keyboard.press("End");
+  session.checkEqual(await readLeaders(page), ["S3"], "the first leader");
+  await clickServer(page, 3);
+  await clickAction(page, "fail");
+  for (let presses = 0; presses < 9 && !(await readScene(page)).caption.includes("change their votes"); presses++) {
+    await page.keyboard.press("PageDown");
+  }
+  const favourite = Number(/votes to \((\d)/.exec((await readScene(page)).caption)[1]);
+  await clickServer(page, favourite);
+  await clickAction(page, "fail");
+  await page.keyboard.press("End");
+  const [leader] = await readLeaders(page);
+  session.check(leader !== undefined && leader !== `S${favourite}`, `${leader} leads after S${favourite} has failed`);
+  await clickAction(page, "split");
+  await clickServer(page, leader.slice(1));
+  await clickAction(page, "confirm");
+  session.checkEqual(await page.locator(".side").count(), 2, "the sides of the split");
+  await page.keyboard.press("End");
+  session.checkEqual(await readLeaders(page), [], "the leaders without a quorum");
+  await clickAction(page, "heal");
+  await page.keyboard.press("End");
+  session.checkEqual(
+    [(await readLeaders(page)).length, await page.locator(".side").count()],
+    [1, 0],
+    "leaders and sides after healing",
+  );
+  await checkReproduced(session, page);
+  await clickAction(page, "share");
+  const recipient = await session.open(await page.textContent("dialog .link"));
+  session.checkEqual(await readScene(recipient), await readScene(page), "the shared link");
+  const [png] = await Promise.all([page.waitForEvent("download"), clickAction(page, "save-png")]);
+  session.checkEqual(readFileSync(await png.path(), "latin1").slice(1, 4), "PNG", "the saved picture");
+}
+
+/** Uses the page of a single run, which has its animation embedded and simulates only changes. */
+async function offerOnlyPossibleActions(session) {
+  const page = await session.open(
+    `${session.pageOf("simulate", "--servers", "5", "--leader", "5", "--fail", "5")}#scene=99`,
+  );
+  const offered = () =>
+    page.$$eval(".actions button", (buttons) => buttons.map(({ dataset }) => dataset.action).join(" "));
+  await clickServer(page, 5);
+  session.checkEqual(await offered(), "restart cut split", "the actions for a server that is down");
+  await clickServer(page, 2);
+  session.checkEqual(await offered(), "fail pause cut split", "the actions for a running server");
+  await clickAction(page, "pause");
+  await clickServer(page, 2);
+  session.checkEqual(await offered(), "resume fail cut split undo", "the actions for a paused server");
+  await clickAction(page, "cut");
+  await clickServer(page, 1);
+  session.checkEqual([await page.locator(".cut").count(), await offered()], [1, "split heal undo"], "after a cut");
+  await clickServer(page, 1);
+  await page.fill("form input", "nine");
+  await page.press("form input", "Enter");
+  session.check(await page.isVisible("[role=alert]"), "an invalid zxid gives no message");
+  await page.fill("form input", "9");
+  await page.press("form input", "Enter");
+  await page.keyboard.press("End");
+  session.checkEqual(await readLeaders(page), ["S1"], "the leader after S1 gets zxid 9");
+  await clickAction(page, "undo");
+  await page.keyboard.press("End");
+  session.checkEqual(await readLeaders(page), ["S4"], "the leader after undoing that");
+}

@@ -1,0 +1,70 @@
+// Checks a presenter's controls, the quiz, and that the page moves only if the user allows motion.
+import { clickAction, clickServer, load, readScene } from "../session.mjs";
+
+export async function run(session) {
+  const page = await session.open(session.playground);
+  const sceneNumber = async () => Number.parseInt((await readScene(page)).position, 10);
+  session.check(
+    !(await readScene(page)).heading.includes("S2") && !(await page.title()).includes("S2"),
+    "the heading names the winner at once",
+  );
+  for (const key of ["PageDown", "PageDown", "PageDown", "PageUp"]) await page.keyboard.press(key);
+  session.checkEqual(await sceneNumber(), 3, "the scene after PageDown and PageUp");
+
+  const { x, y, width, height } = await page.locator("input[type=range]").boundingBox();
+  await page.mouse.move(x + width * 0.2, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width, y + height / 2, { steps: 3 });
+  await page.mouse.up();
+  session.checkEqual(
+    (await readScene(page)).heading,
+    "Leader S3 fails, and S5 with it: S2 becomes the leader",
+    "the heading after dragging to the end",
+  );
+
+  await page.focus(".examples");
+  await page.selectOption(".examples", "partition");
+  await page.keyboard.press("ArrowRight");
+  session.checkEqual(
+    [await page.inputValue(".examples"), await sceneNumber()],
+    ["partition", 2],
+    "→ after choosing an example",
+  );
+
+  await load(page, `${session.playground}#scene=4`);
+  await page.click("footer [aria-pressed]");
+  await page.keyboard.press("ArrowRight");
+  session.checkEqual(
+    (await readScene(page)).caption,
+    "S1 votes (1, 8) and receives (4, 7). What is its vote now?",
+    "the first question",
+  );
+  await page.click(".choices button:has-text('(1, 8)')");
+  session.check(
+    /^Right\..*reject the vote for S4/.test((await readScene(page)).caption),
+    "the right answer is not accepted",
+  );
+  session.checkEqual(await page.evaluate(() => document.getAnimations().length), 0, "animations with reduced motion");
+  await checkMotion(session);
+  return "keys, slider, quiz and motion work";
+}
+
+async function checkMotion(session) {
+  const page = await session.open(`${session.playground}#scene=5`, { reducedMotion: "no-preference" });
+  const [moving, vote] = await page.evaluate(async () => {
+    dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight" }));
+    await new Promise((resolve) => setTimeout(resolve));
+    const flights = document.getAnimations().flatMap(({ effect }) => effect.target.dataset.flight ?? []);
+    return [flights.sort(), document.querySelector(".server").dataset.text];
+  });
+  session.checkEqual(
+    [moving, vote],
+    [["0 1 rejected", "1 0 adopted"], "(1, 8)"],
+    "the travelling votes, and the vote of S1 before they arrive",
+  );
+  await page.waitForSelector('.server[data-column="0"][data-text="(2, 8)"]');
+  await clickServer(page, 2);
+  await clickAction(page, "fail");
+  // The run plays on from the change by itself.
+  await page.waitForFunction(() => !document.querySelector(".caption").textContent.startsWith("S2 fails"));
+}
