@@ -37,6 +37,13 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
   const { servers } = won.cluster;
   const field = compareInitialVotes(won, servers);
   const cast = field.sids.flatMap((sid) => won.standings.get(sid)?.initial?.line ?? []);
+  const candidates = event.supporters.filter((sid) => servers.some((server) => server.sid === sid && canWin(server)));
+  // A supporter's vote may have been counted for the winner, and have changed since.
+  const hasMovedOn = (sid: number) => !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
+  const by = findDecidingField(
+    field,
+    candidates.filter((sid) => !hasMovedOn(sid)),
+  );
   return {
     kind: "elected",
     leader,
@@ -45,14 +52,8 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    by: findDecidingField(
-      field,
-      event.supporters.filter((sid) => {
-        // Skip a supporter whose vote was counted for the winner but has changed since.
-        const movedOn = !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
-        return !movedOn && servers.some((server) => server.sid === sid && canWin(server));
-      }),
-    ),
+    // A supporter that has moved on was still a candidate, so the winner was not the only one.
+    by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(ledger, leader),
     events: sortUnique([...cast, ...events]),
