@@ -1,4 +1,5 @@
 import { type Exploration, IdOverflowError, type Model, splitBits } from "./model.ts";
+import { hashOf, StateStore, slotsPerState } from "./state-store.ts";
 
 export interface SearchProgress {
   readonly states: number;
@@ -14,9 +15,6 @@ export interface SearchOptions {
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
 }
 
-/** Hash table slots per state when the store is full. */
-const slotsPerState = 1.4;
-
 /** Returns the memory for one state of a model: the state, the index of its parent and its share of the hash table. */
 export function bytesPerState({ initial }: Model): number {
   return initial.byteLength + 4 + 4 * slotsPerState;
@@ -27,17 +25,21 @@ export function bytesPerState({ initial }: Model): number {
  * exactly, not by their hash. The result is incomplete if there are more than `maxStates`, or the model runs out of ids.
  */
 export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProgress }: SearchOptions): Exploration {
-  const [state, next] = [model.initial.slice(), model.initial.slice()];
-  const [stateWords, nextWords] = [new Uint32Array(state.buffer), new Uint32Array(next.buffer)];
-  const store = new StateStore(stateWords.length, maxStates);
+  const createState = () => {
+    const ids = model.initial.slice();
+    return { ids, words: new Uint32Array(ids.buffer), hash: 0 };
+  };
+  const [state, next] = [createState(), createState()];
+  const successors = Array.from({ length: model.actionCount }, createState);
+  const store = new StateStore(state.words.length, maxStates);
   const firstWithLabel = new Map<number, number>();
   let [labelsSeen, edges, depth] = [0, 0, 0];
 
   // `visit` and `expandAll` return false if the search must stop.
-  const visit = (parent: number): boolean => {
-    const outcome = store.add(nextWords, parent);
+  const visit = ({ ids, words, hash }: typeof state, parent: number): boolean => {
+    const outcome = store.add(words, hash, parent);
     if (outcome !== "added") return outcome === "known";
-    const labels = model.labelsOf(next) & ~labelsSeen;
+    const labels = model.labelsOf(ids) & ~labelsSeen;
     if (labels !== 0) for (const bit of splitBits(labels)) firstWithLabel.set(bit, store.size - 1);
     labelsSeen |= labels;
     return (labels & stopAt) === 0;
@@ -47,12 +49,16 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
     for (let index = 0, levelEnd = 1; index < store.size; index++) {
       if (index === levelEnd) [levelEnd, depth] = [store.size, depth + 1];
       if (index % 0x4000 === 0) onProgress?.({ states: store.size, depth, bytes: store.size * bytesPerState(model) });
-      store.read(index, stateWords);
+      store.read(index, state.words);
+      let count = 0;
       for (let action = 0; action < model.actionCount; action++) {
-        if (!model.apply(state, action, next)) continue;
-        if (!visit(index)) return false;
-        edges++;
+        const successor = successors[count] as typeof state;
+        if (!model.apply(state.ids, action, successor.ids)) continue;
+        successor.hash = hashOf(successor.words);
+        count++;
       }
+      for (let at = 0; at < count; at++) store.prefetch((successors[at] as typeof state).hash);
+      for (let at = 0; at < count; at++, edges++) if (!visit(successors[at] as typeof state, index)) return false;
     }
     return true;
   };
@@ -61,93 +67,18 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
   const pathTo = (index: number): number[] => {
     if (index === 0) return [];
     const path = pathTo(store.parentOf(index));
-    store.read(store.parentOf(index), stateWords);
+    store.read(store.parentOf(index), state.words);
     let action = 0;
-    while (!(model.apply(state, action, next) && store.equals(index, nextWords))) action++;
+    while (!(model.apply(state.ids, action, next.ids) && store.equals(index, next.words))) action++;
     return [...path, action];
   };
 
   let complete = false;
   try {
-    complete = visit(0) && expandAll();
+    complete = visit({ ...state, hash: hashOf(state.words) }, 0) && expandAll();
   } catch (error) {
     if (!(error instanceof IdOverflowError)) throw error;
   }
   const paths = new Map([...firstWithLabel].map(([bit, index]) => [bit, pathTo(index)]));
   return { states: store.size, edges, depth: pathTo(store.size - 1).length, complete, paths };
-}
-
-/**
- * A set of states in insertion order, with the parent of each. It allocates its arrays once. The operating system
- * provides the memory only when it is first written, so a small search stays small.
- */
-class StateStore {
-  size = 0;
-  readonly #width: number;
-  readonly #words: Uint32Array;
-  readonly #parents: Uint32Array;
-  /** A hash table with linear probing. A slot holds the index of a state plus one, or 0 if it is free. */
-  readonly #slots: Uint32Array;
-  /** The number of slots in use. It grows with the set. */
-  #slotCount: number;
-
-  /** @param width the number of 32-bit words in a state */
-  constructor(width: number, capacity: number) {
-    this.#width = width;
-    this.#words = new Uint32Array(width * capacity);
-    this.#parents = new Uint32Array(capacity);
-    this.#slots = new Uint32Array(Math.ceil(capacity * slotsPerState));
-    this.#slotCount = Math.min(1 << 16, this.#slots.length);
-  }
-
-  add(state: Uint32Array, parent: number): "added" | "known" | "full" {
-    const slot = this.#findSlot(state);
-    if (this.#slots[slot] !== 0) return "known";
-    if (this.size === this.#parents.length) return "full";
-    const start = this.size * this.#width;
-    for (let at = 0; at < this.#width; at++) this.#words[start + at] = state[at] as number;
-    this.#parents[this.size] = parent;
-    this.#slots[slot] = ++this.size;
-    if (2 * this.size > this.#slotCount && this.#slotCount < this.#slots.length) this.#grow();
-    return "added";
-  }
-
-  read(index: number, state: Uint32Array): void {
-    const start = index * this.#width;
-    for (let at = 0; at < this.#width; at++) state[at] = this.#words[start + at] as number;
-  }
-
-  equals(index: number, state: Uint32Array): boolean {
-    const start = index * this.#width;
-    for (let at = 0; at < this.#width; at++) if (state[at] !== this.#words[start + at]) return false;
-    return true;
-  }
-
-  parentOf(index: number): number {
-    return this.#parents[index] as number;
-  }
-
-  /** Returns the slot that holds a state, or else the free slot where it belongs. */
-  #findSlot(state: Uint32Array): number {
-    let hash = 0;
-    for (let at = 0; at < this.#width; at++) {
-      hash = Math.imul(hash ^ (state[at] as number), 0x9e3779b1);
-      hash ^= hash >>> 15;
-    }
-    let slot = (Math.imul(hash, 0x85ebca6b) >>> 1) % this.#slotCount;
-    for (let entry = this.#slots[slot]; entry && !this.equals(entry - 1, state); entry = this.#slots[slot]) {
-      if (++slot === this.#slotCount) slot = 0;
-    }
-    return slot;
-  }
-
-  #grow(): void {
-    this.#slots.fill(0, 0, this.#slotCount);
-    this.#slotCount = Math.min(4 * this.#slotCount, this.#slots.length);
-    const state = new Uint32Array(this.#width);
-    for (let index = 0; index < this.size; index++) {
-      this.read(index, state);
-      this.#slots[this.#findSlot(state)] = index + 1;
-    }
-  }
 }

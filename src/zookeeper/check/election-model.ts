@@ -8,6 +8,8 @@ import { down, noMessage, type ServerEntry, ServerTable, type Transition } from 
 interface Queue {
   readonly messages: readonly number[];
   readonly rest: number;
+  /** A cache of the ids of the queues with one more message, by the id of that message. */
+  readonly longer: number[];
 }
 
 /** What is left of a run's bounds. */
@@ -47,7 +49,6 @@ export class ElectionModel implements Model {
   readonly #actions: readonly IndexedAction[];
   readonly #servers = new ServerTable();
   readonly #queues = new IdTable<Queue>();
-  readonly #appended = new Map<number, number>();
   readonly #budgets = new IdTable<Budget>();
   readonly #restarts: readonly Transition[];
   /** By server: its outgoing connections, with the index and the sid of each receiver. */
@@ -98,7 +99,8 @@ export class ElectionModel implements Model {
 
   apply(state: Uint16Array, action: number, next: Uint16Array): boolean {
     const { kind, server, connection } = this.#actions[action] as IndexedAction;
-    if (!this.#isPossible(state, kind, server, connection)) return false;
+    if (connection >= 0 ? state[this.#queuesAt + connection] === emptyQueue : !this.#canAct(state, kind, server))
+      return false;
     let budget = state[this.#budgetAt] as number;
     if (kind === "loss" || kind === "timeout" || kind === "crash") budget = this.#spend(budget, kind);
     if (kind !== "crash" && kind !== "restart") budget = this.#overtake(state, budget, connection);
@@ -116,15 +118,19 @@ export class ElectionModel implements Model {
     return true;
   }
 
-  #isPossible(state: Uint16Array, kind: IndexedAction["kind"], server: number, connection: number): boolean {
-    if (connection >= 0) return state[this.#queuesAt + connection] !== emptyQueue;
+  /** Returns whether a server can crash, restart or have its timer expire in a state. */
+  #canAct(state: Uint16Array, kind: IndexedAction["kind"], server: number): boolean {
     const election = this.serverIn(state, server)?.state;
     if (kind === "crash" || kind === "restart") return (election === undefined) === (kind === "restart");
     if (election?.peerState !== "LOOKING" || election.finalizing !== (kind === "decide")) return false;
     const { wait } = this.#bounds;
-    if (wait === "any") return true;
+    return wait === "any" || this.#hasNothingInFlight(state, wait === "own" ? server : undefined);
+  }
+
+  /** Returns whether no message is in flight to one server, or to any server if none is given. */
+  #hasNothingInFlight(state: Uint16Array, server: number | undefined): boolean {
     return this.#start.connections.every(
-      ({ to }, index) => state[this.#queuesAt + index] === emptyQueue || (wait === "own" && to !== server),
+      ({ to }, index) => state[this.#queuesAt + index] === emptyQueue || to !== (server ?? to),
     );
   }
 
@@ -197,14 +203,9 @@ export class ElectionModel implements Model {
   }
 
   #enqueue(state: Uint16Array, connection: number, message: number): void {
-    const queue = state[this.#queuesAt + connection] as number;
-    const key = (message << 16) | queue;
-    let longer = this.#appended.get(key);
-    if (longer === undefined) {
-      longer = this.#queueOf([...this.#queues.get(queue).messages, message]);
-      this.#appended.set(key, longer);
-    }
-    state[this.#queuesAt + connection] = longer;
+    const { messages, longer } = this.#queues.get(state[this.#queuesAt + connection]);
+    longer[message] ??= this.#queueOf([...messages, message]);
+    state[this.#queuesAt + connection] = longer[message];
   }
 
   #dequeue(state: Uint16Array, connection: number): number {
@@ -215,7 +216,7 @@ export class ElectionModel implements Model {
 
   #queueOf(messages: readonly number[]): number {
     const rest = messages.length > 0 ? this.#queueOf(messages.slice(1)) : emptyQueue;
-    return this.#queues.idOf(String(messages), { messages, rest });
+    return this.#queues.idOf(String(messages), { messages, rest, longer: [] });
   }
 
   #budgetOf(faults: Budget["faults"], slow: readonly number[]): number {

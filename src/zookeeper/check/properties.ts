@@ -36,7 +36,8 @@ export function createLabeller(
   );
 
   return (state) => {
-    let [labels, leaders] = [0, 0];
+    let labels = 0;
+    let leaders = 0;
     let chosen: number | undefined;
     for (let server = 0; server < servers.length; server++) {
       const entry = serverIn(state, server);

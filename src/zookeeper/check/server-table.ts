@@ -38,7 +38,8 @@ export const down = 0;
 export class ServerTable {
   readonly #servers = new IdTable<ServerEntry | undefined>();
   readonly #messages = new IdTable<Notification | undefined>();
-  readonly #transitions = new Map<number, Transition>();
+  /** The known transitions, by server id and then by message id. */
+  readonly #transitions: (Transition | undefined)[][] = [[]];
 
   constructor() {
     this.#servers.idOf("", undefined);
@@ -51,7 +52,9 @@ export class ServerTable {
 
   idOf(entry: ServerEntry): number {
     const { state, data, leader } = entry;
-    return this.#servers.idOf(`${serverKey(state)}/${data.currentEpoch} ${data.zxid} ${leader}`, entry);
+    const id = this.#servers.idOf(`${serverKey(state)}/${data.currentEpoch} ${data.zxid} ${leader}`, entry);
+    this.#transitions[id] ??= [];
+    return id;
   }
 
   idOfMessage(message: Notification | undefined): number {
@@ -60,13 +63,13 @@ export class ServerTable {
 
   /** Delivers a message to a server, or ends its wait if the message is `noMessage`. */
   step(server: number, message: number): Transition {
-    const key = (message << 16) | server;
-    let transition = this.#transitions.get(key);
+    const known = this.#transitions[server] ?? [];
+    let transition = known[message];
     if (!transition) {
       const notification = this.#messages.get(message);
       const input: ElectionInput = notification ? { kind: "receive", notification } : timeout;
       transition = this.#run(this.get(server) as ServerEntry, input);
-      this.#transitions.set(key, transition);
+      known[message] = transition;
     }
     return transition;
   }

@@ -1,0 +1,100 @@
+/** Hash table slots per state when the store is full. */
+export const slotsPerState = 1.4;
+
+/** Returns a 30-bit hash of a state. */
+export function hashOf(state: Uint32Array): number {
+  let hash = 0;
+  for (let at = 0; at < state.length; at++) {
+    hash = Math.imul(hash ^ (state[at] as number), 0x9e3779b1);
+    hash ^= hash >>> 15;
+  }
+  return Math.imul(hash, 0x85ebca6b) >>> 2;
+}
+
+/**
+ * A set of states in insertion order, with the parent of each. It allocates its arrays once. The operating system
+ * provides the memory only when it is first written, so a small search stays small.
+ */
+export class StateStore {
+  size = 0;
+  /** Keeps the reads of `prefetch` from being optimized away. */
+  prefetched = 0;
+  readonly #width: number;
+  readonly #words: Uint32Array;
+  readonly #parents: Uint32Array;
+  /**
+   * A hash table with linear probing. A slot is 0 if it is free. Otherwise its low bits are the index of a state plus
+   * one. The other bits come from the state's hash, and rule out most wrong states without reading them.
+   */
+  readonly #slots: Int32Array;
+  readonly #indexMask: number;
+  /** The number of slots in use. It grows with the set. */
+  #slotCount: number;
+
+  /** @param width the number of 32-bit words in a state */
+  constructor(width: number, capacity: number) {
+    this.#width = width;
+    this.#words = new Uint32Array(width * capacity);
+    this.#parents = new Uint32Array(capacity);
+    this.#slots = new Int32Array(Math.ceil(capacity * slotsPerState));
+    this.#indexMask = -1 >>> Math.clz32(capacity);
+    this.#slotCount = Math.min(1 << 16, this.#slots.length);
+  }
+
+  /** Loads the slot of a hash into the CPU cache. Several such loads in a row wait for the memory at the same time. */
+  prefetch(hash: number): void {
+    this.prefetched |= (this.#slots[hash % this.#slotCount] as number) & 1;
+  }
+
+  add(state: Uint32Array, hash: number, parent: number): "added" | "known" | "full" {
+    const slot = this.#findSlot(state, hash);
+    if (this.#slots[slot] !== 0) return "known";
+    if (this.size === this.#parents.length) return "full";
+    const start = this.size * this.#width;
+    for (let at = 0; at < this.#width; at++) this.#words[start + at] = state[at] as number;
+    this.#parents[this.size] = parent;
+    this.#slots[slot] = this.#tagOf(hash) | ++this.size;
+    if (2 * this.size > this.#slotCount && this.#slotCount < this.#slots.length) this.#grow();
+    return "added";
+  }
+
+  read(index: number, state: Uint32Array): void {
+    const start = index * this.#width;
+    for (let at = 0; at < this.#width; at++) state[at] = this.#words[start + at] as number;
+  }
+
+  equals(index: number, state: Uint32Array): boolean {
+    const start = index * this.#width;
+    for (let at = 0; at < this.#width; at++) if (state[at] !== this.#words[start + at]) return false;
+    return true;
+  }
+
+  parentOf(index: number): number {
+    return this.#parents[index] as number;
+  }
+
+  #tagOf(hash: number): number {
+    return (hash << 2) & ~this.#indexMask;
+  }
+
+  /** Returns the slot that holds a state, or else the free slot where it belongs. */
+  #findSlot(state: Uint32Array, hash: number): number {
+    const tag = this.#tagOf(hash);
+    for (let slot = hash % this.#slotCount; ; slot = slot + 1 === this.#slotCount ? 0 : slot + 1) {
+      const entry = this.#slots[slot] as number;
+      if (entry === 0) return slot;
+      if ((entry & ~this.#indexMask) === tag && this.equals((entry & this.#indexMask) - 1, state)) return slot;
+    }
+  }
+
+  #grow(): void {
+    this.#slots.fill(0, 0, this.#slotCount);
+    this.#slotCount = Math.min(4 * this.#slotCount, this.#slots.length);
+    const state = new Uint32Array(this.#width);
+    for (let index = 0; index < this.size; index++) {
+      this.read(index, state);
+      const hash = hashOf(state);
+      this.#slots[this.#findSlot(state, hash)] = this.#tagOf(hash) | (index + 1);
+    }
+  }
+}
