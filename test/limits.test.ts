@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { maxBytesWithoutText } from "../src/app/files/binary-stream-guard.ts";
+import { maxFaults } from "../src/app/run/check.ts";
 import { maxRuns } from "../src/app/run/compare.ts";
 import { maxPathDepth as maxPathParts } from "../src/archives/archive.ts";
 import { maxMegabytes } from "../src/archives/memory-budget.ts";
@@ -27,6 +28,7 @@ import { maxLength } from "../src/scenario/model/limits.ts";
 import { maxReportedErrors } from "../src/scenario/normalize/normalize.ts";
 import { maxInputs, maxKeptWaitLines } from "../src/simulation/actors/actor-simulation.ts";
 import { maxDepth } from "../src/text/json-depth.ts";
+import { maxSearchBytes, maxVoters } from "../src/zookeeper/check/check-election.ts";
 import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/processes.ts";
 import { maxRuns as maxTrials } from "../src/zookeeper/what-if/trial-runs.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
@@ -34,6 +36,9 @@ import { maxEpoch, maxZxid } from "../src/zxid.ts";
 /** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */
 const enforced: Record<string, readonly (number | bigint)[]> = {
   servers: [scenario.maxServers],
+  "voting servers": [maxVoters],
+  "faults of one kind": [maxFaults],
+  "memory that `--states` asks for": [maxSearchBytes],
   steps: [scenario.maxSteps],
   "links in one list (`slow`, `cut`)": [scenario.maxLinks],
   "transactions in one server's `log`": [scenario.maxLog],

@@ -1,5 +1,4 @@
 import type { BoardMessages } from "../locales/en/board.ts";
-import { isMapping } from "../parsers/plain-data.ts";
 import type { Header } from "../trace/format/events.ts";
 import type { Block } from "./blocks.ts";
 
@@ -27,11 +26,8 @@ export function buildBoardHeading(
   ];
 }
 
-/** Describes the slow and cut links of a trace. Returns "" if there are none. */
+/** Describes the slow and cut links of a trace, and says if `check` chose its delays. Returns "" if neither applies. */
 export function describeNetwork({ cluster, check }: Header, words: BoardMessages): string {
-  const network = cluster["network"];
-  if (!check) return words.network(network);
-  // A counterexample does not have the scenario's latencies, but its cut links stay cut.
-  const cut = words.network({ cut: isMapping(network) ? network["cut"] : undefined });
-  return words.sentences([words.chosenDelays, cut]).trim();
+  const links = words.network(cluster["network"]);
+  return check ? words.sentences([words.chosenDelays, links]).trim() : links;
 }

@@ -25,7 +25,7 @@ export {
 };
 
 /** Each fault multiplies the number of states by about four, so larger limits could not be searched. */
-const maxFaults = 9;
+export const maxFaults = 9;
 const limits = { slow: [0, 210], states: [1, 200_000_000], walks: [1, 1_000_000_000], seed: [0, 2 ** 32 - 1] } as const;
 
 /**

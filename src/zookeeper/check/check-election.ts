@@ -44,13 +44,13 @@ interface CheckControl {
 }
 
 /** A state grows with the square of the number of voters, and each voter needs a label bit. */
-const maxVoters = 15;
+export const maxVoters = 15;
 /** From this many running voters on, there are too many orders to search them all. */
 const largeElection = 5;
 const defaultSlow = 2;
 const defaultStates = 8_000_000;
 const defaultBytes = 500_000_000;
-const maxBytes = 4_000_000_000;
+export const maxSearchBytes = 4_000_000_000;
 
 /**
  * Explores the orders in which the last election of a scenario can go.
@@ -101,9 +101,9 @@ export function checkElection(
 
 function search(model: ElectionModel, states: number | undefined, options: Omit<SearchOptions, "maxStates">) {
   const statesIn = (bytes: number) => Math.floor(bytes / bytesPerState(model));
-  if (states !== undefined && states > statesIn(maxBytes)) {
-    const expected = ["integer", 1, statesIn(maxBytes)] as const;
-    throw new InputError([{ path: "--states", fault: ["expected", expected, ["written", String(states)]] }]);
+  if (states !== undefined && states > statesIn(maxSearchBytes)) {
+    const expected = ["integer", 1, statesIn(maxSearchBytes)] as const;
+    throw new InputError([{ path: "--states", fault: ["expected", expected, ["written", `"${states}"`]] }]);
   }
   return searchBreadthFirst(model, {
     ...options,

@@ -1,4 +1,5 @@
-import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { Cluster, Network } from "../../scenario/model/cluster.ts";
+import { defaultNetwork } from "../../scenario/model/defaults.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import type { ElectionModel } from "./election-model.ts";
@@ -24,10 +25,12 @@ export function buildCounterexample(
   property: PropertyName,
   path: readonly number[],
 ): Counterexample {
+  // The title and the expectation describe the scenario's own run, not this one.
+  const { title, expect, ...scenario } = cluster;
   const actions = path.map((action) => model.describe(action));
   const sids = start.servers.map(({ state }) => state.self.sid);
   const state = model.initial.slice();
-  const { events, result, steps, value } = runWithManualElection(cluster, start.position, (election) => {
+  const { events, result, steps, value } = runWithManualElection(scenario, start.position, (election) => {
     for (const action of path) {
       model.apply(state.slice(), action, state);
       election.perform(model.describe(action));
@@ -43,9 +46,13 @@ export function buildCounterexample(
     const leader = model.serverIn(state, server)?.leader;
     return leader === undefined ? [] : [{ sid, leader }];
   });
-  // The title and the expectation describe the scenario's own run, not this one.
-  const { title, expect, ...scenario } = cluster;
   const check = { property, step: start.position.step + 1, line: value + 1 };
-  const header = { ...traceHeader({ ...scenario, steps }), check };
+  const header = { ...traceHeader({ ...scenario, steps, network: keepOnlyCuts(cluster.network) }), check };
   return { property, steps: path.length, actions, decisions, trace: { header, events, result } };
+}
+
+/** Drops a network's latencies and loss rates, so that no view gives them as the reason for a chosen delay. */
+function keepOnlyCuts({ cut = [], slow = [] }: Network): Network {
+  const dead = [...cut, ...slow.filter(({ loss }) => loss === 1).map(({ latency, loss, ...ends }) => ends)];
+  return { ...defaultNetwork, ...(dead.length > 0 && { cut: dead }) };
 }

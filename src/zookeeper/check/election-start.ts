@@ -77,8 +77,16 @@ function findLastElection(cluster: Cluster): ElectionPosition {
     const elected = ofStep.findIndex((event) => event.type === "state" && event.to === "LEADING");
     const before = elected < 0 ? ofStep : ofStep.slice(0, elected);
     const entered = before.findLastIndex((event) => event.type === "state" && event.to === "LOOKING");
-    const hasLeader = ofStep.some((event) => event.type === "settled" && event.leader !== null);
+    const settled = ofStep.find((event) => event.type === "settled");
+    const hasLeader = settled ? settled.leader !== null : isAnyLeading(cluster, events.slice(0, starts[step + 1]));
     if (elected >= 0 || (entered >= 0 && !hasLeader)) return { step, events: from + Math.max(entered, 0) + 1 };
   }
   throw new InputError([{ fault: ["nothingToCheck"] }]);
+}
+
+/** Returns whether a server is LEADING after these events. */
+function isAnyLeading({ leader }: Cluster, events: readonly TraceEvent[]): boolean {
+  const isLeading = new Map(leader === null ? [] : [[leader, true]]);
+  for (const event of events) if (event.type === "state") isLeading.set(event.sid, event.to === "LEADING");
+  return [...isLeading.values()].includes(true);
 }

@@ -23,7 +23,7 @@ interface Message {
 
 /**
  * Simulates the scenario up to an election, and calls `schedule`. Then the remaining messages arrive, and the simulation
- * continues by its own rules until the cluster settles. The later steps of the scenario are not run.
+ * continues by its own rules until the cluster settles. Most later steps of the scenario are left out.
  *
  * @returns the trace, the steps that were performed, and the value that `schedule` returned
  */
@@ -44,11 +44,15 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  const simulation = new Simulation({ ...cluster, steps: planned }, (event) => events.push(event), takeOver);
-  planned.forEach((step, index) => {
-    simulation.run(step, index);
-  });
+  // With an initial leader, only a later `start` step says that a server is down at first, so such steps must stay.
+  const lateStarts = cluster.steps
+    .slice(position.step + 1)
+    .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));
+  const scenario = { ...cluster, steps: [...planned, ...lateStarts] };
+  const simulation = new Simulation(scenario, (event) => events.push(event), takeOver);
+  for (const [index, step] of planned.entries()) simulation.run(step, index);
   if (values.length === 0) throw new Error("the simulation did not reach the election");
+  for (const step of lateStarts) simulation.run(step, steps.push(step) - 1);
   return { events, result: simulation.result(), steps, value: values[0] as Value };
 }
 

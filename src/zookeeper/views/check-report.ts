@@ -14,7 +14,7 @@ import type { PropertyName } from "../check/report.ts";
 import { checkMessagesOf } from "../locales/messages.ts";
 import { renderElectionBoard } from "./board/index.ts";
 
-/** What the report says about the scenario besides the result. */
+/** The facts about the scenario that the report needs and the result does not have. */
 export interface ScenarioTraits {
   readonly hasSeveralSteps: boolean;
   /** True if the scenario sets a latency or a loss rate, which the check does not use. */
@@ -52,7 +52,7 @@ export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits,
   ];
 }
 
-/** Says how much was explored, and within which bounds. */
+/** Describes how much was explored, and within which bounds. */
 export function describeCoverage(result: CheckResult, { messages: { language } }: Style): string {
   const { states = 0, walks, seed = 0, depth, complete, bounds } = result;
   const words = checkMessagesOf(language);
