@@ -56,15 +56,15 @@ export function evaluateWithLibrary(source) {
   return evaluate(`import * as zk from ${JSON.stringify(library)};${source}`);
 }
 
-const processMs = (args) => timeProcess(process.execPath, args).ms;
+const processMs = (args, exitCodes) => timeProcess(process.execPath, args, exitCodes).ms;
 
 /** Times a zk-elect command and `node -e 0` in turn, and prints the difference and the ratio of their medians. */
-export function compareWithNode(label, args, runs) {
+export function compareWithNode(label, args, runs, exitCodes = [0]) {
   const bare = [];
   const ours = [];
   for (let run = 0; run < runs; run++) {
     bare.push(processMs(["-e", "0"]));
-    ours.push(processMs([program, ...args]));
+    ours.push(processMs([program, ...args], exitCodes));
   }
   const [node, own] = [median(bare), median(ours)];
   print(
