@@ -68,8 +68,8 @@ describe.each(documents)("%s", (name) => {
   if (firstPages.includes(name)) {
     test.each(commandsWithoutOutput(text))("`%s` works in a fresh clone", (command) => {
       const output = shell(`{ ${command}; } 2>&1 >/dev/null </dev/null; echo "exit code $?"`, "");
-      // The pages run `diagnose` on a broken ensemble, for which it exits with 1.
-      expect(output).toMatch(command.startsWith("zk-elect diagnose") ? /exit code 1\n$/ : /exit code 0\n$/);
+      // The pages run `diagnose` on a broken ensemble, and `check` finds violations. Both exit with 1.
+      expect(output).toMatch(/^zk-elect (diagnose|check)/.test(command) ? /exit code 1\n$/ : /exit code 0\n$/);
     });
   }
 

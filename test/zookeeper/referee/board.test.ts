@@ -2,57 +2,22 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { en } from "../../../src/locales/en/board.ts";
 import type { BoardCell } from "../../../src/render/board/board.ts";
-import { symbolsFor } from "../../../src/render/style.ts";
-import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/view/trace-view.ts";
-import {
-  findElectionStatements,
-  findOutcomeStatement,
-  findServiceStatements,
-} from "../../../src/zookeeper/views/board/header-and-footer-facts.ts";
-import { renderElectionBoard } from "../../../src/zookeeper/views/board/index.ts";
-import { buildChapters } from "../../../src/zookeeper/views/board/row-types.ts";
-import { findVoteChangeReasons } from "../../../src/zookeeper/views/board/vote-change-reasons.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { recorded, traced } from "../replay/support/trace-logs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
+import { claimsOf, findBoardFaults, toTrace } from "./board.ts";
 import { type BoardClaims, findFalseBoardClaims, type RawTrace } from "./check-board.ts";
 import { cutsOf, randomScenario, seeds, simulateScenario } from "./runs.ts";
-
-/**
- * Converts trace lines to the checker's input. It omits notifications, which the election table does not use, so that
- * the checks stay fast.
- */
-function toTrace(lines: readonly TraceLine[]): RawTrace {
-  const events = (lines.slice(1, -1) as TraceEvent[]).filter(({ type }) => type !== "send" && type !== "receive");
-  return { header: lines[0] as Header, events, result: lines.at(-1) as ResultEvent };
-}
-
-function claimsOf(trace: RawTrace): BoardClaims {
-  const view = new TraceView(trace);
-  const blocks = renderElectionBoard(view, { words: en, signs: symbolsFor(false), title: undefined, full: true });
-  const chapters = buildChapters(view);
-  return {
-    rows: blocks.flatMap((block) => (block.kind === "board" ? block.board.rows : [])),
-    outcome: findOutcomeStatement(view, chapters),
-    statements: [...findElectionStatements(view, chapters), ...findServiceStatements(view)],
-    reasons: findVoteChangeReasons(chapters),
-  };
-}
-
-function faultsIn(lines: readonly TraceLine[]): string[] {
-  const trace = toTrace(lines);
-  return findFalseBoardClaims(trace, claimsOf(trace));
-}
 
 test("the board of a random run is true", async () => {
   const faults: string[] = [];
   for (const seed of seeds) {
-    faults.push(...faultsIn(await simulateScenario(randomScenario(seed))).map((fault) => `seed ${seed}: ${fault}`));
+    faults.push(
+      ...findBoardFaults(await simulateScenario(randomScenario(seed))).map((fault) => `seed ${seed}: ${fault}`),
+    );
   }
   expect(faults.slice(0, 20)).toEqual([]);
 });
@@ -60,7 +25,7 @@ test("the board of a random run is true", async () => {
 test("the board is also true with weights, groups, wiped disks and interrupted steps", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
-      expect(faultsIn(linesOf(cluster))).toEqual([]);
+      expect(findBoardFaults(linesOf(cluster))).toEqual([]);
     }),
     { ...runs(100), seed: 1, endOnFailure: true },
   );
@@ -69,7 +34,7 @@ test("the board is also true with weights, groups, wiped disks and interrupted s
 test.each(recorded)("the board of the recording %s and of its cuts is true", async (recording) => {
   const faults: string[] = [];
   for (const { name, logs, config } of cutsOf(recording)) {
-    faults.push(...faultsIn((await traced(logs, { config })).lines).map((fault) => `${name}: ${fault}`));
+    faults.push(...findBoardFaults((await traced(logs, { config })).lines).map((fault) => `${name}: ${fault}`));
   }
   expect(faults.slice(0, 5)).toEqual([]);
 });

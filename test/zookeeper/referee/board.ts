@@ -1,0 +1,41 @@
+/** Renders the board of a trace, and hands its statements to the independent checker. */
+import { en } from "../../../src/locales/en/board.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
+import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
+import { TraceView } from "../../../src/trace/view/trace-view.ts";
+import {
+  findElectionStatements,
+  findOutcomeStatement,
+  findServiceStatements,
+} from "../../../src/zookeeper/views/board/header-and-footer-facts.ts";
+import { renderElectionBoard } from "../../../src/zookeeper/views/board/index.ts";
+import { buildChapters } from "../../../src/zookeeper/views/board/row-types.ts";
+import { findVoteChangeReasons } from "../../../src/zookeeper/views/board/vote-change-reasons.ts";
+import { type BoardClaims, findFalseBoardClaims, type RawTrace } from "./check-board.ts";
+
+/**
+ * Converts trace lines to the checker's input. It omits notifications, which the election table does not use, so that
+ * the checks stay fast.
+ */
+export function toTrace(lines: readonly TraceLine[]): RawTrace {
+  const events = (lines.slice(1, -1) as TraceEvent[]).filter(({ type }) => type !== "send" && type !== "receive");
+  return { header: lines[0] as Header, events, result: lines.at(-1) as ResultEvent };
+}
+
+/** Renders the board of a trace, and returns everything that it states. */
+export function claimsOf(trace: RawTrace): BoardClaims {
+  const view = new TraceView(trace);
+  const blocks = renderElectionBoard(view, { words: en, signs: symbolsFor(false), title: undefined, full: true });
+  const chapters = buildChapters(view);
+  return {
+    rows: blocks.flatMap((block) => (block.kind === "board" ? block.board.rows : [])),
+    outcome: findOutcomeStatement(view, chapters),
+    statements: [...findElectionStatements(view, chapters), ...findServiceStatements(view)],
+    reasons: findVoteChangeReasons(chapters),
+  };
+}
+
+export function findBoardFaults(lines: readonly TraceLine[]): string[] {
+  const trace = toTrace(lines);
+  return findFalseBoardClaims(trace, claimsOf(trace));
+}
