@@ -60,6 +60,10 @@ export class Replica {
   readonly #answered = new AnsweredVotes();
   /** The time at which the server last handled a notification in the replayed election, in ms since 1970. */
   #heardMs = Number.NEGATIVE_INFINITY;
+  /** When the server last began to wait for a notification, in ms since 1970. */
+  #waitingSinceMs = 0;
+  /** True if the server has waited longer than its notification timeout, and has not logged that timeout yet. */
+  #isTimeoutOverdue = false;
   /** True if the server's log contains any vote of its current election, including its own. */
   #hasVotes = false;
   /** True if the log has only state changes, so the server's votes are unknown. */
@@ -207,6 +211,8 @@ export class Replica {
     this.#joined = null;
     this.#reportedLeader = null;
     this.#requeued = null;
+    this.#waitingSinceMs = ms;
+    this.#isTimeoutOverdue = false;
     // The election is caused by a process start if the log shows the process starting or exiting, or if it is the
     // process's first election.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
@@ -304,6 +310,8 @@ export class Replica {
     const notification = this.#notificationOf(entry);
     const before = this.fle;
     this.#heardMs = ms;
+    if (before && !before.finalizing && ms - this.#waitingSinceMs >= before.notTimeout) this.#isTimeoutOverdue = true;
+    this.#waitingSinceMs = ms;
     if (entry.state === "LEADING" || entry.state === "FOLLOWING") this.#reportedLeader = notification;
     if (!before) {
       this.#answer(ms, entry);
@@ -403,8 +411,10 @@ export class Replica {
   #timeOut(next: number, ms: number): void {
     if (!this.fle || !this.#looking || this.#joined) return;
     // A timeout logged just after the server got a quorum is no error. It fired before the server read those votes, but
-    // another thread logged them first.
-    const isLate = this.fle.finalizing && ms - this.#heardMs < this.self.finalizeWait;
+    // another thread logged them first. On a busy machine, an overdue timeout can be logged much later.
+    const isLate = this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#heardMs < this.self.finalizeWait);
+    this.#waitingSinceMs = ms;
+    this.#isTimeoutOverdue = false;
     if (this.fle.finalizing && !isLate) {
       const { proposal } = this.fle;
       const state: PeerState = proposal.leader === this.sid ? "LEADING" : "FOLLOWING";

@@ -1,3 +1,4 @@
+// On a busy machine, the thread that runs the election lags behind the thread that logs the notifications.
 import { expect, test } from "vitest";
 import { traced } from "./support/trace-logs.ts";
 
@@ -6,17 +7,31 @@ const config = [1, 2, 3, 4, 5].map((sid) => `server.${sid}=zoo${sid}:2888:3888\n
 /** A notification: its sender, the sender's state, the proposed leader, and that leader's peerEpoch. */
 type Heard = readonly [from: number, state: string, leader: number, peerEpoch: number];
 
-/** Replays the log of S5, which starts with an old epoch, receives the notifications, and then follows. */
-function replay(heard: readonly Heard[]) {
-  const notifications = [[5, "LOOKING", 5, 1], ...heard].map(([from, state, leader, peerEpoch]) => {
-    const vote = `n.leader:${leader}, n.round:0x1, n.peerEpoch:0x${peerEpoch}, n.zxid:0x8`;
-    return `Notification: my state:LOOKING; n.sid:${from}, n.state:${state}, ${vote}, message format version:0x2, n.config version:0x0`;
-  });
-  const messages = ["LOOKING", "New election. My id = 5, proposed zxid=0x8", ...notifications, "FOLLOWING"];
-  const lines = messages.map(
-    (text, at) => `2026-12-26 02:58:51,${100 + at} [myid:5] - INFO  [main:Peer@1] - ${text}\n`,
-  );
-  return traced({ "zookeeper-5.log": lines.join("") }, { config });
+/** A log line: a notification, a message, or a number of ms that pass. */
+type Line = Heard | string | number;
+
+/** Replays the log of S5, which starts with an old epoch, logs the lines, and then follows. */
+function replay(lines: readonly Line[]) {
+  const all: Line[] = [
+    "LOOKING",
+    "New election. My id = 5, proposed zxid=0x8",
+    [5, "LOOKING", 5, 1],
+    ...lines,
+    "FOLLOWING",
+  ];
+  let [log, ms] = ["", 0];
+  for (const line of all) {
+    ms += typeof line === "number" ? line : 1;
+    if (typeof line === "number") continue;
+    const at = new Date(ms).toISOString().slice(11, 23).replace(".", ",");
+    log += `2026-12-26 ${at} [myid:5] - INFO  [main:Peer@1] - ${typeof line === "string" ? line : formatHeard(line)}\n`;
+  }
+  return traced({ "zookeeper-5.log": log }, { config });
+}
+
+function formatHeard([from, state, leader, peerEpoch]: Heard): string {
+  const vote = `n.leader:${leader}, n.round:0x1, n.peerEpoch:0x${peerEpoch}, n.zxid:0x8`;
+  return `Notification: my state:LOOKING; n.sid:${from}, n.state:${state}, ${vote}, message format version:0x2, n.config version:0x0`;
 }
 
 // The order of a real 3.8.0 server on a busy machine. Three old votes start finalizeWait, and the report of S2 ends it.
@@ -47,4 +62,13 @@ test("the notifications keep their order if the server's votes need no other", a
 test("a vote that no order of the queue explains is still reported", async () => {
   const { divergences } = await replay([...beforeVoteOfS4, ownVoteFor(3), ownVoteFor(4), voteOfS4]);
   expect(divergences).toMatchObject([{ sid: 5, found: { kind: "vote", vote: { leader: 4 } } }]);
+});
+
+test.each([
+  ["is accepted if it was due before the quorum", 250, []],
+  ["is reported if it was not due before the quorum", 150, [{ expected: { kind: "decide" }, found: { kind: "none" } }]],
+])("a timeout that is logged long after a quorum %s", async (_, silenceMs, expected) => {
+  const votes: Line[] = [[3, "LOOKING", 3, 2], ownVoteFor(3), silenceMs, [1, "LOOKING", 3, 2]];
+  const { divergences } = await replay([...votes, 250, "Notification time out: 400 ms", ownVoteFor(3), 200]);
+  expect(divergences).toMatchObject(expected);
 });
