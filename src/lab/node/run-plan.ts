@@ -82,9 +82,7 @@ async function writeWithoutCommit(ensemble: Ensemble, leader: number | null, cou
   const release = ensemble.hold(
     (channel, from, to) => channel === "quorum" && (from !== leader || !reach.includes(to)),
   );
-  // An observer logs only committed writes.
-  const followers = reach.filter((sid) => ensemble.server(sid).readStatus().state === "FOLLOWING");
-  await ensemble.write(count, followers);
+  await ensemble.write(count, reach);
   return release;
 }
 
