@@ -295,7 +295,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
       unlogged: away.filter((sid) => !missing.includes(sid)),
     };
   }
-  const missing = sidsOf(current.filter((log) => !hasUnknownState(log, facts))).filter(
+  const missing = sidsOf(current.filter((log) => !hasUnknownState(log, facts) && !isJoining(log, facts))).filter(
     (sid) => sid !== led && !following.includes(sid) && members.has(sid),
   );
   return {
@@ -392,6 +392,12 @@ function hasUnknownState(
   const followsUnknownLeader = state === "FOLLOWING" && service.leader === null && service.failures === 0;
   const isUnknown = followsUnknownLeader || (state === undefined && !Number.isFinite(foundMs));
   return isUnknown && !start && !isStarting && !longest && !hasFailed;
+}
+
+/** Returns whether a server chose its leader just before the logs end, and is not synchronized yet. */
+function isJoining({ sid, state, service, foundMs }: ServerLog, facts: Facts): boolean {
+  const isFirstAttempt = !service.isDone && service.failures < manyFailures && facts.endMs - foundMs < graceMs;
+  return (state === "FOLLOWING" || state === "OBSERVING") && isFirstAttempt && !isServerGone(sid, facts);
 }
 
 /**

@@ -19,6 +19,7 @@ interface Cut {
 
 /** Cuts that once gave a false claim, by recording. */
 const knownCuts: Readonly<Record<string, readonly (readonly [from: number, to: number, hasConfigs: boolean])[]>> = {
+  "3.4.0-once5-leader-killed": [[48, 608, false]],
   "3.4.14-pause3-restart": [
     [0, 348, false],
     [249, 309, false],
