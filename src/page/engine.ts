@@ -40,18 +40,24 @@ const engine: Engine = (description, requested) => {
   const run = runScenario(description, requested);
   if (!run) return undefined;
   const { cluster, changes, trace } = run;
-  const view = new TraceView(trace);
+  const animate = (language: string) => {
+    const { words, messages } = catalogues[language] ?? english;
+    const view = new TraceView(trace());
+    const title = changes.length > 0 ? messages.changedRun : titleOf(view.trace.header, language);
+    return buildElectionAnimation(view, { words, messages, signs: symbolsFor(false), title });
+  };
   const animations: Record<string, Animation> = {};
   return {
     changes,
     animation: (language) => {
-      const { words, messages } = catalogues[language] ?? english;
-      const title = changes.length > 0 ? messages.changedRun : titleOf(trace.header, language);
-      animations[language] ??= buildElectionAnimation(view, { words, messages, signs: symbolsFor(false), title });
+      animations[language] ??= animate(language);
       return animations[language];
     },
     yaml: () => clusterToYaml(cluster),
-    trace: () => [trace.header, ...trace.events, trace.result].map((line) => encodeLine(line)).join(""),
+    trace: () => {
+      const { header, events, result } = trace();
+      return [header, ...events, result].map((line) => encodeLine(line)).join("");
+    },
   };
 };
 

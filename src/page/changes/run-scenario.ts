@@ -7,14 +7,20 @@ import { simulate } from "../../zookeeper/simulation/simulate.ts";
 import { applyChange, toCluster } from "./apply-change.ts";
 import type { Change } from "./change.ts";
 
+interface Trace {
+  readonly header: Header;
+  readonly events: readonly TraceEvent[];
+  readonly result: ResultEvent;
+}
+
 export interface SimulatedRun {
   readonly cluster: Cluster;
   /** The requested changes that were possible. */
   readonly changes: readonly Change[];
-  readonly trace: { readonly header: Header; readonly events: readonly TraceEvent[]; readonly result: ResultEvent };
+  trace(): Trace;
 }
 
-/** Skips each change that is impossible or exceeds a limit. Returns undefined if the scenario itself cannot run. */
+/** Skips each change that is impossible or exceeds a limit. Returns undefined if the scenario itself is invalid. */
 export function runScenario(description: unknown, requested: readonly Change[]): SimulatedRun | undefined {
   const original = toCluster(description);
   if (!original) return undefined;
@@ -24,12 +30,19 @@ export function runScenario(description: unknown, requested: readonly Change[]):
     cluster = changed ?? cluster;
     return changed !== undefined;
   });
+  // The page may already have the animation of the unchanged scenario, so a large one should not delay its start.
+  if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
   try {
-    const events: TraceEvent[] = [];
-    const result = simulate(cluster, (event) => events.push(event));
-    return { cluster, changes, trace: { header: traceHeader(cluster), events, result } };
+    const trace = recordTrace(cluster);
+    return { cluster, changes, trace: () => trace };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return changes.length > 0 ? runScenario(description, changes.slice(0, -1)) : undefined;
+    return runScenario(description, changes.slice(0, -1));
   }
+}
+
+function recordTrace(cluster: Cluster): Trace {
+  const events: TraceEvent[] = [];
+  const result = simulate(cluster, (event) => events.push(event));
+  return { header: traceHeader(cluster), events, result };
 }

@@ -45,11 +45,12 @@ export function layOutCluster(
     left += area.width + sideGap;
     return area;
   });
-  const spacing = count > maxLinkedServers ? 2.2 : sides.length > 0 ? 2.6 : 2.9;
   for (let radius = maxRadius; ; radius -= 2) {
     const rings = areas.map((area, at) =>
       placeServers(groups[at]?.length ?? 0, area, radius, count > maxLinkedServers),
     );
+    // The distance between neighbours, in radii. Servers give up room for messages only when they are small already.
+    const spacing = count > maxLinkedServers ? 2.3 : radius > 36 ? 3.4 : 2.8;
     const fitsWidth = areas.every(({ width }) => width >= 2 * radius + 8);
     if (radius > 4 && !(fitsWidth && rings.every((ring) => hasRoom(ring, spacing * radius)))) continue;
     const centres: Point[] = [];
@@ -160,7 +161,9 @@ export function placeFlights(
   });
   // Lost messages get the places that the others leave.
   paths.sort((a, b) => Number(a.flight.fate === "lost") - Number(b.flight.fate === "lost"));
-  const crosses = [
+  // Labels must not hide a split, a cut or the cross of a lost message.
+  const marks = [
+    ...layout.sides.slice(1).map((side) => ({ ...side, x: side.x - (side.width + sideGap) / 2, width: sideGap / 2 })),
     ...cuts.map(({ from, to }) => ({ ...along(...lineBetween(layout, from, to), 0.5), width: 24, height: 24 })),
     ...paths.flatMap(({ flight, end }) => (flight.fate === "lost" ? [{ ...end, width: 12, height: 12 }] : [])),
   ];
@@ -172,7 +175,7 @@ export function placeFlights(
       const texts = flight.fate === "lost" && isCrowd ? [] : forms.flatMap((form) => flight[form] ?? []);
       const labels = texts.flatMap((text) => places.map((place) => ({ text, box: labelBox(text, place) })));
       const dot = { text: "", box: labelBox("", flight.fate === "lost" ? end : (places[0] ?? end)) };
-      const taken = [...crosses, ...placed.map(({ box }) => box)];
+      const taken = [...marks, ...placed.map(({ box }) => box)];
       placed.push({ ...path, ...(labels.find(({ box }) => isFree(box, taken, layout)) ?? dot) });
     }
     return placed;

@@ -34,7 +34,9 @@ export function chooseCellText({ text, tight, short, shortest, shape }: BoardCel
   // "FOLLOWING S5" may take two lines, but a vote may not.
   const linesOf = (form: string) => (shape === "follows" ? form.split(" ") : [form]);
   return (
-    forms.find((form) => linesOf(form).every((line) => emWidth(line) * minFontSize <= width)) ?? forms.at(-1) ?? text
+    forms.find((form) => linesOf(form).every((line) => emWidth(line, shape === "leads") * minFontSize <= width)) ??
+    forms.at(-1) ??
+    text
   );
 }
 

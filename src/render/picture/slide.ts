@@ -106,6 +106,8 @@ function drawSmallPrint(legend: string, command: string, y: number): string[] {
 
 /** Wraps a title to at most two lines. If it is too long, the subject is truncated so that the result stays visible. */
 function titleLines(title: string): string[] {
+  // A slightly smaller font is better than a second line with one word.
+  if (emWidth(title, true) <= (width - 2 * margin) / 24) return [title];
   const em = (width - 2 * margin) / 26;
   const whole = wrapToEmWidth(title, em, 2, true);
   const [, subject = "", outcome = ""] = /^(.*[:：?？!！])\s*([^:：?？!！]+)$/su.exec(title) ?? [];
