@@ -140,3 +140,14 @@ test("a link that the scenario cuts for the whole run cannot be healed", () => {
   const [first] = scenesOf({ servers: 3, network: { cut: [{ between: [1, 2] }] } });
   expect(first?.network).toEqual({ sides: [], cuts: [{ from: 0, to: 1, isOneWay: false }], canHeal: false });
 });
+
+test("a server that votes with the start of an epoch does not show a different last write next to it", () => {
+  const voting = scenesOf("five-server-cold-start", "fail-3@5").findLast(({ caption }) => caption.startsWith("First"));
+  expect(voting?.cells.map(({ text }) => text)).toEqual(["(1, 0:0)", "(2, 0:0)", "down", "(4, 1:0)", "(5, 1:0)"]);
+  expect(voting?.writes).toEqual(["0:0", "0:0", "0:0", "", ""]);
+});
+
+test("a closing note does not call a server the leader after it has failed", () => {
+  const captions = scenesOf("five-server-cold-start", "fail-3@5").map(({ caption }) => caption);
+  expect(captions).toContain("The votes of S4 and S5 changed nothing, because S3 was already the leader.");
+});

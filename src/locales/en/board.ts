@@ -342,8 +342,8 @@ export const en = {
   /** Real servers may have different server lists, and then each leader can have a majority of its own list. */
   overlapMeaning: (isLog: boolean) =>
     `${isLog ? "If their server lists are the same, only" : "Only"} one can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
-  lateVotes: (sids: readonly number[], leader: number) =>
-    `The ${pluralForm(sids, "vote", "votes")} of ${shortServers(sids)} ${pluralForm(sids, "changes", "change")} nothing, because S${leader} is already the leader.`,
+  lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
+    `The ${pluralForm(sids, "vote", "votes")} of ${shortServers(sids)} ${isPast ? "changed" : pluralForm(sids, "changes", "change")} nothing, because S${leader} ${isPast ? "was" : "is"} already the leader.`,
   passedOver: (sid: number, leader: number, by: BetterBy | undefined, why: PassedOverReason) => {
     const question =
       why.kind === "led" || by === undefined

@@ -217,7 +217,8 @@ export const zhCN: BoardMessages = {
       : `${servers(sids)} 同时处于 LEADING 状态。`,
   overlapMeaning: (isLog) =>
     `${isLog ? "如果它们的服务器列表相同，那么" : ""}只有一台能得到过半支持并提交事务；得不到过半支持的 Leader 会在 initLimit 或 syncLimit 超时后放弃。`,
-  lateVotes: (sids, leader) => `${servers(sids)} 投给自己的票不起作用，因为 S${leader} 已经是 Leader。`,
+  lateVotes: (sids, leader, isPast) =>
+    `${servers(sids)} 投给自己的票不起作用，因为 S${leader} ${isPast ? "当时" : ""}已经是 Leader。`,
   passedOver: (sid, leader, by, why) => {
     const question =
       why.kind === "led" || by === undefined

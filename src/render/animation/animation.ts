@@ -39,7 +39,7 @@ export interface Scene {
   readonly known?: readonly (readonly KnownVote[])[];
   /** The place in the real system's source code that this scene corresponds to. */
   readonly source?: string;
-  /** Each server's last write. Only simulations of ZooKeeper have this field and the next two. */
+  /** Each server's last write, or "" to show none. Only simulations of ZooKeeper have this field and the next two. */
   readonly writes?: readonly string[];
   readonly presence?: readonly Presence[];
   readonly moment?: Moment;

@@ -19,7 +19,7 @@ import { buildBoard, type RowContext } from "../board/rows.ts";
 import { chooseBoardNotation } from "../common/notation.ts";
 import { renderCaption } from "./captions.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
-import { buildLabelScene, type PlannedScene, type SceneContext } from "./scene.ts";
+import { buildLabelScene, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
 
 /** The last write of each server, by sid. */
 type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
@@ -43,6 +43,7 @@ export function planScenes(
     rows,
     messages,
     lastWrites: trackLastWrites(view),
+    ownVotes: trackOwnVotes(view),
     networkAt: trackNetwork(view),
   };
   const frames = chapters.flatMap((chapter) => chapter.frames);

@@ -17,6 +17,8 @@ export interface SceneContext {
   readonly rows: RowContext;
   readonly messages: AnimationMessages;
   readonly lastWrites: ReturnType<typeof trackLastWrites>;
+  /** The zxid in each server's latest vote for itself. */
+  readonly ownVotes: ReturnType<typeof trackOwnVotes>;
   readonly networkAt: NetworkLookup;
 }
 
@@ -43,7 +45,7 @@ export function buildLabelScene(frame: Frame, row: number, context: SceneContext
 export function buildScene(
   { holdings, moment }: Snapshot,
   rowCount: number,
-  { view, rows, lastWrites, networkAt }: SceneContext,
+  { view, rows, lastWrites, ownVotes, networkAt }: SceneContext,
   changed: ReadonlySet<number> = new Set(),
 ): PlannedScene {
   const leaders = countLeaders(holdings);
@@ -63,9 +65,21 @@ export function buildScene(
   if (view.trace.header.source === "log") return scene;
   return {
     ...scene,
-    writes: sids.map((sid) => formatBoardZxid(lastWrites.of(sid, moment)?.zxid ?? 0n, rows.notation)),
+    writes: [...holdings].map(([sid, { kind }]) => {
+      const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
+      // A server may vote with the zxid that starts an epoch, which is not a write. Showing both would confuse.
+      const isReplaced = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
+      return isReplaced ? "" : formatBoardZxid(zxid, rows.notation);
+    }),
     presence: sids.map((sid) => view.servers.of(sid, moment)?.presence ?? "off"),
   };
+}
+
+export function trackOwnVotes(view: ZooKeeperView) {
+  const initial = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, { zxid }]));
+  return view.follow(initial, (event) =>
+    event.type === "vote" && event.by === "initial" ? { zxid: event.vote.zxid } : undefined,
+  );
 }
 
 /** Returns the two highest counts above one vote, or else a single count. A guessed quorum gives none. */

@@ -91,7 +91,7 @@ export function renderFooter(
 /** Explains the result below a slide: by the order of votes, or else by the reason why the best vote did not win. */
 export function describeSlideResult(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string[] {
   const exceptions = findElectionStatements(view, chapters)
-    .filter(({ kind }) => kind === "passed-over" || kind === "late-votes")
+    .filter((one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast))
     .map((statement) => describeStatement(statement, words));
   return [exceptions.at(-1) ?? words.rule, ...describeOverlaps(view, chapters, words)];
 }
@@ -118,7 +118,7 @@ function describeStatement(statement: FooterStatement, words: BoardMessages, isO
     case "overlap":
       return words.overlap(statement.sids, statement.ms, statement.isOver);
     case "late-votes":
-      return words.lateVotes(statement.sids, statement.leader);
+      return words.lateVotes(statement.sids, statement.leader, statement.isPast);
     case "passed-over":
       return words.passedOver(statement.sid, statement.leader, statement.by, statement.why);
     case "newer-election":

@@ -50,7 +50,13 @@ export type FooterStatement = Proof &
      */
     | { readonly kind: "overlap"; readonly sids: readonly number[]; readonly ms: number; readonly isOver: boolean }
     /** These servers voted for themselves while `leader` was serving, and then joined it. */
-    | { readonly kind: "late-votes"; readonly sids: readonly number[]; readonly leader: number }
+    | {
+        readonly kind: "late-votes";
+        readonly sids: readonly number[];
+        readonly leader: number;
+        /** Whether that leader has stopped leading by the end of the trace. */
+        readonly isPast: boolean;
+      }
     | ({ readonly kind: "passed-over" } & PassedOver)
     /**
      * The servers in `sids` switched to a newer election, with electionEpoch `epoch`. `there` is a server that was
@@ -172,7 +178,14 @@ function findLateVotes(
   const leader = joins.at(-1)?.leader;
   if (leader === undefined) return undefined;
   const last = joins.filter((join) => join.leader === leader);
-  return { kind: "late-votes", sids: sidsOf(last), leader, events: sortUnique(last.flatMap(({ events }) => events)) };
+  const isPast = timeline.serverAt(leader, timeline.end).kind !== "leads";
+  return {
+    kind: "late-votes",
+    sids: sidsOf(last),
+    leader,
+    isPast,
+    events: sortUnique(last.flatMap(({ events }) => events)),
+  };
 }
 
 /**
