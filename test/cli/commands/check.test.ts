@@ -67,6 +67,7 @@ describe("--counterexample", async () => {
   test.each([
     ["table", "S2 and S3 were LEADING at the same time"],
     ["explain", "S2 and S3 are now both LEADING"],
+    ["explain --full", "S1 waits 202 ms in case"],
     ["table -f svg", "zk-elect check chose the delays"],
   ])("prints a trace that %s reads", async (command, text) => {
     const { out, err } = await run(command.split(" "), { stdin });

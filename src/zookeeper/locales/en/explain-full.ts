@@ -425,8 +425,9 @@ export const en = {
   toldObserver: "A server answers an observer with its current vote, not with the vote that it proposes while LOOKING.",
   /** Prefixes a text with its election epoch, for a part that has several elections. */
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
-  waitsOut: (sids: readonly number[], ms: Span) =>
-    `${pluralForm(sids, "It", "Each")} waits ${span(ms)} ms in case a better vote is still on its way; none arrives.`,
+  /** @param isNamed true if other servers waited for a different time, so the sentence must name these */
+  waitsOut: (sids: readonly number[], ms: Span, isNamed: boolean) =>
+    `${isNamed ? `${servers(sids)} ${pluralForm(sids, "waits", "wait")}` : pluralForm(sids, "It waits", "Each waits")} ${span(ms)} ms in case a better vote is still on its way; none arrives.`,
   joins: (sids: readonly number[], leader: number, told: readonly number[], isQuorum: boolean) => {
     const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}`;
     if (told.length === 0) return `${joins}; the trace does not show who reported it.`;

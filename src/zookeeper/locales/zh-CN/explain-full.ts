@@ -302,8 +302,8 @@ export const zhCN: ExplainMessages = {
   countedEach: (sids, vote, least) => `${servers(sids)} 各自统计到 ${vote} 至少获得 ${votes(least)}，过半。`,
   toldObserver: "服务器回复观察者时，用的是当前的选票，而不是 LOOKING 期间提议的选票。",
   inElection: (epoch, text) => `选举轮次 ${epoch}：${text}`,
-  waitsOut: (sids, ms) =>
-    `${sids.length === 1 ? "再等" : "各等"} ${formatSpan(ms, " 至 ")} ms，以防更优的选票还在路上；没有收到更优的选票。`,
+  waitsOut: (sids, ms, isNamed) =>
+    `${isNamed ? `${servers(sids)} ` : ""}${sids.length === 1 ? "再等" : "各等"} ${formatSpan(ms, " 至 ")} ms，以防更优的选票还在路上；没有收到更优的选票。`,
   joins: (sids, leader, told, isQuorum) => {
     if (told.length === 0) return `${servers(sids)} 加入 Leader S${leader}；trace 中看不出是谁答复的。`;
     if (!isQuorum)

@@ -164,7 +164,9 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   )?.epoch;
   return [
     ...countedTexts(decided, context),
-    ...waited.map((group) => words.waitsOut(sidsOf(group), spanOf(group.map((fact) => fact.waited ?? 0)))),
+    ...waited.map((group) =>
+      words.waitsOut(sidsOf(group), spanOf(group.map((fact) => fact.waited ?? 0)), waited.length > 1),
+    ),
     ...(there.length > 0 ? [messages.become(describeDecidedRoles(there, observers))] : []),
     ...gone.map((group) => messages.decideOn(sidsOf(group), group[0].leader, group[0].leaderState)),
     ...(epoch === undefined ? [] : [messages.established(epoch)]),
