@@ -56,7 +56,7 @@ export const lessons = {
     shows: "five-server-restart",
     more: "zk-elect simulate --play",
     asks: [{ election: leaderFails, kinds: ["leader", "vote", "needed"] }],
-    answers: "bca",
+    answers: "aab",
   },
   start: {
     shows: "five-server-cold-start",
