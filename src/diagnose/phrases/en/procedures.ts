@@ -1,7 +1,6 @@
 /**
  * The procedures that move or remove a server's data. Fixes use these and do not word their own.
- * `test/recordings/rehearse.sh` follows the steps of `resyncFromLeader`, `joinServers` and `rescueOverwritten` on real
- * servers: run it after changing one of them.
+ * `test/real/procedures` performs each of them on real servers, word for word: run `npm run test:real` after a change.
  */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
@@ -151,24 +150,33 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `No other server has this data, so restore a backup:${changeFiles(sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
 }
 
+/** The last steps of a procedure that may leave several servers empty. Like `rebuildFrom`, they start a bare quorum first. */
+const startEmptyServersLast = [
+  "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.",
+  `Wait until there is a leader (${askMode}), then start the remaining servers.`,
+];
+
 /** Returns the steps to move a dataDir out of a folder that the system cleans up. */
 export function moveDataDir(sids: readonly number[]): string {
   const name = nameServers(sids);
   return numberSteps([
-    `Set dataDir of ${name} to a folder that is not cleaned up.`,
-    "If the old dataDir still has a version-2 folder, copy that folder into the new dataDir.",
+    `Set dataDir of ${name}, and dataLogDir if that is set, to new folders that are not cleaned up. Keep the old folders.`,
+    `If the old dataDir still has a version-2 folder, copy the ${folders} from the old folders into the new ones.`,
     "Write the server's id into the file myid in the new dataDir.",
-    `Start ${name}.`,
+    ...startEmptyServersLast,
   ]);
 }
 
 /** Returns the steps to give separate folders to servers that share a dataDir. */
 export function separateDataDirs(sids: readonly number[], folder: string): string {
+  const names = sids.length < 2 ? "the servers that share the folder" : servers(sids);
   return numberSteps([
-    `Stop ${sids.length < 2 ? "the servers that share the folder" : servers(sids)}.`,
+    `Stop ${names}.`,
     `Copy ${folder} to a safe place.`,
-    "Give each server its own dataDir (and dataLogDir, if that is set), with its own myid file.",
-    "Do not start the servers on empty folders unless the data is not needed, or a quorum of other servers has the data.",
+    `Give ${names} a new dataDir each (and a new dataLogDir, if that is set), with its own myid file.`,
+    `If the data is not needed, or if the other servers have a leader (${askMode}), start ${names}. You are done.`,
+    `Copy the ${folders} from the old folders into the new folders of ${sids.length < 2 ? "one server" : `S${sids[0]}`} only.`,
+    ...startEmptyServersLast,
   ]);
 }
 
@@ -190,12 +198,18 @@ export function electNewestData(leaders: readonly number[]): string {
   ]);
 }
 
-/** Returns the steps to create the empty databases of a new ensemble that has `db.autocreate=false`. */
+/**
+ * Returns the steps to create the empty databases of a new ensemble that has `db.autocreate=false`.
+ *
+ * They do not use zkServer-initialize.sh. That script creates the file `initialize` in dataDir, but the server looks for
+ * it in dataLogDir (`FileTxnSnapLog.restore`).
+ */
 export function initializeEnsemble(): string {
   return numberSteps([
     "Stop all servers.",
     `On every server, copy the ${folders} to a safe place.`,
-    "On every server, run zkServer-initialize.sh --force --myid=N with that server's id. This empties the version-2 folders, and allows one start with an empty database.",
+    "On every server, remove all files from those version-2 folders.",
+    "On every server, create an empty file named initialize in dataLogDir, or in dataDir if dataLogDir is not set. This allows one start with an empty database.",
     "Start all servers.",
   ]);
 }
@@ -204,7 +218,9 @@ export function initializeEnsemble(): string {
 export function replaceContainer(): string {
   return numberSteps([
     "Copy dataDir and dataLogDir from the container to a safe place (docker cp).",
-    "Remove the container (docker rm), and create the new one.",
+    "Remove the container (docker rm). Create the new container without starting it (docker create).",
+    "Unless the new container mounts the same data, copy both folders into it (docker cp). The user that runs ZooKeeper must own them.",
+    "Start the new container (docker start).",
   ]);
 }
 

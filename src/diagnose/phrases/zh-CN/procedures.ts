@@ -135,24 +135,33 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `其他服务器都没有这份数据，只能从备份恢复：${changeFiles(sids, `用以前的备份替换${name}的 version-2 目录。${withoutBackup}`)}`;
 }
 
+/** The last steps of a procedure that may leave several servers empty. */
+const startEmptyServersLast = [
+  "先启动所有有数据但还没有运行的服务器。再启动没有数据的服务器，数量以刚好过半为准：启动得更多，就可能选出没有数据的 Leader。",
+  `等到选出 Leader（${askMode}），再启动其余服务器。`,
+];
+
 /** Returns the steps to move a dataDir out of a folder that the system cleans up. */
 export function moveDataDir(sids: readonly number[]): string {
   const name = nameServers(sids);
   return numberSteps([
-    `把${name}的 dataDir 改到不会被清理的目录。`,
-    "如果原来的 dataDir 中还有 version-2 目录，把该目录复制到新的 dataDir。",
+    `把${name}的 dataDir 改到不会被清理的新目录；如果设置了 dataLogDir，也同样修改。保留原来的目录。`,
+    `如果原来的 dataDir 中还有 version-2 目录，把原来的 ${folders}复制到对应的新目录。`,
     "在新的 dataDir 中新建文件 myid，写入服务器 ID。",
-    `启动${name.trimEnd()}。`,
+    ...startEmptyServersLast,
   ]);
 }
 
 /** Returns the steps to give separate folders to servers that share a dataDir. */
 export function separateDataDirs(sids: readonly number[], folder: string): string {
+  const names = sids.length < 2 ? "共用该目录的服务器" : ` ${servers(sids)} `;
   return numberSteps([
-    `停止${sids.length < 2 ? "共用该目录的服务器" : ` ${servers(sids)}`}。`,
+    `停止${names.trimEnd()}。`,
     `把 ${folder} 备份到安全的位置。`,
-    "给每台服务器设置各自的 dataDir（如果设置了 dataLogDir，也要分开），并写好各自的 myid 文件。",
-    "除非不再需要这些数据，或者过半的其他服务器还有这些数据，否则不要用空目录启动这些服务器。",
+    `给${names}各设置一个新的 dataDir（如果设置了 dataLogDir，也各用一个新目录），并写好各自的 myid 文件。`,
+    `如果不再需要这些数据，或者其余服务器有 Leader（${askMode}），启动${names}即可，不必执行后面的步骤。`,
+    `把原来的 ${folders}只复制到${sids.length < 2 ? "其中一台服务器" : ` S${sids[0]} `}的新目录。`,
+    ...startEmptyServersLast,
   ]);
 }
 
@@ -179,7 +188,8 @@ export function initializeEnsemble(): string {
   return numberSteps([
     "停止所有服务器。",
     `在每台服务器上，把 ${folders}备份到安全的位置。`,
-    "在每台服务器上，用各自的 ID 运行 zkServer-initialize.sh --force --myid=N。该命令会清空 version-2 目录，并允许用空数据库启动一次。",
+    "在每台服务器上，删除上述 version-2 目录中的所有文件。",
+    "在每台服务器的 dataLogDir 中（如果没有设置 dataLogDir，就在 dataDir 中）新建一个名为 initialize 的空文件。该文件允许用空数据库启动一次。",
     "启动所有服务器。",
   ]);
 }
@@ -188,7 +198,9 @@ export function initializeEnsemble(): string {
 export function replaceContainer(): string {
   return numberSteps([
     "把容器中的 dataDir 和 dataLogDir 备份到安全的位置（docker cp）。",
-    "删除该容器（docker rm），再创建新的容器。",
+    "删除该容器（docker rm）。创建新的容器，但先不要启动（docker create）。",
+    "如果新容器没有挂载同一份数据，把这两个目录复制到新容器中（docker cp）。目录的所有者必须是运行 ZooKeeper 的用户。",
+    "启动新容器（docker start）。",
   ]);
 }
 
