@@ -122,7 +122,7 @@ describe("numbered steps", () => {
     expect(await print("-f", "markdown")).toMatch(/^- Fix: .*\n {2}1\. Check .*\n {2}2\. Stop S1\.$/m);
   });
 
-  test("are separate lines in a GitHub annotation, where rehearse.sh reads them", async () => {
+  test("are separate lines in a GitHub annotation", async () => {
     expect(await print("-f", "github")).toContain("%0A2. Stop S1.%0A3. ");
   });
 });
