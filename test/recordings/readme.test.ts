@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { recipes } from "./recipes.ts";
 
 // The README quotes lines of the recordings, so that people can check findings. These tests check the quotations.
 
 const recordings = join(import.meta.dirname, "../../fixtures/logs");
 const readme = readFileSync(join(import.meta.dirname, "README.md"), "utf8");
-const scenarios = readFileSync(join(import.meta.dirname, "scenarios.sh"), "utf8");
 
 const named = [...readme.matchAll(/^### ([\w-]+)\n((?:(?!#).*\n)+)/gm)].map(([, folder = "", lines = ""]) => ({
   folder,
@@ -28,9 +28,8 @@ describe.each(named)("$folder", ({ folder, lines }) => {
   });
 });
 
-test("every scenario is in the README, and was recorded", () => {
-  const [, list = ""] = /^scenarios=\(([^)]*)\)/m.exec(scenarios) ?? [];
-  const known = list.trim().split(/\s+/);
+test("every recipe is in the README, and was recorded", () => {
+  const known = Object.keys(recipes);
   expect(named.map(({ folder }) => folder)).toEqual(known);
   expect(readdirSync(recordings)).toEqual(expect.arrayContaining(known));
 });
