@@ -74,7 +74,8 @@ const actions: Record<string, Action> = {
     deployment,
     sids,
   }) => {
-    if ((await deployment.ensemble.settle()) === null) return undefined;
+    const modes = await Promise.all(deployment.except(...sids).map((sid) => deployment.askMode(sid)));
+    if (!modes.includes("leader")) return undefined;
     await deployment.start(sids);
     return "done";
   },
