@@ -43,10 +43,13 @@ export function planLab(cluster: Cluster): Plan {
   const hasOwnTicks = (["tickTime", "initLimit", "syncLimit"] as const).some(
     (name) => cluster.timing[name] !== defaultTiming[name],
   );
+  // Only a pause or a partition has to wait for syncLimit. Otherwise a short limit only risks timeouts on a busy machine.
+  const needsTimeout = cluster.steps.some(({ action }) => action.kind === "pause" || action.kind === "partition");
+  const defaultTicks = needsTimeout ? labTicks : { ...labTicks, syncLimit: labTicks.initLimit };
   const isChanged = servers.some(({ zxid }, index) => zxid !== cluster.servers[index]?.zxid);
   return {
     members: servers,
-    ticks: hasOwnTicks ? { tickTime, initLimit, syncLimit } : labTicks,
+    ticks: hasOwnTicks ? { tickTime, initLimit, syncLimit } : defaultTicks,
     settings: [
       `fastleader.minNotificationInterval=${minNotificationInterval}`,
       `fastleader.maxNotificationInterval=${maxNotificationInterval}`,

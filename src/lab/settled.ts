@@ -72,3 +72,9 @@ export function parsePeerStatus(sid: number, log: string): PeerStatus {
   }
   return { sid, state, learners: [...learners.values()] };
 }
+
+/** Returns whether the last Zab phase in a log is not broadcast. Releases before 3.6 log no phases. */
+export function isBeforeBroadcast(log: string): boolean {
+  const last = log.match(/ - Peer state changed: .*/g)?.at(-1);
+  return last !== undefined && !last.endsWith(" - broadcast");
+}

@@ -61,7 +61,8 @@ test("a snapshot covers all but the last 10,000 transactions of a long history",
 });
 
 test("a scenario's own ticks replace the lab's short ones", async () => {
-  expect((await plan({ servers: 3 })).ticks).toEqual({ tickTime: 500, initLimit: 20, syncLimit: 5 });
+  expect((await plan("paused-leader")).ticks).toEqual({ tickTime: 500, initLimit: 20, syncLimit: 5 });
+  expect((await plan({ servers: 3 })).ticks).toEqual({ tickTime: 500, initLimit: 20, syncLimit: 20 });
   const { ticks } = await plan({ servers: 3, timing: { syncLimit: 2 } });
   expect(ticks).toEqual({ tickTime: 2000, initLimit: 10, syncLimit: 2 });
 });

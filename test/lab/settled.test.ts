@@ -1,7 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { findSettledLeader, type Partition, type PeerStatus, parsePeerStatus } from "../../src/lab/settled.ts";
+import {
+  findSettledLeader,
+  isBeforeBroadcast,
+  type Partition,
+  type PeerStatus,
+  parsePeerStatus,
+} from "../../src/lab/settled.ts";
 
 const members = [1, 2, 3].map((sid) => ({ sid, role: "participant" as const }));
 const leads = (sid: number, ...learners: number[]): PeerStatus => ({ sid, state: "LEADING", learners });
@@ -37,4 +43,11 @@ test("a leader's log shows which learners are connected", () => {
   const goodbye = "[LearnerHandler-/127.0.0.1:45492:LearnerHandler@737] - ******* GOODBYE /127.0.0.1:45492 ********\n";
   expect(parsePeerStatus(3, log + goodbye)).toEqual(leads(3, 1, 4, 5));
   expect(parsePeerStatus(3, `${log}[QuorumPeer@1455] - LOOKING\n`)).toEqual(looks(3));
+});
+
+test("a server is not ready until it has logged the broadcast phase, if it logs phases", () => {
+  const logOf = (...phases: string[]) => phases.map((phase) => `[Peer@917] - Peer state changed: ${phase}\n`).join("");
+  expect(isBeforeBroadcast(logOf("following - broadcast", "looking", "leading - synchronization"))).toBe(true);
+  expect(isBeforeBroadcast(logOf("leading - synchronization", "leading - broadcast"))).toBe(false);
+  expect(isBeforeBroadcast("[Peer@1549] - LEADING\n")).toBe(false);
 });

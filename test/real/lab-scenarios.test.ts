@@ -25,7 +25,7 @@ async function checkScenario(line: string, leader: number, firstVotes: Record<nu
     .map((text): Line => JSON.parse(text));
   expect(trace[0]).toMatchObject({ type: "trace", source: "log" });
   const votes = trace.filter(({ type, by }) => type === "vote" && by === "initial").reverse();
-  expect(Object.fromEntries(votes.map(({ sid, vote }) => [sid, vote.zxid]))).toEqual(firstVotes);
+  expect(Object.fromEntries(votes.map(({ sid, vote }) => [sid, vote.zxid])), lab.err).toEqual(firstVotes);
   const real = trace.at(-1)?.leader;
   const comparison = real === leader ? "as in the simulation" : `but in the simulation S${leader} does`;
   expect(lab.err).toContain(`On the real servers S${real} leads, ${comparison}.`);
@@ -66,9 +66,9 @@ test("each write takes one zxid, a wiped server restarts empty, and --keep leave
 test("logs that contradict the election algorithm give exit code 1, even with --quiet", async () => {
   // S1's log now claims that S1 starts with the newest data, so S1 must not adopt the vote of S2.
   const falsify = "/myid:1.*(New election|n.leader:1,)/ s/zxid([=:])0x5/zxid\\10x9/";
-  const lab = new LabProcess("--servers 2 --zxid 5,7 --json --quiet", environmentWithOnlyJava(falsify));
+  const lab = new LabProcess("--servers 2 --zxid 5,7 --quiet", environmentWithOnlyJava(falsify));
   expect(await lab.ended, lab.err).toBe(1);
-  expect(lab.err).toMatch(/^server-1\/zookeeper\.log:\d+: /m);
+  expect(lab.out).toMatch(/^server-1\/zookeeper\.log:\d+: /m);
   expect(lab.err).toContain("The real logs contradict the model.");
 });
 

@@ -15,7 +15,12 @@ import { judgeRun } from "../../lab/verdict.ts";
 import { tableMessagesOf } from "../../locales/index.ts";
 import { serializeStep } from "../../scenario/normalize/serialize.ts";
 import { pairZxid } from "../../zxid.ts";
-import { addTraceOutputOptions, optionValueError, type TraceOutputOptions } from "../options/output-options.ts";
+import {
+  addTraceOutputOptions,
+  isStdout,
+  optionValueError,
+  type TraceOutputOptions,
+} from "../options/output-options.ts";
 import { setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import type { CommandContext } from "../terminal/command-context.ts";
@@ -122,6 +127,10 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const isBoard = options.format === "table";
   // In other formats, standard output is only the trace. `--quiet` must not hide a negative verdict.
   if (!isBoard) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
+  // The verdict ends the board, where `| head` or `--output` would hide a contradiction.
+  else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
+    notices.printError(messages.contradiction);
+  }
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
     // The board of the prelude would show zxids that are not in the scenario.

@@ -17,7 +17,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Member, Ticks } from "../config-files.ts";
 import { buildMemberLines, buildServerSettings, labTicks, loggingFiles } from "../config-files.ts";
 import { LabError, LabTimeout } from "../lab-error.ts";
-import { canReach, findSettledLeader, type Partition } from "../settled.ts";
+import { canReach, findSettledLeader, isBeforeBroadcast, type Partition } from "../settled.ts";
 import { registerCleanup } from "./cleanup.ts";
 import { Writer } from "./client.ts";
 import { findInstallation, type Installation } from "./installation.ts";
@@ -299,8 +299,9 @@ export class Ensemble {
     return this.servers.filter(({ condition }) => condition === "running").map((server) => server.readStatus());
   }
 
-  /** Asks the servers in turn, because each question adds a line to a server's log. */
+  /** Returns whether the servers serve clients, and have logged that they do. A server logs it a moment later. */
   async #areServing(sids: readonly number[]): Promise<boolean> {
+    if (sids.some((sid) => isBeforeBroadcast(this.server(sid).readLog("latest")))) return false;
     for (const sid of sids) {
       if (!/^Mode: (?:leader|follower|observer)$/m.test(await this.server(sid).ask("srvr"))) return false;
     }
