@@ -1,4 +1,4 @@
-// Measures the size of the playground, and how long Chromium takes for a step and for a change, including layout.
+// Measures the size of the playground, and the CPU time that Chromium's main thread needs for a step and for a change.
 import { statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { load, withSession } from "../../page/session.mjs";
@@ -7,32 +7,36 @@ import { median, print } from "../measure.mjs";
 export function bench() {
   return withSession(async (session) => {
     print("playground.html", `${(statSync(fileURLToPath(session.playground)).size / 1000).toFixed(0)} kB`);
-    const page = await session.newPage({ reducedMotion: "no-preference" });
+    const page = await session.newPage();
+    const timeInPage = await createTimer(page);
+    const click = (selector) =>
+      timeInPage(`document.querySelector('${selector}').dispatchEvent(new MouseEvent("click"))`);
     for (const name of ["five-server-restart", "repeated-failures", "hierarchical-groups"]) {
       await load(page, `${session.playground}#show=${name}&scene=1`);
-      const { steps, changeMs, baselineMs } = await page.evaluate(timeSteps);
-      const step = `${median(steps).toFixed(0)} ms (slowest ${Math.max(...steps).toFixed(0)})`;
-      const ratio = (median(steps) / baselineMs).toFixed(1);
-      print(`page, ${name}`, `step ${step}, ${ratio} times a bare layout; change ${changeMs.toFixed(0)} ms`);
+      const steps = [];
+      while (await page.isEnabled("footer .next")) steps.push(await click("footer .next"));
+      // The baseline draws the last scene again without running the page's code.
+      const redrawMs = await timeInPage('document.body.append(document.getElementById("page"))');
+      await click('.server[data-shape="leads"]');
+      const changeMs = await click('[data-action="fail"]');
+      const step = `${median(steps).toFixed(0)} ms of CPU (slowest ${Math.max(...steps).toFixed(0)})`;
+      const ratio = (median(steps) / redrawMs).toFixed(1);
+      print(`page, ${name}`, `step ${step}, ${ratio} times a redraw; change ${changeMs.toFixed(0)} ms`);
     }
   });
 }
 
-/** Runs in the browser. The baseline is the time to lay out the last scene again without running the page's code. */
-async function timeSteps() {
-  const time = async (act) => {
-    await new Promise(requestAnimationFrame);
-    const begin = performance.now();
-    act();
-    await new Promise((resolve) => setTimeout(resolve));
-    document.body.getBoundingClientRect();
-    return performance.now() - begin;
+/** Returns a function that runs a script in the page, and returns the CPU time in ms until the result is painted. */
+async function createTimer(page) {
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send("Performance.enable");
+  const cpuMs = async () => {
+    const { metrics } = await devTools.send("Performance.getMetrics");
+    return metrics.find(({ name }) => name === "ThreadTime").value * 1000;
   };
-  const click = (selector) =>
-    document.querySelector(selector).dispatchEvent(new MouseEvent("click", { bubbles: true }));
-  const steps = [];
-  while (!document.querySelector("footer .next").disabled) steps.push(await time(() => click("footer .next")));
-  const baselineMs = await time(() => document.body.append(document.getElementById("page")));
-  await time(() => click('.server[data-shape="leads"]'));
-  return { steps, baselineMs, changeMs: await time(() => click('[data-action="fail"]')) };
+  return async (script) => {
+    const begin = await cpuMs();
+    await page.evaluate(`${script}; new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))`);
+    return (await cpuMs()) - begin;
+  };
 }
