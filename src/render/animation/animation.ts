@@ -3,7 +3,7 @@ import type { Presence } from "../../trace/trackers/server-status.ts";
 import type { BoardCell, BoardRow, NetworkState } from "../board/board.ts";
 
 export interface Animation {
-  /** What happens, without the result. Absent if the scenario has no title and no single cause. */
+  /** The heading without the result. Absent if the scenario has no title and no single cause. */
   readonly subject?: string | undefined;
   /** The subject and the result. */
   readonly title: string;
@@ -62,7 +62,7 @@ export interface Focus {
 }
 
 /**
- * What becomes of a message. `sent`: it is still on its way. `counted`: it agrees with the receiver's vote. `reply`: it
+ * The outcome of a message. `sent`: it is still on its way. `counted`: it agrees with the receiver's vote. `reply`: it
  * names an existing leader. `lost`: it does not arrive.
  */
 export type Fate = "sent" | "adopted" | "rejected" | "counted" | "reply" | "lost";

@@ -50,15 +50,15 @@ export interface FittedText {
  * Fits text into a box. Uses one line if that is legible, and otherwise the line break that allows the largest font.
  */
 export function fitText(words: string, { width, height, most, isBold }: TextBox): FittedText {
-  const blanks = [...words.matchAll(/ /g)].map(({ index }) => [words.slice(0, index), words.slice(index + 1)]);
-  const way = (lines: readonly string[]): FittedText => {
+  const splits = [...words.matchAll(/ /g)].map(({ index }) => [words.slice(0, index), words.slice(index + 1)]);
+  const fitLines = (lines: readonly string[]): FittedText => {
     const em = Math.max(...lines.map((line) => emWidth(line, isBold)));
     const size = Math.min(most, width / em, height / (1 + (lines.length - 1) * lineHeight));
     return { lines, size, width: em * size, height: size * (1 + (lines.length - 1) * lineHeight) };
   };
-  const one = way([words]);
+  const one = fitLines([words]);
   if (one.size >= minLegibleSize) return one;
-  return blanks.map(way).reduce((best, other) => (other.size > best.size ? other : best), one);
+  return splits.map(fitLines).reduce((best, other) => (other.size > best.size ? other : best), one);
 }
 
 /** Draws the lines of fitted text, centred on `x` and `y`. */
