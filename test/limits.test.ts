@@ -2,12 +2,14 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { maxBytesWithoutText } from "../src/app/files/binary-stream-guard.ts";
+import { maxTargets } from "../src/app/live/status-input.ts";
 import { maxFaults } from "../src/app/run/check.ts";
 import { maxRuns } from "../src/app/run/compare.ts";
 import { maxPathDepth as maxPathParts } from "../src/archives/archive.ts";
 import { maxMegabytes } from "../src/archives/memory-budget.ts";
 import { alwaysAllowedBytes, maxRatio } from "../src/archives/unpack-limit.ts";
 import { maxQuestions } from "../src/cli/commands/quiz.ts";
+import { maxResponseBytes } from "../src/cli/node/network.ts";
 import { maxTasks } from "../src/deployment/compose-project.ts";
 import { maxConfig, maxHeadLines } from "../src/diagnose/input/file-head.ts";
 import { maxLength as maxExportBytes } from "../src/logs/exports/json-document.ts";
@@ -78,6 +80,8 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "servers told apart in one file": [maxServersPerLog],
   "election lines read ahead to find members and clock skew": [readAheadPerLog, totalReadAhead],
   "size of a configuration file": [maxConfig],
+  addresses: [maxTargets],
+  "size of one answer": [maxResponseBytes],
   "bytes before the first text": [maxBytesWithoutText],
   "unpacked size": [alwaysAllowedBytes, maxRatio],
   "packed data held in memory, of a `.tar.gz` or a pipe": [maxMegabytes * 1e6],

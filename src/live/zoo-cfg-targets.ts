@@ -37,3 +37,8 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
       : { ...target, sid },
   );
 }
+
+/** Returns whether a configuration sets the servers' timeouts. A dynamic configuration file does not. */
+export function hasTiming(text: string): boolean {
+  return readProperties(text).some(({ key }) => key === "syncLimit");
+}

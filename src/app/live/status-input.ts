@@ -26,7 +26,7 @@ export interface StatusInput {
 }
 
 /** The most addresses that are asked at once. Each takes up to five file descriptors. */
-const maxTargets = 100;
+export const maxTargets = 100;
 
 /** @throws InputError for a malformed address or an unusable file, before any server is contacted */
 export async function openStatusInput(

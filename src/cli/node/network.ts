@@ -4,7 +4,7 @@ import type { SecureContext } from "node:tls";
 import type { ClientOptions, Network, Reply, Request, Send } from "../../live/network.ts";
 
 /** The longest accepted response. The longest real one, to `mntr`, is about 20 KB and grows with the top-level znodes. */
-const maxResponseBytes = 1 << 20;
+export const maxResponseBytes = 1 << 20;
 
 export const nodeNetwork: Network = {
   createClient,
