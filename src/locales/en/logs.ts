@@ -81,7 +81,7 @@ export const en = {
     const [first, second] = sids;
     const who =
       first === undefined ? "the server runs" : `${servers(sids)} ${second === undefined ? "runs" : "each run"}`;
-    return `${who} stand-alone (${place}): zoo.cfg has no server.N lines, so there is no ensemble and no election; add the same server.N lines on every server`;
+    return `${who} standalone (${place}): zoo.cfg has no server.N lines, so there is no ensemble and no election; add the same server.N lines on every server`;
   },
   noElection: "note: these logs contain no votes, so there is no election to show",
   diverged: (count: number) =>

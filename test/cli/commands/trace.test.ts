@@ -411,11 +411,11 @@ describe("logs that do not belong together", () => {
     const log = `[2024-05-06 03:12:00,100] WARN ${line} (org.apache.zookeeper.server.quorum.QuorumPeerMain)\n`;
     const files = { "zk1/zookeeper.log": log, "zk2/zookeeper.log": log };
     const said =
-      "S1 and S2 each run stand-alone (zk1/zookeeper.log:1): zoo.cfg has no server.N lines, so there is no ensemble and no election; add the same server.N lines on every server\n";
+      "S1 and S2 each run standalone (zk1/zookeeper.log:1): zoo.cfg has no server.N lines, so there is no ensemble and no election; add the same server.N lines on every server\n";
     const { code, out, err } = await run(["trace", ...Object.keys(files)], { files });
     expect({ code, out, err }).toEqual({ code: 1, out: "", err: `zk-elect: ${said}` });
     expect(await run(["explain", ...Object.keys(files)], { files })).toMatchObject({ code: 1, out: said, err: "" });
-    expect((await run(["explain"], { stdin: log })).out).toMatch(/^the server runs stand-alone \(-:1\)/);
+    expect((await run(["explain"], { stdin: log })).out).toMatch(/^the server runs standalone \(-:1\)/);
   });
 
   test("from two servers with the same id are reported, as are two simultaneous leaders", async () => {

@@ -88,7 +88,7 @@ describe("only a server's last status counts", () => {
   });
 });
 
-test("a stand-alone server next to other servers is an error", async () => {
+test("a standalone server next to other servers is an error", async () => {
   const status = (mode: string) => `[root@localhost bin]# ./zkServer.sh status\nMode: ${mode}\n`;
   const { code, findings } = await diagnosis(["standalone", "follower", "leader"].map(status).join(""));
   expect([code, findings[0]]).toEqual([1, "stand-alone "]);
@@ -392,7 +392,7 @@ describe("a server that is queried under two names", () => {
     expect((await diagnosis(text)).findings[0]).toMatch(/^two-leaders/);
   });
 
-  test("is not a second stand-alone server", async () => {
+  test("is not a second standalone server", async () => {
     const { code } = await diagnosis(status("alpha", "standalone") + called("10.0.0.1", "standalone"));
     expect(code).toBe(0);
   });

@@ -56,7 +56,7 @@ test("a rejected configuration is only a warning if the server later starts an e
   ]);
 });
 
-test("a stand-alone server is not confused with a server whose election follows in the same file", async () => {
+test("a standalone server is not confused with a server whose election follows in the same file", async () => {
   const alone =
     "2026-11-22 09:59:00,000 [myid:] - WARN  [main:Some@1] - Either no config or no quorum defined in config, running in standalone mode\n";
   const { findings } = await diagnosed({ "a.txt": alone + logOf(2, [0, "LOOKING"], refused(1, 1), refused(20, 1)) });

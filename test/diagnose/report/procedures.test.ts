@@ -59,11 +59,11 @@ describe.each(["en", "zh-CN"] as const)("%s", (language) => {
   const rebuild = [step.emptyOthers, step.bareQuorum, step.awaitLeader, step.startRest];
   const resync = [step.checkQuorum, step.stopOne, step.copy, step.emptyOne, step.startOne];
 
-  test("joining stand-alone servers empties all but one, and starts a bare quorum first", () => {
+  test("joining standalone servers empties all but one, and starts a bare quorum first", () => {
     expectInOrder(fixOf(standAlone), [step.stopAll, step.copy, /server\.N.*myid/, ...rebuild]);
   });
 
-  test("a single stand-alone server can join a working ensemble without stopping it", () => {
+  test("a single standalone server can join a working ensemble without stopping it", () => {
     const [keepEnsemble = "", rebuildAll = ""] = fixOf({ ...standAlone, sids: [1] }).split("\nB");
     expectInOrder(keepEnsemble, resync);
     expect(keepEnsemble).not.toMatch(step.stopAll);

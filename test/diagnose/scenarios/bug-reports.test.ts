@@ -88,7 +88,7 @@ test("the reason for a rejected certificate comes from the log of the rejecting 
   expect(other.findings).toMatchObject([{ kind: "tls", problem: "refused" }]);
 });
 
-test("a data error at the exit of a stand-alone server is a database finding", async () => {
+test("a data error at the exit of a standalone server is a database finding", async () => {
   const log = logOf(1, [
     0,
     "Unexpected exception, exiting abnormally",

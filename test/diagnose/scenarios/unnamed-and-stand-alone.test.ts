@@ -14,7 +14,7 @@ const refused = (peer: number): Said => [
   "java.net.ConnectException: Connection refused",
 ];
 
-test("an unidentified stand-alone server gets the id of the only peer that refuses connections", async () => {
+test("an unidentified standalone server gets the id of the only peer that refuses connections", async () => {
   const sidsBy = async (...peers: number[]) => {
     const own = logOf(3, [0, "LOOKING"], heard(1, 2), ...peers.map(refused), [2, "LEADING"]);
     const { findings } = await diagnosed({ "a.log": alone, "b.log": own });

@@ -37,7 +37,7 @@ const actions: Record<string, Action> = {
   "Stop {S}, if still running.": ({ deployment, sids }) => deployment.stop(sids),
   "Stop all servers.": ({ deployment }) => deployment.stop(),
   "Stop the clients, then stop all servers.": ({ deployment }) => deployment.stop(),
-  "Stop the stand-alone server (its log is {value}).": ({ deployment, value }) => {
+  "Stop the standalone server (its log is {value}).": ({ deployment, value }) => {
     expect(fs.readFileSync(join(deployment.ensemble.folder, "input", value), "utf8")).toContain(
       "running in standalone mode",
     );
@@ -98,7 +98,7 @@ const actions: Record<string, Action> = {
   [`On {S}, copy ${folders} to another disk.`]: ({ deployment, sids }) => copyToSafePlace(deployment, sids),
   [`On every server, copy ${folders} to a safe place.`]: ({ deployment }) =>
     copyToSafePlace(deployment, deployment.sids),
-  [`On the stand-alone server, copy ${folders} to a safe place.`]: ({ deployment }) =>
+  [`On the standalone server, copy ${folders} to a safe place.`]: ({ deployment }) =>
     copyToSafePlace(deployment, [spare]),
   "Copy /{value} to a safe place.": ({ deployment, value }) =>
     fs.cpSync(`/${value}`, deployment.createFolder(), { recursive: true }),

@@ -58,7 +58,7 @@ export interface AheadFinding {
   readonly own: string;
   /** Present if `seen` is the first zxid of a new epoch, so the client has talked to a newer leader. */
   readonly begun?: true;
-  /** Present if the server is stand-alone, and so never receives the data that the clients have seen. */
+  /** Present if the server is standalone, and so never receives the data that the clients have seen. */
   readonly alone?: true;
   /** Present if the server started with empty data. */
   readonly fresh?: true;

@@ -75,7 +75,7 @@ export type ProcessFinding =
   /** A rolling update stopped the pod `ended` only `age` seconds after it started the pod `started`. */
   | { readonly kind: "hasty-update"; readonly started: string; readonly ended: string; readonly age: number }
   /**
-   * A server runs stand-alone. `meant`: the input shows that it should be in an ensemble. `hosts` has the servers whose
+   * A server runs standalone. `meant`: the input shows that it should be in an ensemble. `hosts` has the servers whose
    * id is unknown.
    */
   | {

@@ -123,7 +123,7 @@ export type StartupFinding =
       readonly apart?: { readonly list: string };
       /** The name and id of the process that holds the port, if a list of listening ports shows it. */
       readonly holder?: string;
-      /** The log file of a stand-alone server that holds the port. */
+      /** The log file of a standalone server that holds the port. */
       readonly loner?: string;
     }
   | {
@@ -132,7 +132,7 @@ export type StartupFinding =
       readonly reason: string;
       /** The leader at the end of the logs, whose data can be copied. */
       readonly leader?: number;
-      /** Present if the server is stand-alone, so that no other server has its data. */
+      /** Present if the server is standalone, so that no other server has its data. */
       readonly alone?: true;
       /** The names of the transaction logs that have 0 bytes. */
       readonly empty?: readonly string[];
@@ -204,7 +204,7 @@ export type AbortProblem =
  * - `line`: a server line is invalid; `class`: a configured class is missing
  * - `dynamic`: there are both server lines and dynamicConfigFile
  * - `voters`: all servers, or all but one, are observers
- * - `nobody`: there is no voting server, and stand-alone mode is disabled
+ * - `nobody`: there is no voting server, and standalone mode is disabled
  */
 export type SettingProblem =
   | (

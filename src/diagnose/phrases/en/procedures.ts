@@ -141,7 +141,7 @@ export function loadLogWithGap(sids: readonly number[]): string {
   return `Releases up to 3.9.3 read such a log to its end and write a new snapshot. The missing transactions stay lost.${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
 }
 
-/** Returns the steps to restore a stand-alone server, which has no peer to copy data from. */
+/** Returns the steps to restore a standalone server, which has no peer to copy data from. */
 export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { isLogDamaged: boolean }): string {
   const name = nameServers(sids);
   const withoutBackup = isLogDamaged
@@ -180,12 +180,12 @@ export function separateDataDirs(sids: readonly number[], folder: string): strin
   ]);
 }
 
-/** Returns the steps to replace a stand-alone server that holds the client port of a member. `log` identifies the stand-alone server. */
+/** Returns the steps to replace a standalone server that holds the client port of a member. `log` identifies the standalone server. */
 export function replaceStandalone(sids: readonly number[], log: string): string {
   const name = nameServers(sids);
-  return `What clients wrote to the stand-alone server is not in the ensemble.${numberSteps([
-    `Stop the stand-alone server (its log is ${log}).`,
-    `On the stand-alone server, copy the ${folders} to a safe place.`,
+  return `What clients wrote to the standalone server is not in the ensemble.${numberSteps([
+    `Stop the standalone server (its log is ${log}).`,
+    `On the standalone server, copy the ${folders} to a safe place.`,
     `If ${name} uses other folders, start ${name}. You are done.`,
   ])}\nContinue only if the two servers share their folders. ${resyncFromLeader(sids)}`;
 }

@@ -10,7 +10,7 @@ export function copiesOf({ as, name }: Scaled): string {
 /** Explains how to give each replica its own server id, with the variables of its image. */
 export function oneByOne({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
   if (id === "")
-    return `This image can only run a stand-alone server. Use an image that supports ensembles, such as zookeeper:3.9. ${oneByOne({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
+    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. ${oneByOne({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
   if (as === "service") {
     const names = [1, 2, 3].map((at) => `${name}${at}`);
     return `Define one service per server, each with its own ${id}. Give all services the same ${variable}: ${listFor(id, names)}.`;

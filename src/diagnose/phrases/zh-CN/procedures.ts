@@ -126,7 +126,7 @@ export function loadLogWithGap(sids: readonly number[]): string {
   return `3.9.3 及以前的版本会把这样的日志读完，并写出新的快照。日志里缺少的事务无法找回。${changeFiles(sids, `把${nameServers(sids)}临时换成 3.9.3 或升级前的版本，用于下一次启动。`)}`;
 }
 
-/** Returns the steps to restore a stand-alone server, which has no peer to copy data from. */
+/** Returns the steps to restore a standalone server, which has no peer to copy data from. */
 export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { isLogDamaged: boolean }): string {
   const name = nameServers(sids);
   const withoutBackup = isLogDamaged
@@ -165,7 +165,7 @@ export function separateDataDirs(sids: readonly number[], folder: string): strin
   ]);
 }
 
-/** Returns the steps to replace a stand-alone server that holds the client port of a member. `log` identifies the stand-alone server. */
+/** Returns the steps to replace a standalone server that holds the client port of a member. `log` identifies the standalone server. */
 export function replaceStandalone(sids: readonly number[], log: string): string {
   const name = nameServers(sids);
   return `客户端写到单机服务器的数据不在集群中。${numberSteps([

@@ -82,7 +82,7 @@ export const messages: Messages<
       if (begun)
         return `${Servers(sids)} ${verb(sids, "rejects", "reject")} clients that have seen a new leader start a newer epoch. ${zxids}`;
       return alone
-        ? `${servers(sids)} runs stand-alone, and has different data from the server that its clients used before. ${zxids}`
+        ? `${servers(sids)} runs standalone, and has different data from the server that its clients used before. ${zxids}`
         : `Clients have seen newer data than ${servers(sids)} ${verb(sids, "has", "have")}. ${zxids}`;
     },
     effect: ({ sids, begun, alone, fresh }) =>
@@ -103,7 +103,7 @@ export const messages: Messages<
               "If nothing changes, restart the leader while the other servers are running. Do not delete any data.",
             ])
           : alone
-            ? `To keep ${nameServers(sids)} stand-alone, give each client the address of only one server. Continue only if you want an ensemble. ${joinServers("Write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir.")}`
+            ? `To keep ${nameServers(sids)} standalone, give each client the address of only one server. Continue only if you want an ensemble. ${joinServers("Write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir.")}`
             : "Check whether data was lost or restored from a backup, or whether the clients used another ensemble before. If that was intended, restart the clients, so that they forget the old zxid.",
   },
   "client-cut-off": {

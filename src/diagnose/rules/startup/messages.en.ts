@@ -38,10 +38,10 @@ function describeChange({ unread, listed, image }: StandAlone): string {
 
 const standAlone: Messages["stand-alone"] = {
   what: ({ sids, meant, hosts, unread, listed }) => {
-    if (!meant) return `${first(sids)} runs stand-alone.`;
+    if (!meant) return `${first(sids)} runs standalone.`;
     const all = [...sids.map((sid) => `S${sid}`), ...hosts];
     const who = hosts.length > 0 ? list(all) : all.length > 0 ? Servers(sids) : first(sids);
-    const runs = all.length > 1 ? `${who} each run stand-alone` : `${who} runs stand-alone`;
+    const runs = all.length > 1 ? `${who} each run standalone` : `${who} runs standalone`;
     if (listed) return `${runs}, although clients are configured to use ${list(listed)}.`;
     if (unread?.why === "elsewhere")
       return `${runs}: the configuration in use is ${unread.read}, but the server lines are in ${unread.file}.`;
@@ -120,7 +120,7 @@ function foreignAddressFix({ sids, address }: CannotBind): string {
 const cannotBind: Messages["cannot-bind"] = {
   what: ({ sids, port, address, why, holder, loner, swapped, serves }) => {
     if (serves) return `${first(sids)} was started a second time while already running, so its client port is in use.`;
-    if (loner) return `${first(sids)} cannot listen on its client port: a stand-alone server holds that port.`;
+    if (loner) return `${first(sids)} cannot listen on its client port: a standalone server holds that port.`;
     if (swapped)
       return sids.length === 1
         ? `${first(sids)} has the id of another server, and cannot listen on the address in that server's line.`

@@ -11,7 +11,7 @@ const roles: Readonly<Record<string, string>> = {
   leader: "is the leader",
   follower: "is a follower",
   observer: "is an observer",
-  standalone: "is stand-alone",
+  standalone: "is standalone",
   "read-only": "is read-only, because it has no leader",
 };
 

@@ -38,7 +38,7 @@ const databaseProblems: Record<DatabaseProblem, string> = {
 /** The database problems whose heading also quotes the exception. */
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
-/** Returns the fix for a stand-alone server, which has no peer to copy data from. */
+/** Returns the fix for a standalone server, which has no peer to copy data from. */
 const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem) => {
   if (problem === "gap") return loadLogWithGap(sids);
   const upgraded = problem === "no-snapshot" ? trustEmptySnapshotFix(sids) : "";

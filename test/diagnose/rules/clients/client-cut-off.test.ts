@@ -23,7 +23,7 @@ const calls = (second: number, what: string) =>
 const refused = (second: number, at: string) => calls(second, `Socket error occurred: ${at}: Connection refused`);
 const zoo = "zoo/10.0.0.3";
 
-describe("a stand-alone server", () => {
+describe("a standalone server", () => {
   test("is reported if it has no client port", async () => {
     const closed = await told({ "zk.log": logOf(1, ...unset, alone) });
     expect(closed).toMatchObject({ code: 1, problems: [{ kind: "no-client-port" }] });

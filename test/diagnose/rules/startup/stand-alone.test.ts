@@ -1,4 +1,4 @@
-/** Servers that run stand-alone, though what stands beside their log shows that several were meant. */
+/** Servers that run standalone, though what stands beside their log shows that several were meant. */
 
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
@@ -86,7 +86,7 @@ test("several numbered pods show that an ensemble was intended", async () => {
   expect(await told({ "pods.txt": list(1) })).toMatchObject({ code: 0 });
 });
 
-test("a deliberately stand-alone server is not a problem", async () => {
+test("a deliberately standalone server is not a problem", async () => {
   const one = "docker run -d --name zk -p 2181:2181 -e ZOOKEEPER_CLIENT_PORT=2181 confluentinc/cp-zookeeper:7.3.0\n";
   const broker = "zookeeper.connect=localhost:2181\nlisteners=PLAINTEXT://kafka1:9092,SSL://kafka1:9093\n";
   expect(await told({ "run.sh": one, "server.properties": broker })).toMatchObject({ code: 0 });
