@@ -82,7 +82,7 @@ const table: Record<string, string> = {
   // Only types: every JSON document that is printed.
   "app/json-documents.ts": `app protocols/actors protocols/api protocols/*/explain zookeeper/service zookeeper/views
     zookeeper/check zookeeper/teaching diagnose live render`,
-  library: `app app/protocols/run-event.ts zookeeper/simulation simulation archives scenario scenario/importers
+  library: `app zookeeper/check app/protocols/run-event.ts zookeeper/simulation simulation archives scenario scenario/importers
     render locales logs trace`,
   "index.ts":
     "app app/protocols/run-event.ts library zookeeper/check zookeeper/explain zookeeper/facts simulation scenario scenario/importers locales trace",

@@ -1,4 +1,5 @@
-import { type CheckResult, type CheckSettings, checkElection, validateCheckSettings } from "../app/run/check.ts";
+import { validateCheckSettings } from "../app/run/check.ts";
+import { type CheckResult, type CheckSettings, checkElection } from "../zookeeper/check/check-election.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 /** The options of `zk-elect check`, under the same names. */
