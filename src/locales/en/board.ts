@@ -212,6 +212,7 @@ export const en = {
     return `${shortServers(sids)} ${verb} S${leader}`;
   },
   nobody: "nobody is elected",
+  noNewLeader: "no new leader",
   /** The logs end in the middle of an election. */
   logsEnd: "the logs end",
   /** The rows above repeat. */

@@ -126,6 +126,7 @@ export const zhCN: BoardMessages = {
     `${servers(sids)} ${leader === undefined ? "作出决定" : `${isJoin ? "跟随" : "选定"} S${leader}`}`,
   again: (ms) => `每隔 ${duration(ms)}重复`,
   nobody: "无人当选",
+  noNewLeader: "没有新 Leader",
   logsEnd: "日志结束",
   lastWrite: "最新 zxid",
   epoch: "epoch",

@@ -194,3 +194,9 @@ test("a lost write is not blamed on a crash that the scenario does not have", as
   expect(text.replace(/\s+/g, " ")).toMatch(/Write 8 is lost.* can cause this \(ZOOKEEPER-4643\)/);
   expect(text).not.toContain("crashed");
 });
+
+test('a server that finds no quorum next to a serving leader does not give the row "nobody is elected"', async () => {
+  const { out } = await run(["simulate", "--servers", "5", "--leader", "5", "--partition", "1/2,3,4,5"]);
+  expect(out).toMatch(/no new leader +LOOKING +FOLLOWING +FOLLOWING +FOLLOWING +LEADING/);
+  expect(out).not.toContain("nobody");
+});

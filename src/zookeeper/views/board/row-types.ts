@@ -67,8 +67,9 @@ export type FrameCause =
   | ({ readonly kind: "states"; readonly down: readonly number[] } & Time)
   /**
    * The closing row if the last election has no winner. `isOpen` is true if the logs end before they show its result.
+   * `hasLeader` is true if the leader of an earlier election still leads.
    */
-  | { readonly kind: "nobody"; readonly isOpen: boolean }
+  | { readonly kind: "nobody"; readonly isOpen: boolean; readonly hasLeader: boolean }
   /** A row for a reconfiguration, which is the trace event at `index`. `sids` are the members from then on. */
   | {
       readonly kind: "members";
@@ -205,7 +206,8 @@ class FrameBuilder {
     const { outcome, end } = this.#timeline;
     if (!election || election.decisions.length + election.found.size + election.heard.size > 0) return [];
     const isOpen = outcome.kind === "open" || outcome.kind === "unknown";
-    return [{ ...withoutVotes(this.#snapshot({ kind: "nobody", isOpen }, end)), election }];
+    const hasLeader = outcome.kind === "leader";
+    return [{ ...withoutVotes(this.#snapshot({ kind: "nobody", isOpen, hasLeader }, end)), election }];
   }
 
   #framesOf(segment: ZooKeeperSegment, moves: readonly Move[]): Frame[] {

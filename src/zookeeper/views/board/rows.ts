@@ -121,6 +121,7 @@ export function formatRowLabel(cause: FrameCause, words: BoardMessages, days = f
     case "joined":
       return words.joined(cause.sids, cause.leader, cause.isJoin);
     case "nobody":
+      if (cause.hasLeader) return words.noNewLeader;
       return cause.isOpen ? words.logsEnd : words.nobody;
     case "members":
       return words.members(days ? dayAndTime(cause.at) : timeOfDay(cause.at), cause.sids);
