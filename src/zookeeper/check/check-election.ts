@@ -14,19 +14,24 @@ import { findElectionStart } from "./election-start.ts";
 import { violationLabel, winnerLabel } from "./properties.ts";
 import { type CheckBounds, type CheckDocument, type PropertyName, propertyNames, type WaitRule } from "./report.ts";
 
-/** The options of `zk-elect check`, under the same names. */
+/** The options of `zk-elect check`. Each field has the name of its command-line flag. */
 export interface CheckSettings {
-  /** When a server's wait may end. Default: `any`. */
+  /** Limits when a server's election timer may expire. The default, `any`, allows it at any time. */
   readonly wait?: WaitRule | undefined;
-  /** The largest number of slow connections. Default: 2 in a search with five or more voters, unless `wait` is given. */
+  /**
+   * The maximum number of connections that may delay their messages. The default is no limit. For an exhaustive search
+   * with five or more voters and no `wait` option, the default is 2.
+   */
   readonly slow?: number | undefined;
   /** The largest number of lost messages, resend timeouts and crashes in one run. Default: none. */
   readonly faults?: Partial<CheckBounds["faults"]> | undefined;
   /** The properties to check. Default: all. */
   readonly property?: readonly PropertyName[] | undefined;
-  /** The number of states at which the search stops. Default: 8 million, or as many as fit in 500 MB. */
+  /**
+   * The search stops after visiting this many states. The default is 8 million, or fewer if they would exceed 500 MB.
+   */
   readonly states?: number | undefined;
-  /** The number of random walks to do instead of a search. */
+  /** If set, the check tries this many random runs instead of searching all runs. */
   readonly walks?: number | undefined;
   /** The seed of the random walks. Default: 1. */
   readonly seed?: number | undefined;
@@ -38,14 +43,17 @@ export interface CheckResult extends CheckDocument {
 }
 
 interface CheckControl {
-  /** Whether a search stops at the first violation. Its result is then incomplete. */
+  /** Whether the search stops at the first violation. A search that stops early is reported as incomplete. */
   readonly stopsAtViolation?: boolean;
   readonly onProgress?: (progress: SearchProgress | { readonly walks: number }) => void;
 }
 
-/** A state grows with the square of the number of voters, and each voter needs a label bit. */
+/**
+ * The maximum number of voters that `check` accepts. The size of a state grows with the square of this number, and each
+ * voter needs one bit in a state's bit mask of labels.
+ */
 export const maxVoters = 15;
-/** From this many running voters on, there are too many orders to search them all. */
+/** An election with this many running voters or more has too many possible message orders to search them all. */
 const largeElection = 5;
 const defaultSlow = 2;
 const defaultStates = 8_000_000;
@@ -53,9 +61,9 @@ const defaultBytes = 500_000_000;
 export const maxSearchBytes = 4_000_000_000;
 
 /**
- * Explores the orders in which the last election of a scenario can go.
+ * Model-checks the last election of a scenario, by trying the possible orders of its messages and timeouts.
  *
- * @throws InputError if the scenario has no election or too many voters, or the states would need too much memory
+ * @throws InputError if the scenario has no election or too many voters, or the search would need too much memory
  */
 export function checkElection(
   cluster: Cluster,

@@ -8,15 +8,18 @@ import { runWithManualElection } from "./manual-election.ts";
 import type { CheckViolation, PropertyName } from "./report.ts";
 import { serverKey } from "./server-table.ts";
 
-/** A violation with its trace. The trace continues after the violation, until the cluster settles. */
+/**
+ * A run that violates a checked property, with its trace. The trace continues after the violation, until the cluster is
+ * stable.
+ */
 export interface Counterexample extends CheckViolation {
   readonly trace: { readonly header: Header; readonly events: readonly TraceEvent[]; readonly result: ResultEvent };
 }
 
 /**
- * Replays a path of the model in the simulation, which writes the trace.
+ * Builds the trace of a run that violates a property, by replaying the model checker's actions in the simulation.
  *
- * @throws Error if a server of the simulation differs from the model after any action, which is a bug
+ * @throws Error if the simulation and the model disagree about a server's state, which is a bug
  */
 export function buildCounterexample(
   cluster: Cluster,
@@ -25,7 +28,7 @@ export function buildCounterexample(
   property: PropertyName,
   path: readonly number[],
 ): Counterexample {
-  // The title and the expectation describe the scenario's own run, not this one.
+  // Drop the title and the expected result. They describe the scenario's normal run, not the counterexample.
   const { title, expect, ...scenario } = cluster;
   const actions = path.map((action) => model.describe(action));
   const sids = start.servers.map(({ state }) => state.self.sid);
@@ -51,7 +54,10 @@ export function buildCounterexample(
   return { property, steps: path.length, actions, decisions, trace: { header, events, result } };
 }
 
-/** Drops a network's latencies and loss rates, so that no view gives them as the reason for a chosen delay. */
+/**
+ * Returns a network with only the broken links, and default latency and loss. In a counterexample the model checker
+ * chooses the delays, so the output must not blame the configured latencies.
+ */
 function keepOnlyCuts({ cut = [], slow = [] }: Network): Network {
   const dead = [...cut, ...slow.filter(({ loss }) => loss === 1).map(({ latency, loss, ...ends }) => ends)];
   return { ...defaultNetwork, ...(dead.length > 0 && { cut: dead }) };

@@ -4,24 +4,32 @@ import { createLabeller } from "./properties.ts";
 import type { CheckAction, CheckBounds, FaultKind } from "./report.ts";
 import { down, noMessage, type ServerEntry, ServerTable, type Transition } from "./server-table.ts";
 
-/** The messages in flight on one connection, oldest first. `rest` is the id of the queue without the oldest. */
+/**
+ * The messages in flight on one connection, oldest first. `rest` is the id of the queue that remains after the oldest
+ * message is delivered.
+ */
 interface Queue {
   readonly messages: readonly number[];
   readonly rest: number;
-  /** A cache of the ids of the queues with one more message, by the id of that message. */
+  /** A cache for appending: `longer[m]` is the id of the queue that results from appending the message with id `m`. */
   readonly longer: number[];
 }
 
-/** What is left of a run's bounds. */
+/** The faults that a run may still have, and the connections that have already delayed a message. */
 interface Budget {
   readonly faults: CheckBounds["faults"];
   /** The indexes of the connections that have been slow so far. */
   readonly slow: readonly number[];
-  /** A cache of the ids of the budgets that follow from this one. */
+  /**
+   * A cache: maps a fault, or the index of a newly slow connection, to the id of the budget that remains afterwards.
+   */
   readonly next: Map<FaultKind | number, number>;
 }
 
-/** An action, with the indexes of its server and its connection. The connection is -1 if it has none. */
+/**
+ * An action of the model checker, such as a delivery or a crash. `server` and `connection` are array indexes.
+ * `connection` is -1 if the action involves no message.
+ */
 interface IndexedAction {
   readonly kind: CheckAction["kind"];
   readonly server: number;
@@ -29,15 +37,15 @@ interface IndexedAction {
 }
 
 const emptyQueue = 0;
-/** The budget id that marks an action as out of bounds. */
+/** Returned instead of a budget id if an action would exceed the limit on faults or on slow connections. */
 const exceeded = -1;
 
 /**
- * One election as a state machine for the explorers. A state lists these ids:
+ * Models one election as a state machine for the model checker. A state is an array of numeric ids for:
  *
  * - the state of each server;
- * - the queue of each connection;
- * - the budget;
+ * - the message queue of each connection;
+ * - the budget, which holds the faults that are still allowed;
  * - if servers may crash, the last message on each connection, which is sent again when its receiver restarts.
  */
 export class ElectionModel implements Model {
@@ -51,9 +59,9 @@ export class ElectionModel implements Model {
   readonly #queues = new IdTable<Queue>();
   readonly #budgets = new IdTable<Budget>();
   readonly #restarts: readonly Transition[];
-  /** By server: its outgoing connections, with the index and the sid of each receiver. */
+  /** The outgoing connections of each server. `to` is the receiver's index, and `sid` is the receiver's sid. */
   readonly #outgoing: readonly (readonly { connection: number; to: number; sid: number }[])[];
-  /** Where the parts of a state begin. */
+  /** The offset in a state array at which the ids of the message queues begin. */
   readonly #queuesAt: number;
   readonly #budgetAt: number;
   readonly #lastSentAt: number;
@@ -118,7 +126,7 @@ export class ElectionModel implements Model {
     return true;
   }
 
-  /** Returns whether a server can crash, restart or have its timer expire in a state. */
+  /** Checks whether a crash, a restart or a timer expiry is possible for this server in this state. */
   #canAct(state: Uint16Array, kind: IndexedAction["kind"], server: number): boolean {
     const election = this.serverIn(state, server)?.state;
     if (kind === "crash" || kind === "restart") return (election === undefined) === (kind === "restart");
@@ -135,9 +143,10 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Applies the bound on slow connections, and returns the new budget. Normally the first connection with a message
-   * delivers next, and timers come last. A connection becomes slow when anything else happens ahead of its turn. From
-   * then on, its messages can arrive at any time.
+   * Marks the connections that an action overtakes as slow, and returns the id of the updated fault budget.
+   *
+   * By default, connections deliver in index order, and timers expire last. A connection is overtaken if it holds a
+   * message while a later connection or a timer goes first. A slow connection may deliver at any time.
    *
    * @param connection the connection that delivers, or -1 for a timer
    */
@@ -152,7 +161,7 @@ export class ElectionModel implements Model {
     return after;
   }
 
-  /** Returns the budget after a fault, or after the connection with this index is slow. */
+  /** Charges one fault or one slow connection to a budget. Returns the id of the remaining budget, or `exceeded`. */
   #spend(budget: number, on: FaultKind | number): number {
     const { faults, slow, next } = this.#budgets.get(budget);
     let after = next.get(on);
@@ -185,7 +194,7 @@ export class ElectionModel implements Model {
     });
   }
 
-  /** Starts a crashed server. The others reconnect, and send it their last message again (SendWorker.run). */
+  /** Restarts a crashed server. Each other server reconnects and resends its last message (SendWorker.run). */
   #restart(state: Uint16Array, server: number): void {
     this.#start.connections.forEach(({ to }, connection) => {
       const message = state[this.#lastSentAt + connection] as number;
@@ -194,7 +203,10 @@ export class ElectionModel implements Model {
     this.#perform(state, server, this.#restarts[server] as Transition);
   }
 
-  /** Clears the last messages that can never be sent again, so that they do not keep equal states apart. */
+  /**
+   * Clears each connection's last sent message once no restart can trigger a resend. Otherwise the search would treat
+   * equivalent states as different.
+   */
   #forgetLastSent(state: Uint16Array): void {
     if (this.#budgets.get(state[this.#budgetAt]).faults.crash > 0) return;
     this.#start.connections.forEach(({ to }, connection) => {
@@ -228,7 +240,10 @@ export class ElectionModel implements Model {
   }
 }
 
-/** Lists deliveries first. Of several equally short runs, the search then finds the one with the earliest deliveries. */
+/**
+ * Lists all actions that the model checker can try. Deliveries come first, so the search prefers a counterexample with
+ * early deliveries.
+ */
 function listActions({ servers, connections }: ElectionStart, { faults }: CheckBounds): IndexedAction[] {
   const perConnection = (kind: "deliver" | "loss") =>
     connections.map(({ to }, connection) => ({ kind, server: to, connection }));

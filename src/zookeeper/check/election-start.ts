@@ -1,4 +1,4 @@
-/** Finds the election of a scenario that `check` explores, and the state in which the simulation enters it. */
+/** Finds the election that `check` explores in a scenario, and the state of the cluster when that election begins. */
 
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
@@ -18,12 +18,14 @@ export interface ElectionStart {
   readonly servers: readonly {
     readonly state: ServerState;
     readonly data: ServerData;
-    /** The data that the server would have after a restart. */
+    /** The epoch and zxid that the server would load from disk after a restart. */
     readonly dataOnDisk: ServerData;
   }[];
-  /** The servers that take no part. */
+  /** The servers that do not vote in this election: observers, and servers that are down or paused. */
   readonly absent: readonly { readonly sid: number; readonly data: ServerData }[];
-  /** The working one-way connections, sorted by sender and then by receiver. Both are indexes in `servers`. */
+  /**
+   * The working one-way connections, sorted by sender and then by receiver. `from` and `to` are indexes in `servers`.
+   */
   readonly connections: readonly {
     readonly from: number;
     readonly to: number;
@@ -33,7 +35,11 @@ export interface ElectionStart {
   isQuorum(sids: readonly number[]): boolean;
 }
 
-/** @throws InputError if the scenario has no election */
+/**
+ * Returns the state of the servers and connections at the start of a scenario's last election.
+ *
+ * @throws InputError if the scenario has no election
+ */
 export function findElectionStart(cluster: Cluster): ElectionStart {
   const position = findLastElection(cluster);
   const members = traceHeader(cluster).cluster;
@@ -64,8 +70,10 @@ export function findElectionStart(cluster: Cluster): ElectionStart {
 }
 
 /**
- * Finds the last step in which a server becomes LEADING, or servers start an election and none leads in the end. A step
- * in which servers only join an existing leader has no election. The election begins when the last server has entered it.
+ * Finds where the last election of a scenario begins, which is when the last of its servers becomes LOOKING.
+ *
+ * A scenario step has an election if a server becomes LEADING, or if servers become LOOKING and the step ends without a
+ * leader. Joining an existing leader is not an election.
  */
 function findLastElection(cluster: Cluster): ElectionPosition {
   const events: TraceEvent[] = [];

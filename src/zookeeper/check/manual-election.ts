@@ -8,7 +8,10 @@ import type { Node } from "../simulation/simulated-server.ts";
 import { Simulation, type SimulationParts } from "../simulation/simulation.ts";
 import type { CheckAction } from "./report.ts";
 
-/** Where an election begins: in the step with this index, after this many trace events. */
+/**
+ * The point at which an election begins: `step` is the scenario step's index, and `events` counts the trace events so
+ * far.
+ */
 export interface ElectionPosition {
   readonly step: number;
   readonly events: number;
@@ -22,8 +25,8 @@ interface Message {
 }
 
 /**
- * Simulates the scenario up to an election, and calls `schedule`. Then the remaining messages arrive, and the simulation
- * continues by its own rules until the cluster settles. Most later steps of the scenario are left out.
+ * Simulates a scenario up to an election, then lets the `schedule` callback deliver messages and fire timers.
+ * Afterwards, the simulation runs normally until the cluster is stable. Most later scenario steps are skipped.
  *
  * @returns the trace, the steps that were performed, and the value that `schedule` returned
  */
@@ -44,7 +47,8 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  // With an initial leader, only a later `start` step says that a server is down at first, so such steps must stay.
+  // Keep later `start` steps if the scenario begins with a leader. Without its `start` step, a server would count as
+  // running from the beginning.
   const lateStarts = cluster.steps
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));
@@ -57,8 +61,8 @@ export function runWithManualElection<Value>(
 }
 
 /**
- * Holds every message until an action delivers it. A message takes at least 1 ms. A timer never fires early, but it
- * fires late if the actions require that. The phases after the election wait until the simulation continues.
+ * Lets the caller control a simulated election: each message is held until the caller delivers it. A message takes at
+ * least 1 ms. A timer can fire late, but never early. Zab's later phases wait until the normal simulation resumes.
  */
 export class ManualElection {
   readonly parts: SimulationParts;
@@ -121,7 +125,10 @@ export class ManualElection {
     clock.now = ms;
   }
 
-  /** Performs a step that the scenario does not have. It cuts the step before it short, which therefore gets a `for`. */
+  /**
+   * Adds a crash or restart to the scenario as a new step, and performs it. The previous step ends now, so its duration
+   * is recorded in its `for` field.
+   */
   #addStep(step: Step): void {
     this.#advanceTo(this.parts.clock.now + 1);
     const [t, index] = [this.parts.clock.now, this.#steps.length];

@@ -2,12 +2,12 @@ import type { ElectionStart } from "./election-start.ts";
 import { type PropertyName, propertyNames } from "./report.ts";
 import type { ServerData, ServerEntry } from "./server-table.ts";
 
-/** Returns the label bit of the states that violate a property. */
+/** Returns the bit that is set in a state's labels if the state violates this property. */
 export function violationLabel(property: PropertyName): number {
   return 1 << propertyNames.indexOf(property);
 }
 
-/** Returns the label bit of the states in which the server with this index is LEADING. */
+/** Returns the bit that is set in a state's labels if the server with this index is LEADING. */
 export function winnerLabel(server: number): number {
   return 1 << (propertyNames.length + server);
 }
@@ -15,8 +15,9 @@ export function winnerLabel(server: number): number {
 const [disagreement, twoLeaders, staleLeader] = propertyNames.map(violationLabel) as [number, number, number];
 
 /**
- * Creates the function that labels a state with its leaders and its violations. It ignores decisions from before the
- * election, such as that of an old leader behind a partition. It does not use the election's code, which it checks.
+ * Creates a function that computes a state's labels: a bit mask of the LEADING servers and the violated properties.
+ * Decisions made before this election are ignored, for example an old leader behind a partition. The function shares no
+ * code with the election that it checks.
  */
 export function createLabeller(
   { servers, absent, isQuorum }: ElectionStart,
@@ -29,7 +30,8 @@ export function createLabeller(
     }));
     return isQuorum([...running, ...absent].filter(({ data }) => !isNewer(data, leader)).map(({ sid }) => sid));
   };
-  // A restart never makes a server's data newer, so data that passes in the first state passes in every state.
+  // Precompute which servers always satisfy the `best-vote` property. A restart never makes data newer, so a server
+  // whose data on disk is new enough at the start stays new enough.
   const atStart = [...servers.map(({ state, data }) => ({ sid: state.self.sid, data })), ...absent];
   const alwaysPasses = servers.map(({ dataOnDisk }) =>
     isQuorum(atStart.filter(({ data }) => !isNewer(data, dataOnDisk)).map(({ sid }) => sid)),

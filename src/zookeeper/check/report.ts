@@ -1,4 +1,4 @@
-/** The result of `zk-elect check`. The comments in this file become the descriptions in its JSON Schema. */
+/** The safety properties that `zk-elect check` tests. Comments on the types in this file appear in the JSON Schema. */
 
 export const propertyNames = ["agreement", "one-leader", "best-vote"] as const;
 /**
@@ -10,27 +10,27 @@ export type PropertyName = (typeof propertyNames)[number];
 
 export const waitRules = ["any", "own", "all"] as const;
 /**
- * When a server's wait may end. `any`: at any time. `own`: when no message is in flight to that server. `all`: when no
- * message is in flight to any server.
+ * When a server's election timer may expire. `any`: at any time. `own`: when no message is in flight to that server.
+ * `all`: when no message is in flight to any server.
  */
 export type WaitRule = (typeof waitRules)[number];
 
 export const faultKinds = ["loss", "timeout", "crash"] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
-/** The runs that a check covers. Its result says nothing about other runs. */
+/** The limits on the runs that `check` explores. The result says nothing about runs outside these limits. */
 export interface CheckBounds {
   readonly wait: WaitRule;
   /**
-   * If present, at most this many one-way connections are slow. All other messages arrive in one fixed order, before
-   * any wait ends.
+   * If present, at most this many one-way connections may delay their messages. All other messages arrive in a fixed
+   * order, before any timer expires.
    */
   readonly slow?: number;
   /** The largest number of lost messages, resend timeouts and crashes in one run. */
   readonly faults: { readonly loss: number; readonly timeout: number; readonly crash: number };
 }
 
-/** One step of a run. */
+/** One action in a run that `check` explores, such as a message delivery or a crash. */
 export type CheckAction =
   /** The oldest message from server `from` to server `sid` arrives, or is lost. */
   | { readonly kind: "deliver" | "loss"; readonly sid: number; readonly from: number }
@@ -39,7 +39,7 @@ export type CheckAction =
 
 export interface CheckViolation {
   readonly property: PropertyName;
-  /** The length of `actions`. After a search, no shorter run within the bounds violates the property. */
+  /** The number of entries in `actions`. An exhaustive search reports a shortest run that violates the property. */
   readonly steps: number;
   readonly actions: readonly CheckAction[];
   /** The servers that have decided after these actions, with the leader that each has chosen. */
@@ -56,17 +56,17 @@ export interface CheckDocument {
   readonly bounds: CheckBounds;
   /** The properties that were checked. */
   readonly properties: readonly PropertyName[];
-  /** After a search: the number of distinct states. */
+  /** The number of distinct states that the search visited. Absent if random walks were used. */
   readonly states?: number;
-  /** After random walks: their number. */
+  /** The number of random walks. Present only if random walks were used instead of a search. */
   readonly walks?: number;
-  /** After random walks: their seed. */
+  /** The seed of the random walks. Present only if random walks were used instead of a search. */
   readonly seed?: number;
-  /** The number of steps that were tried. */
+  /** The number of state transitions that the check tried. */
   readonly edges: number;
-  /** The largest number of steps from the start to a state that was reached. */
+  /** The greatest depth that the check reached, in actions from the initial state. */
   readonly depth: number;
-  /** True if every state within the bounds was visited. Only then does a property without a violation hold. */
+  /** True if every state within the bounds was visited. If false, the check may have missed violations. */
   readonly complete: boolean;
   /** The servers that become LEADING in at least one run. There may be more if `complete` is false. */
   readonly winners: readonly number[];

@@ -5,40 +5,42 @@ import type { Notification } from "../election/notification.ts";
 import { newServer, proposalNotification, type ServerState } from "../election/server-state.ts";
 import type { Vote } from "../election/vote.ts";
 
-/** The data that a server votes with. */
+/** The epoch and last zxid that a server puts in its initial vote. */
 export interface ServerData {
   readonly currentEpoch: number;
   readonly zxid: bigint;
 }
 
-/** One state of one server. */
+/** The state of one server in the model checker: its election state, its data and its chosen leader. */
 export interface ServerEntry {
   readonly state: ServerState;
   readonly data: ServerData;
-  /** The leader that the server has chosen in this election. Undefined if it has not, or chose before the election. */
+  /**
+   * The leader that the server has chosen in this election. Undefined if the server has not decided in this election.
+   */
   readonly leader: number | undefined;
 }
 
-/** The result of one input: the id of the server's new state, and the ids of the messages that it sends. */
+/** The result of passing a message or timeout to a server: the id of its new state, and the messages that it sends. */
 export interface Transition {
   readonly server: number;
-  /** `to` is a sid, or undefined for a broadcast. */
+  /** The messages that the server sends. `to` is the receiver's sid, or undefined for a broadcast. */
   readonly sends: readonly { readonly to: number | undefined; readonly message: number }[];
 }
 
-/** The id that stands for no message. As an input, it means that the server's timer expires. */
+/** The message id that means "no message". Delivering this id to a server makes the server's timer expire. */
 export const noMessage = 0;
 /** The id that stands for the state of a crashed server. */
 export const down = 0;
 
 /**
- * Gives ids to server states and messages, and caches `stepElection` by those ids. A search has millions of global
- * states but only thousands of server states, so nearly every step is a lookup.
+ * Assigns numeric ids to server states and messages, and caches the results of `stepElection` by id. A search visits
+ * millions of cluster states but only thousands of single-server states, so the cache nearly always hits.
  */
 export class ServerTable {
   readonly #servers = new IdTable<ServerEntry | undefined>();
   readonly #messages = new IdTable<Notification | undefined>();
-  /** The known transitions, by server id and then by message id. */
+  /** Cached results of `stepElection`, indexed by the id of the server's state and then by the message id. */
   readonly #transitions: (Transition | undefined)[][] = [[]];
 
   constructor() {
@@ -61,7 +63,7 @@ export class ServerTable {
     return this.#messages.idOf(messageKey(message), message);
   }
 
-  /** Delivers a message to a server, or ends its wait if the message is `noMessage`. */
+  /** Delivers a message to a server. If the message is `noMessage`, the server's timer expires instead. */
   step(server: number, message: number): Transition {
     const known = this.#transitions[server] ?? [];
     let transition = known[message];
@@ -74,12 +76,15 @@ export class ServerTable {
     return transition;
   }
 
-  /** Starts a new process of a server, which has only the data on its disk. */
+  /** Restarts a server with the data from its disk, and begins a new election. */
   restart({ self }: ServerState, data: ServerData): Transition {
     return this.#run({ state: newServer(self, 0), data, leader: undefined }, { kind: "look", ...data });
   }
 
-  /** Applies an input. As in the simulation, a server receives its own vote at once. */
+  /**
+   * Passes an election input to a server and returns the transition. The server receives its own broadcasts
+   * immediately.
+   */
   #run({ state, data, leader }: ServerEntry, input: ElectionInput): Transition {
     const sends: Transition["sends"][number][] = [];
     const inputs = [input];
@@ -102,8 +107,8 @@ export class ServerTable {
 const timeout: ElectionInput = { kind: "timeout", delivered: true };
 
 /**
- * Returns a string that is equal for two states only if they react to other voters in the same way. It leaves out
- * rounds, the length of the timeout, and the votes that a server collected before it decided.
+ * Returns a key for deduplicating server states. States with the same key behave identically towards other voters. The
+ * key omits display rounds, the timeout length, and the collected votes of a server that has decided.
  */
 export function serverKey(server: ServerState): string {
   const { self, peerState, logicalClock, current } = server;

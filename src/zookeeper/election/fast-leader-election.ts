@@ -61,7 +61,7 @@ function becomeLooking(server: ServerState, zxid: bigint, currentEpoch: number):
     initial: vote,
     proposal: vote,
     round: 1,
-    // A process that has just started uses its own vote as its current vote (QuorumPeer.startLeaderElection).
+    // On its first election, a server sets `current` to its vote for itself (QuorumPeer.startLeaderElection).
     current: fresh ? { vote, electionEpoch: logicalClock, round: 1 } : server.current,
     recvset: votes,
     outofelection: votes,
@@ -80,7 +80,10 @@ function withPeerEpoch(server: ServerState, epoch: number): ServerState {
   return { ...server, current: { ...current, vote: { ...current.vote, peerEpoch: epoch } } };
 }
 
-/** Handles a timeout without a quorum: doubles the timeout, and resends the vote if any vote was delivered. */
+/**
+ * Handles a timeout without a quorum by doubling the timeout. The server also resends its vote if `delivered` is true,
+ * meaning that its earlier messages reached at least one voter.
+ */
 function handleTimeout(server: ServerState, delivered: boolean): Result {
   assertState(server, server.peerState === "LOOKING", "time out");
   const next = Math.min(server.notTimeout * 2, server.self.maxNotificationInterval);
@@ -101,9 +104,10 @@ function becomeDecided(server: ServerState): Result {
 }
 
 /**
- * Handles a notification as the receiver thread (WorkerReceiver) does, which answers some of them directly.
- * Unlike in ZooKeeper, an observer never answers a voter. The voter would reply at once, and real servers then exchange
- * messages endlessly.
+ * Handles an incoming notification, and replies where ZooKeeper's receiver thread (WorkerReceiver) would.
+ *
+ * One difference is deliberate: an observer never replies to a voter. In ZooKeeper, the two would keep replying to each
+ * other forever.
  */
 function receive(server: ServerState, n: Notification): Result {
   const sender = server.self.verifier.indexOf(n.from);
@@ -184,8 +188,8 @@ function joinNewerElection(
 }
 
 /**
- * Adds a vote to recvset and stores the given logical clock and proposal, which that vote may have changed. If the
- * proposal has a quorum, finalizeWait begins.
+ * Counts a received vote in recvset, and returns the server's state with the given logical clock and proposal. If the
+ * proposal now has a quorum, finalizeWait begins.
  */
 function countVote(
   server: ServerState,
@@ -222,8 +226,8 @@ function countVote(
 }
 
 /**
- * Handles a notification from a FOLLOWING or LEADING server. Joins its leader once a quorum reports that leader and the
- * leader itself confirms it.
+ * Handles a notification from a FOLLOWING or LEADING server. The receiver joins the reported leader once a quorum
+ * reports the same leader and the leader itself reports LEADING.
  */
 function handleDecidedVote(server: ServerState, sender: number, leader: number, n: Notification): Result {
   const { verifier, reports: rules = reportRules["3.6.0"] } = server.self;

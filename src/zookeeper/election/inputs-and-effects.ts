@@ -4,7 +4,9 @@ import type { VoteEquality, VoteSet } from "./vote-set.ts";
 
 /** An input to one server's election state machine. */
 export type ElectionInput =
-  /** The server has started or lost its leader. It begins an election with its last zxid and currentEpoch. */
+  /**
+   * Begins an election after the server starts up or loses its leader. Carries the server's last zxid and currentEpoch.
+   */
   | { readonly kind: "look"; readonly zxid: bigint; readonly currentEpoch: number }
   | { readonly kind: "receive"; readonly notification: Notification }
   /** No notification arrived in time. `delivered` is true if the send queue to at least one other voter is empty. */
@@ -40,8 +42,8 @@ export type OutcomeReason =
   | "established";
 
 /**
- * An action that the caller must perform after an election step, or an event to report.
- * Every notification produces effects, so most are shared constants. Read their details from the new state.
+ * An output of `stepElection`: an action for the caller to perform, or an event to report. Most effects are shared
+ * constants, for speed. The caller reads details, such as the new vote, from the returned state.
  */
 export type ElectionEffect =
   /** Send the server's proposal (`proposalNotification`) to every voting member, including itself. */
@@ -54,8 +56,8 @@ export type ElectionEffect =
       readonly outcome: NotificationOutcome;
       readonly by: OutcomeReason;
       /**
-       * Set if the notification is from a newer election, which makes the receiver vote afresh: the rule that decided
-       * between the sender's vote and the receiver's initial vote.
+       * The rule that decided between the sender's vote and the receiver's initial vote. Set only if the notification
+       * is from a newer election.
        */
       readonly rule?: Rule;
     }
@@ -64,8 +66,8 @@ export type ElectionEffect =
   /** The server timed out after `waited` ms. Its next timeout is twice as long, up to the maximum. */
   | { readonly kind: "backoff"; readonly waited: number }
   /**
-   * The server chose a leader. `votes` holds the votes that formed the quorum. `equality` says which fields had to
-   * match for them to count together.
+   * The server chose a leader. `votes` holds the votes that formed the quorum. `equality` says which fields of those
+   * votes had to match.
    */
   | {
       readonly kind: "decided";

@@ -12,8 +12,8 @@ export interface Notification {
   readonly electionEpoch: number;
   readonly state: PeerState;
   /**
-   * How many vote exchanges led to this vote: 1 for an initial vote, n + 1 if it was caused by a vote of round n. It is
-   * used only for display; ZooKeeper does not send it.
+   * The length of the chain of votes that led to this vote. An initial vote has round 1, and a vote triggered by a
+   * round 1 vote has round 2. Used only for display; ZooKeeper does not send it.
    */
   readonly round: number;
 }

@@ -2,16 +2,18 @@ import type { VoteEquality } from "./vote-set.ts";
 
 /** How a LOOKING server counts notifications from FOLLOWING and LEADING servers (lookForLeader). */
 export interface ReportRules {
-  /** Which fields of two votes must match for them to count together in recvset, the votes of the current election. */
+  /**
+   * The fields that must match for two votes to count as the same in recvset, which holds the current election's votes.
+   */
   readonly recvset: VoteEquality;
   /**
-   * Which fields of two votes must match for them to count together in outofelection, the votes that FOLLOWING and
-   * LEADING servers report from any election.
+   * The fields that must match for two votes to count as the same in outofelection, which holds the votes of FOLLOWING
+   * and LEADING servers.
    */
   readonly outofelection: VoteEquality;
   /**
-   * Before joining a leader that has a quorum in recvset, a server checks that the leader itself reported LEADING
-   * (checkLeader). This names the set of votes in which it looks for that report.
+   * The vote set in which checkLeader looks for the leader's own LEADING notification. Applies when the leader has a
+   * quorum in recvset.
    */
   readonly leaderIn: "recvset" | "outofelection";
 }

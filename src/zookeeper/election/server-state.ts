@@ -37,8 +37,8 @@ export interface ServerState {
   readonly initial: Vote;
   readonly proposal: Vote;
   /**
-   * How many vote exchanges led to the server's current vote: 1 for its initial vote, n + 1 if caused by a vote of
-   * round n.
+   * The length of the chain of votes that led to the server's current vote. An initial vote has round 1, and a vote
+   * triggered by a round 1 vote has round 2.
    */
   readonly round: number;
   /**
@@ -100,15 +100,15 @@ export function proposalNotification(server: ServerState): Notification {
   return { from: self.sid, vote: proposal, electionEpoch: logicalClock, state: "LOOKING", round };
 }
 
-/** Builds the reply that a server sends to a LOOKING server after it has decided. */
+/** Builds the notification with which a server that has decided tells a LOOKING server who the leader is. */
 export function decisionNotification(server: ServerState): Notification {
   const { self, current, peerState } = server;
   return { from: self.sid, ...current, state: peerState };
 }
 
 /**
- * Builds a server's reply to an observer's notification. It has the current logical clock but the last decided vote,
- * even while the replying server is LOOKING (WorkerReceiver, the branch for non-voting servers).
+ * Builds a server's reply to an observer. The reply contains the server's current logical clock and its last decided
+ * vote, even if the server is LOOKING again (WorkerReceiver, the branch for non-voting servers).
  */
 export function observerReply(server: ServerState): Notification {
   return { ...decisionNotification(server), electionEpoch: server.logicalClock };

@@ -3,9 +3,9 @@ import { type QuorumVerifier, type Support, sumSupport } from "./quorum.ts";
 import { sameVote, type Vote } from "./vote.ts";
 
 /**
- * Which fields must match for two votes to count together: all four (leader, zxid, peerEpoch, electionEpoch), leader
- * and peerEpoch, or only the leader. This applies to servers that have decided. A LOOKING vote must always match in all
- * four (Vote.equals).
+ * The fields that must match for the votes of two decided servers to count as the same (Vote.equals).
+ * `all`: leader, zxid, peerEpoch and electionEpoch. `peerEpoch`: leader and peerEpoch. `leader`: only the leader.
+ * Votes of LOOKING servers must always match in all four fields.
  */
 export type VoteEquality = "all" | "peerEpoch" | "leader";
 
@@ -19,15 +19,15 @@ interface Count {
   readonly looking: Support;
   readonly decided: Support;
   /**
-   * The next node of a linked list: the tally of a vote for the same leader with another zxid, peerEpoch or
-   * electionEpoch.
+   * The next tally in a linked list. All tallies in the list are for the same leader, but differ in zxid or in an
+   * epoch.
    */
   readonly next: Count | undefined;
 }
 
 /**
- * The data of up to 32 voters, with two array slots each: the voter's last notification, and the tallies of the votes
- * that propose it as leader.
+ * A block of storage for up to 32 voters. Each voter has two slots: the last notification from that voter, and the
+ * tallies of the votes for that voter.
  */
 type Chunk = readonly (Notification | Count | undefined)[];
 
@@ -95,8 +95,7 @@ export class VoteSet {
   }
 
   /**
-   * Copy-on-write: returns the block of `chunks` that holds the voter's data, copying it first if this set also uses
-   * it.
+   * Returns a writable version of the chunk that holds this voter. A chunk still shared with this set is copied first.
    */
   #writableChunk(chunks: Chunk[], voter: number): (Notification | Count | undefined)[] {
     const at = voter >> chunkBits;

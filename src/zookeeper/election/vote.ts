@@ -27,7 +27,7 @@ export interface Comparison {
 /** The vote of an observer, which every other vote beats. */
 export const noVote: Vote = { leader: null, zxid: 0n, peerEpoch: 0 };
 
-/** A last logged zxid of -1 in Java. It means that the server has no usable history, so its votes are ignored. */
+/** The zxid that Java represents as -1. It means that the server has no usable history, so its votes are ignored. */
 export const unknownZxid = 0xffff_ffff_ffff_ffffn;
 
 // Creates a vote comparison's result. Every notification causes a comparison, so each result is built once and shared.

@@ -23,7 +23,10 @@ export class ConclusionTracker {
   readonly #heardFrom = new Set<number>();
   #hasSends = false;
   #hasReceives = false;
-  /** The sid of the previous event. It saves a set lookup for most events, which come in long runs from one server. */
+  /**
+   * The sid of the previous event. Consecutive events often come from one server, so this avoids most updates of
+   * `seen`.
+   */
   #lastSid = -1;
 
   constructor(header: Header) {
@@ -36,7 +39,8 @@ export class ConclusionTracker {
     if (event.type === "receive") {
       // Skip a notification marked `claimed`: it was received by a different process that logged the same sid.
       if (event.claimed) return;
-      // A server's vote to itself has no `send` event, so only votes from other servers show that sends are missing.
+      // Note that the trace has votes from other servers, which should have `send` events. A server's vote to itself
+      // never has one.
       if (event.from !== event.sid) this.#hasReceives = true;
       if (this.seen.size < this.#header.cluster.servers.length) this.#heardFrom.add(event.from);
     } else if (event.type === "send") {
@@ -72,7 +76,7 @@ export class ConclusionTracker {
     };
   }
 
-  /** Returns the servers that have no event, although they were running or may have been. */
+  /** Returns the servers that may have been running but have no events in the trace. */
   #findSilentServers(): number[] {
     const isLog = this.#header.source === "log";
     const missing = this.#header.cluster.servers.filter(({ sid, state, inferred = [] }) => {
@@ -83,10 +87,7 @@ export class ConclusionTracker {
   }
 }
 
-/**
- * Replaces the reason why a server lost with "unknown", because the trace shows neither its vote nor whether it was
- * down.
- */
+/** Sets the reason why a server lost the election to "unknown". Used for a server that has no events in the trace. */
 function unseen({ sid, winner }: Loss): Loss {
   return { sid, criterion: "unknown", own: null, winner, comparison: undefined, events: [] };
 }

@@ -23,7 +23,7 @@ export class Explainer {
   readonly #account: TransactionTracker;
   readonly #condenses: boolean;
 
-  /** @param condenses whether to leave out individual notifications if the ensemble is large */
+  /** @param condenses if true, the explanation of a large ensemble omits individual notifications */
   constructor(header: Header, { condenses }: { readonly condenses: boolean }) {
     const { servers, leader = null } = header.cluster;
     this.#header = header;

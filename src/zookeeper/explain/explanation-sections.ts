@@ -14,7 +14,7 @@ import { countBeforeLine, lastBeforeLine } from "./trackers/search-by-line.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
 import { canWin } from "./why-leader-won.ts";
 
-/** The data about a whole trace that is needed to explain each of its scenario steps and elections. */
+/** Trace-wide data that is needed to build each section of an explanation. */
 export interface PartContext {
   readonly header: Header;
   readonly notes: EventIndex;
@@ -122,8 +122,7 @@ function leaderState(event: DecideEvent, section: Section, { notes, seen, electi
   const decides = section.decisions.some(
     (other) => other.sid === leader && other.leader === leader && other.electionEpoch === electionEpoch,
   );
-  // Assume that the chosen leader is LEADING if the trace does not show its state, since nothing contradicts the
-  // decision.
+  // If the trace does not show the chosen leader's state, assume that it is LEADING.
   const isUnknown = !seen.has(leader) || elections.isUnknownAt(leader, notes.lineOf(event));
   return decides || isUnknown ? "LEADING" : notes.leaderStateAt(event);
 }
@@ -153,8 +152,8 @@ function afterFacts(section: Section, { notes, seen }: PartContext): Fact[] {
     const { leader, epoch } = detail;
     if (epoch === undefined) return [];
     const sids = sidsOf(phases);
-    // If the leader did not start serving together with these servers, they only joined an existing epoch. The
-    // exception is a leader whose events are missing from the trace.
+    // Skip servers that only joined an existing epoch, which is the case if the leader did not start serving with them.
+    // This test works only if the trace has the leader's events.
     if (!sids.includes(leader) && seen.has(leader)) return [];
     return [{ kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => notes.lineOf(phase)) }];
   });

@@ -12,7 +12,9 @@ export interface FactFilter {
   readonly step?: number | undefined;
 }
 
-/** Returns, for each section of an explanation, the 1-based number of its scenario step, or 0 before the first step. */
+/**
+ * Maps each section of an explanation to its scenario step number, starting at 1. Sections before the first step get 0.
+ */
 export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
   let number = 0;
   return parts.map(({ step }) => {
@@ -63,8 +65,8 @@ function isOf(fact: Fact, server: number): boolean {
 }
 
 /**
- * Returns the election round that an entry of an explanation belongs to. A decision belongs to none, although it has a
- * `round` field for the round of its vote.
+ * Returns the voting round of an explanation entry, or undefined if it has none. Decisions are listed after all rounds,
+ * so they return undefined even though they have a `round` field.
  */
 export function roundOf(fact: Fact): number | undefined {
   return "round" in fact && fact.kind !== "decided" ? fact.round : undefined;

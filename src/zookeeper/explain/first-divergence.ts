@@ -18,7 +18,10 @@ export type ServerAction =
   | { readonly kind: "voted"; readonly fact: CastFact }
   /** The server chose a leader. */
   | { readonly kind: "settled"; readonly fact: DecidedFact | JoinedFact }
-  /** The server neither voted nor decided at that point. `vote` is the server that it had voted for before, or null. */
+  /**
+   * The server neither voted nor decided at the point where the runs differ. `vote` is the sid that it last voted for,
+   * or null.
+   */
   | { readonly kind: "nothing"; readonly vote: number | null; readonly down: boolean };
 
 /** The first point at which two runs differ. */
@@ -26,8 +29,8 @@ export type FirstDivergence =
   | {
       readonly kind: "server";
       /**
-       * For each of the two runs, the number of the explanation section (`parts[].number`) in which they first differ;
-       * null if that run has no such section.
+       * The explanation section in which the runs first differ, as one `parts[].number` per run. Null if a run has no
+       * such section.
        */
       readonly parts: readonly [number | null, number | null];
       /** The election round of the first vote that differs between the two runs; null if only the decisions differ. */
@@ -44,9 +47,10 @@ export function finalLeaderOf({ answer }: Explanation): number | null {
 }
 
 /**
- * Finds where two runs first differ, ordered by time and then by sid. It looks for a vote or a decision for a different
- * leader. If there is none, it looks for a vote decided by a different rule, and then for a vote with different
- * numbers.
+ * Finds the first difference between two runs of an election, or returns null if there is none.
+ *
+ * It looks first for a vote or decision that names a different leader. Next it looks for a vote decided by a different
+ * rule, and last for a vote with a different epoch or zxid. The earliest time wins, then the lowest sid.
  */
 export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
   const votes = [castsOf(observersOf(one)), castsOf(observersOf(other))] as const;
@@ -77,8 +81,8 @@ interface Pair {
 }
 
 /**
- * Pairs up the sections of two runs' explanations that describe the same scenario step. A section that only one run has
- * is paired with undefined.
+ * Aligns the sections of two explanations, so that each pair describes the same scenario step. A section without a
+ * match is paired with undefined.
  */
 function pairParts(ones: readonly Part[], others: readonly Part[]): Pair[] {
   const pairs: Pair[] = [];
@@ -99,8 +103,8 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
 }
 
 /**
- * Given the remaining sections of two runs' explanations, whose first sections do not match, returns which run has an
- * extra section. It looks one section ahead in each run.
+ * Decides which of two explanations has an extra section, by looking one section ahead in each. Called when their next
+ * sections do not match. Returns undefined if the answer is ambiguous.
  */
 function findExtraPart(
   [one, nextOne]: readonly Part[],
@@ -133,7 +137,7 @@ interface Act {
   readonly deed: ServerAction;
 }
 
-/** Extracts the value by which a server's votes or decisions in two runs are compared, such as the chosen leader. */
+/** A function that picks the property of a vote or decision to compare between two runs, such as the chosen leader. */
 type Aspect = (act: Act) => string | number | null;
 
 const chosenLeader: Aspect = ({ leader }) => leader;
@@ -152,8 +156,8 @@ type Acts = ReadonlyMap<number, readonly Act[]>;
 type ActsOf = (part: Part) => Acts;
 
 /**
- * Returns a function that lists each server's votes in one section of an explanation, keeping the last vote of each
- * round.
+ * Returns a function that lists each server's votes in one section of an explanation. If a server changed its vote
+ * several times in a round, only the last change is listed.
  */
 function castsOf(observers: ReadonlySet<number>): ActsOf {
   return ({ facts }) => {
@@ -205,8 +209,7 @@ function divergenceIn(
   }
   if (!first) return undefined;
   const { sid, act, acts } = first;
-  // Returns what the server did in one run at the first difference. If its next action is in a later round, it did
-  // nothing yet.
+  // Returns the server's action in run 0 or run 1. An action in a later round counts as "nothing" at this point.
   const deed = (side: 0 | 1): ServerAction => {
     const own = acts[side];
     return own && own.round === act.round ? own.deed : describeInaction(sid, act.t, pair, side, votes[side]);
@@ -236,7 +239,9 @@ function earlier(one: Act | undefined, other: Act | undefined): Act | undefined 
   return (other.round ?? 0) < (one.round ?? 0) ? other : one;
 }
 
-/** Describes a server that took no action in one run at time `t`, when it acted in the other run. */
+/**
+ * Describes a server that did nothing at time `t` in one of two compared runs: its last vote, and whether it was down.
+ */
 function describeInaction(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
   const part = parts[side];
   const cast =

@@ -9,7 +9,7 @@ import type { Fact } from "../facts/explanation.ts";
 const verifier = "QuorumVerifier.containsQuorum";
 const verifiers = { votes: "QuorumMaj.containsQuorum", groups: "QuorumHierarchical.containsQuorum" };
 
-/** For each reason to become LOOKING, the Java methods in which a server first stops following or leading. */
+/** Maps each reason for becoming LOOKING to the Java methods that run as the server stops following or leading. */
 const methodsBeforeLooking: Partial<Record<StateReason, readonly string[]>> = {
   "leader-lost": ["Learner.readPacket", "Follower.followLeader"],
   "leader-silent": ["Learner.readPacket", "Follower.followLeader"],
@@ -21,7 +21,7 @@ const methodsBeforeLooking: Partial<Record<StateReason, readonly string[]>> = {
 };
 
 /**
- * Returns the ZooKeeper 3.8 Java methods that perform what an entry of an explanation describes, in execution order.
+ * Returns the ZooKeeper 3.8 Java methods that correspond to an explanation entry, in execution order.
  *
  * @param unit whether this ensemble counts quorums in votes or in groups
  */
@@ -42,7 +42,8 @@ function precedingMethods(fact: Fact): readonly string[] {
 }
 
 const methodsOf: Record<Fact["kind"], readonly string[]> = {
-  // The Java method in which other servers first notice a crash, because their election connection closes.
+  // Other servers first notice a crash in this Java method, when their election connection to the crashed server
+  // closes.
   crashed: ["QuorumCnxManager.RecvWorker.run"],
   looking: ["QuorumPeer.run", "FastLeaderElection.lookForLeader"],
   "still-looking": ["FastLeaderElection.lookForLeader"],

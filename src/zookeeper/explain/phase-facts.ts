@@ -52,8 +52,8 @@ function buildSynchronizedFact(event: PhaseEvent, { epochs, phases }: Section, n
   const wrote = epochs.find(
     (other) => isCurrentEpochOf(other, leader) && other.sid === sid && notes.lineOf(other) > line,
   );
-  // Find the learner's later `broadcast` event. In traces from logs, only that event lists the truncated writes that
-  // remain in the data tree.
+  // Find the event in which the learner starts serving. In real logs, only that event shows which truncated writes are
+  // still in the learner's in-memory data tree.
   const serves = phases.find(
     (other) => other.sid === sid && other.phase === "broadcast" && notes.lineOf(other) > line && other.detail.inTree,
   );

@@ -78,7 +78,8 @@ function heardFact(
     };
   }
   if (by === "equal") return { kind: "agreed", ...here, vote, events };
-  // Here `by` is always a vote comparison rule. Its other values apply only to servers that have already decided.
+  // Narrow the type of `by` to a vote comparison rule. The other reasons cannot occur here, because both servers are
+  // LOOKING.
   const rule = by === "peerEpoch" || by === "zxid" || by === "sid" || by === "weight" ? by : undefined;
   const comparison = comparisonOf(vote, against, rule);
   if (outcome === "adopted") return { kind: "vote-changed", ...here, vote, was: against, comparison, events: both };

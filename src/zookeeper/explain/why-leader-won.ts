@@ -19,8 +19,8 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     const ofLog = header.source === "log" && { ofLog: true };
     if (ledFromTheStart(leader, ledger)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
     const last = ledger.standings.get(leader)?.changed;
-    // Report a takeover by reconfiguration only if the members really changed. After a gap in a log, any change of
-    // leader looks like one.
+    // Report a takeover by reconfiguration only if the member list really changed. A gap in a log can make an ordinary
+    // leader change look like a reconfiguration.
     return last?.event.reason === "reconfigured" && ledger.hasChangedMembers
       ? { kind: "unseen", leader, tookOver: true, events: [last.line, ...resultLines] }
       : { kind: "unseen", leader, events: resultLines };
@@ -38,7 +38,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
   const field = compareInitialVotes(won, servers);
   const cast = field.sids.flatMap((sid) => won.standings.get(sid)?.initial?.line ?? []);
   const candidates = event.supporters.filter((sid) => servers.some((server) => server.sid === sid && canWin(server)));
-  // A supporter's vote may have been counted for the winner, and have changed since.
+  // Detects a server that the winner counted as a supporter, but that later changed its vote.
   const hasMovedOn = (sid: number) => !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
   const by = findDecidingField(
     field,
@@ -52,7 +52,7 @@ export function buildAnswer(ledger: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    // A supporter that has moved on was still a candidate, so the winner was not the only one.
+    // Do not report the winner as the only candidate if another candidate supported it and later changed its vote.
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(ledger, leader),
@@ -81,8 +81,7 @@ function compareInitialVotes({ decide, standings }: WonElection, servers: readon
     if (sid === leader) return vote;
     if (sameVote(holds?.event.vote ?? null, vote)) return own;
     if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
-    // The server may have given up on this leader and started a new election, so also check its previous election's
-    // vote.
+    // The server may already have started a newer election, so also check how it voted in its previous election.
     const held = before?.vote?.event;
     return held && sameVote(held.vote, vote) && held.electionEpoch === electionEpoch ? ownVote(before.initial) : null;
   };
@@ -107,8 +106,8 @@ function highest<T>(items: readonly T[], number: (item: T) => bigint): T[] {
 }
 
 /**
- * Returns the vote field that separated the winner from its closest rival, or null if a supporter's initial vote is
- * unknown.
+ * Returns the vote field (peerEpoch, zxid or sid) in which the winner beat the runner-up. Returns "only" if there was
+ * no other candidate, and null if a supporter's initial vote is unknown.
  */
 function findDecidingField({ sids, highestEpoch, highestZxid }: Field, supporters: readonly number[]) {
   if (!supporters.every((sid) => sids.includes(sid))) return null;

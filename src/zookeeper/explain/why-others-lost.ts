@@ -7,7 +7,7 @@ import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 import { findBestSupportedVote } from "./why-leader-won.ts";
 
-/** Returns, for each configured server except the leader, the first reason why it did not win the election. */
+/** Explains why each server other than the leader did not win the election. Gives one reason per server. */
 export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
   const leader = answer.kind === "none" ? undefined : answer.leader;
   const won = leader === undefined ? undefined : ledger.electionOf(leader);
@@ -19,7 +19,8 @@ export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
       won ? lossTo(server, won, isBack(server, ledger), ledger.header) : lossWithoutWinner(server, ledger, answer),
     )
     .map((loss): Loss => {
-      // A server that the logs do not show yet is listed as DOWN, but it may have been running.
+      // A server counts as DOWN until it first appears in the logs. It may have been running, so report "unknown"
+      // instead.
       const isUnknown = ledger.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
       return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
     })
@@ -27,14 +28,13 @@ export function explainLosses(ledger: ElectionTracker, answer: Answer): Loss[] {
 }
 
 /**
- * Checks whether a server is LOOKING at the end of the logs. The user then sees it running, so it should not be called
- * down.
+ * Checks whether the logs end with this server LOOKING. Such a server is running again, so it is not reported as down.
  */
 function isBack({ sid }: TraceServer, { header, standings }: ElectionTracker): boolean {
   return header.source === "log" && standings.get(sid)?.state === "LOOKING";
 }
 
-/** The explanation of why a server lost, before the reason is filled in: the server's vote and the winning vote. */
+/** A partly built record of why a server lost an election. It has the compared votes, but no `criterion` yet. */
 type LossWithoutReason = Omit<Loss, "criterion">;
 
 /**
@@ -65,8 +65,8 @@ function lossTo(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // A server that crashed before the election lost because it was down, even if it votes later. One that first starts
-  // after the election lost because it was late.
+  // If the server crashed before the election, its reason for losing is "down", even if it votes later. If the server
+  // first starts after the election, the reason is "late".
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isBack && later.has(sid));
   // Use the server's vote only if it belongs to the winner's election. Other votes were never compared with the
   // winner's.
@@ -115,8 +115,8 @@ interface Cut {
 }
 
 /**
- * Checks whether the vote of a server that was cut off from the leader was still compared with other votes: it was cast
- * before the connection failed, or it reached a server that can reach the leader.
+ * Checks whether a server's vote took part in the election even though the server was cut off from the leader. For
+ * example, the vote was cast before the connection failed, or a third server could pass it on.
  */
 function wasHeard(
   sid: number,
@@ -125,8 +125,7 @@ function wasHeard(
   { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
 ): boolean {
   if (how === "loss" || cast < line) return true;
-  // A server that was paused, or not LOOKING, during the election cast this vote only afterwards, so nobody compared
-  // it.
+  // A server that was paused or not LOOKING voted only after the election, so no other server compared its vote.
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
     const isUp = other.state !== "DOWN" && !reach.paused.has(other.sid);
@@ -163,19 +162,22 @@ function findCut(
   return lostTo === undefined ? undefined : { how: "loss", line: lost.get(lostTo) ?? 0 };
 }
 
-/** Explains a server's loss if the trace shows no election of the final leader, or ends without a leader. */
+/**
+ * Explains why a server is not the leader when there is no winning election to compare with. Either the trace ends
+ * without a leader, or it does not show the leader's election.
+ */
 function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer: Answer): Loss {
   const { sid } = server;
   const standing = ledger.standings.get(sid);
   const best = answer.kind === "none" ? findBestSupportedVote(ledger) : null;
-  // In logs, a server that still follows a vanished leader has not voted in this election.
+  // In real logs, only a LOOKING server counts as voting. A server may still be FOLLOWING a leader that is gone.
   const isVoting = standing?.state === "LOOKING" || ledger.header.source !== "log";
   const own = (isVoting && standing?.own) || null;
   const winner = best?.vote ?? null;
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const against = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const isLed = ledger.header.source === "log" && answer.kind !== "none";
-  // Do not say that a server lost because it was down if the logs show it stopping only after the last decision.
+  // Detect a server that stopped only after the last decision in the logs. Being down is not why that server lost.
   const hasGone = isLed && (standing?.changed?.line ?? 0) > ledger.lastDecision && ledger.lastDecision > 0;
   const unable = findDisqualification(server, standing, standing?.state === "DOWN" && !hasGone, against);
   if (unable) return unable;
@@ -186,8 +188,7 @@ function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer:
   if (answer.kind !== "none") return { ...against, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...against, criterion: "short" };
   const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], ledger.reach);
-  // Say that the server's vote was worse only if it could be compared, which is impossible across a partition or cut
-  // link.
+  // Report that the server had a worse vote, unless a partition or a cut link kept the votes from being compared.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...against, criterion: lostBy(own, winner) };
   if (cut) return { ...against, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };
@@ -195,8 +196,8 @@ function lossWithoutWinner(server: TraceServer, ledger: ElectionTracker, answer:
 }
 
 /**
- * Explains why a server is not the leader if it joined a leader whose election is not in the logs. Its initial vote is
- * compared with the leader's vote as other servers reported it.
+ * Explains why a server is not the leader when it joined an existing leader whose election is not in the logs. Returns
+ * undefined for any other server.
  */
 function explainLateJoin(standing: VoteTracker | undefined, leader: number): Loss | undefined {
   const { sid, own, initial, decision } = standing ?? {};

@@ -1,4 +1,4 @@
-/** The types of the facts about an election: what servers did, received and decided, and why they lacked a quorum. */
+/** Types for the entries ("facts") in the explanation of an election, such as a vote change or a decision. */
 
 import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
 import type { PeerState, Reason, Rule, ServerState, StateReason, Vote } from "../../trace/format/events.ts";
@@ -6,8 +6,8 @@ import type { OfServer, Proven } from "./evidence.ts";
 import type { ZabFact } from "./zab-facts.ts";
 
 /**
- * A comparison of two votes. Each pair has the value from the received vote first, then the value that it was compared
- * with.
+ * A field-by-field comparison of two votes. Each field is a pair: the received vote's value, then the other vote's
+ * value.
  */
 export interface Comparison {
   /** The rule that decided the comparison. */
@@ -27,7 +27,9 @@ export interface LookingFact extends OfServer {
   /** The leader that the server lost; null if it had none, or if the trace does not show which. */
   readonly lost: number | null;
   readonly electionEpoch: number;
-  /** Why the server became LOOKING, as written in its log. Present only if `reason` has no specific value for it. */
+  /**
+   * The reason for becoming LOOKING, in the words of the server's log. Present only if `reason` is the generic "left".
+   */
   readonly detail?: string;
 }
 
@@ -48,7 +50,7 @@ export interface CrashedFact extends OfServer {
 
 interface InRound extends OfServer {
   readonly t: number;
-  /** The election round in which this happened, as numbered in the `--messages` tables. */
+  /** The voting round of this entry, as numbered in the `--messages` tables. */
   readonly round: number;
 }
 
@@ -129,10 +131,7 @@ export interface NotCountedFact extends InRound {
   readonly answered: boolean;
 }
 
-/**
- * A LOOKING server received a notification from a server that has decided, which names the leader it follows or says it
- * leads.
- */
+/** A LOOKING server received a notification from a FOLLOWING or LEADING server, which reports the current leader. */
 export interface ReportedFact extends InRound {
   readonly kind: "reported";
   readonly from: number;
@@ -183,8 +182,8 @@ export interface DecidedFact extends OfServer {
   readonly supporters: readonly number[];
   readonly support: Support;
   /**
-   * How long the server waited before it decided, in ms, counted from reaching a quorum or from the last vote received
-   * after that. Absent if the trace does not show it.
+   * How long the server waited before it decided, in ms. The wait begins when the server reaches a quorum, and restarts
+   * with each vote that arrives. Absent if the trace does not show the wait.
    */
   readonly waited: number | undefined;
   /**
@@ -194,7 +193,7 @@ export interface DecidedFact extends OfServer {
   readonly leaderState: ServerState;
 }
 
-/** The server joined an established leader, after a quorum that includes the leader had reported it. */
+/** The server joined an existing leader. A quorum of servers, including the leader itself, had reported that leader. */
 export interface JoinedFact extends OfServer {
   readonly kind: "joined";
   readonly t: number;
@@ -238,15 +237,15 @@ export interface CommittedFact extends OfServer {
 }
 
 /**
- * Servers that hold the same vote are still without a leader at the end of a scenario step or election. Shows how far
- * their vote is from a quorum.
+ * A group of servers that share a vote but still have no leader when a scenario step or election ends. The entry shows
+ * how far the vote is from a quorum.
  */
 export interface ShortFact extends Proven {
   readonly kind: "short";
   /** The LOOKING servers that hold this vote. */
   readonly sids: readonly number[];
   readonly vote: Vote;
-  /** The servers that support the vote, according to the LOOKING server that has counted the most supporters. */
+  /** The servers that support the vote. If the LOOKING servers have different tallies, this is the largest tally. */
   readonly supporters: readonly number[];
   readonly support: Support;
   /** For hierarchical quorums: the weight that supports the vote in each group, and the weight that the group needs. */

@@ -15,8 +15,8 @@ export type * from "./evidence.ts";
 export type * from "./zab-facts.ts";
 
 /**
- * One section of an explanation: a scenario step and the election that it causes, if any, or an election without a
- * step.
+ * One section of an explanation. It covers a scenario step and any resulting election, or an election that no step
+ * caused.
  */
 export interface Part {
   /** The position of this section in the explanation, starting at 1. */
@@ -28,7 +28,7 @@ export interface Part {
   readonly end: number;
   /** The timestamp of the first log line that this section explains. Present only in a trace from logs. */
   readonly at?: string;
-  /** Present if the scenario step never ends because the same events keep repeating: the length of one cycle, in ms. */
+  /** The length of one cycle, in ms, if the same events repeat forever in this scenario step. Otherwise absent. */
   readonly repeats?: number;
   /** The servers that are DOWN at the end of this scenario step or election, in sid order. */
   readonly down: readonly number[];
@@ -47,11 +47,12 @@ export interface Field {
    */
   readonly sids: readonly number[];
   /**
-   * The servers whose initial votes had the highest peerEpoch. `highestZxid` lists those of them with the highest zxid.
+   * The servers whose initial votes had the highest peerEpoch. Among these, `highestZxid` lists the servers with the
+   * highest zxid.
    */
   readonly highestEpoch: readonly number[];
   readonly highestZxid: readonly number[];
-  /** Whether every running server that could have won ended up voting for the winner, and so is in `sids`. */
+  /** True if all running servers that were eligible to lead ended up voting for the winner. */
   readonly everybody: boolean;
   /** The running servers that cannot be elected: observers, and servers with weight 0. */
   readonly unable: readonly number[];
@@ -66,8 +67,8 @@ export type Answer =
       readonly t: number;
       readonly vote: Vote;
       /**
-       * The servers whose votes the leader had counted when it decided. `field.sids` lists all servers that voted for
-       * it.
+       * The supporters that the leader had counted when it decided. `field.sids` also includes supporters that it had
+       * not counted.
        */
       readonly supporters: readonly number[];
       /** How many votes the leader had when it decided, and how many a quorum needs. */
@@ -92,8 +93,8 @@ export type Answer =
       readonly kind: "in-office";
       readonly leader: number;
       /**
-       * True if the trace comes from real logs, which do not show how the leader was elected or whether a quorum
-       * follows it.
+       * True if the trace comes from real logs. The leader's election, and whether a quorum follows the leader, are
+       * then unknown.
        */
       readonly ofLog?: boolean;
     })
@@ -123,7 +124,7 @@ export type Answer =
       readonly best: { readonly vote: Vote; readonly supporters: readonly number[]; readonly support: Support } | null;
     });
 
-/** Why a server did not win the election. If several reasons apply, it is the first in this list. */
+/** Why a server did not win the election. If several reasons apply, the earliest one in this list is reported. */
 export type Criterion =
   | "down"
   | "observer"
@@ -133,11 +134,11 @@ export type Criterion =
   | "peerEpoch"
   | "zxid"
   | "sid"
-  /** The server's vote was better, but it arrived after the decision, or the server started after it. */
+  /** The server had a better vote, but the leader had already decided when the vote arrived or the server started. */
   | "late"
   /** The server's vote did not reach the other servers, because of a partition, a pause or lost messages. */
   | "cut-off"
-  /** No server won. This server had the best vote, or there was no vote to compare with, but it lacked a quorum. */
+  /** No server won the election. This server lacked a quorum, although no better vote is known to have beaten it. */
   | "short"
   /** There was no election in this trace. */
   | "no-election"
@@ -149,33 +150,28 @@ export interface Loss extends OfServer {
   readonly criterion: Criterion;
   /** The server's initial vote; null if it did not vote, or if the trace does not show the vote. */
   readonly own: Vote | null;
-  /**
-   * The vote that the losing server's vote is compared with: the winner's or, if no server won, the one with most
-   * support.
-   */
+  /** The winner's vote. If no server won, this is the vote with the most supporters. */
   readonly winner: Vote | null;
   /**
    * The field-by-field comparison of the losing server's initial vote with the winning vote; absent if either is
    * unknown.
    */
   readonly comparison: Comparison | undefined;
-  /**
-   * If the server lost because its vote came too late: when it became LOOKING, in ms. `decided` is when the leader
-   * decided.
-   */
+  /** The time at which the server became LOOKING, in ms. Present only if `criterion` is "late". */
   readonly began?: number;
   readonly decided?: number;
   /**
-   * If the server's vote came too late although it became LOOKING before the winner: when the winner became LOOKING, in
-   * ms. Until then, the vote went to servers that still had a leader and ignored it. A server resends its vote only
-   * after a timeout.
+   * The time at which the winner became LOOKING, in ms. Present only if `criterion` is "late" and the losing server
+   * became LOOKING before the winner. The loser's early vote was ignored by servers that still had a leader, and was
+   * resent only after a timeout.
    */
   readonly leaderBegan?: number;
-  /** If the server's vote came too late and its link to the leader has its own latency: that latency's range, in ms. */
-  readonly latency?: readonly [min: number, max: number];
   /**
-   * If the server lost because it was cut off (`criterion` is "cut-off"): what kept its vote from the other servers.
+   * The latency range of the link from this server to the leader, in ms. Present only if `criterion` is "late" and the
+   * link has its own latency setting.
    */
+  readonly latency?: readonly [min: number, max: number];
+  /** What kept the server's vote from reaching the other servers. Present only if `criterion` is "cut-off". */
   readonly how?: "partition" | "link" | "pause" | "loss" | "away";
 }
 
@@ -196,7 +192,7 @@ export interface Explanation {
   readonly source: "simulation" | "log";
   /** The configured servers, in sid order. */
   readonly servers: readonly TraceServer[];
-  /** The size of a quorum in this ensemble, in `need`, out of `of`. Here `have` is always 0. */
+  /** The quorum size of this ensemble. `need` is the number required, `of` is the total, and `have` is always 0. */
   readonly quorum: Support;
   /** The leader at the start of the trace; null if there was none. */
   readonly leader: number | null;
@@ -204,7 +200,7 @@ export interface Explanation {
   readonly parts: readonly Part[];
   /** Why each configured server except the leader did not win, in sid order. */
   readonly others: readonly Loss[];
-  /** What became of transactions that a change of leader affected, or that are still uncommitted at the end. */
+  /** The outcome of each transaction that a leader change affected, or that is still uncommitted at the end. */
   readonly transactions: readonly Fate[];
   readonly unknown: readonly Unknown[];
   /**

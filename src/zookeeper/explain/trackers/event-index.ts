@@ -9,8 +9,8 @@ import type {
 } from "../../../trace/format/events.ts";
 
 /**
- * A time value of one server, with its trace line. `ms` is either the length of an expired timeout, or the time at
- * which the server became LOOKING.
+ * Records a timeout of a server, or its change to LOOKING. For a timeout, `ms` is the length of the wait. For a change
+ * to LOOKING, `ms` is the time of the change.
  */
 export interface WaitState {
   readonly sid: number;
@@ -30,33 +30,33 @@ export interface AbandonedQuorum {
  */
 export class EventIndex {
   readonly waits: WaitState[] = [];
-  /** By sid: each time at which the server became LOOKING, in ms. */
+  /** Maps each sid to the times at which that server became LOOKING, in ms. */
   readonly looked = new Map<number, WaitState[]>();
-  /** For each server, by sid: the trace lines of its votes. */
+  /** Maps each sid to the trace lines of that server's votes. */
   readonly votes = new Map<number, { readonly line: number }[]>();
   readonly #lines: Map<object, number> | WeakMap<object, number>;
   readonly #broken = new WeakMap<VoteEvent, AbandonedQuorum>();
-  /** For each server that has won an election, by sid: the vote with which it was last elected. */
+  /** Maps the sid of each elected leader to the vote with which it was last elected. */
   readonly #elected = new Map<number, Vote>();
   readonly #electedAt = new WeakMap<object, Vote>();
   readonly #castOn: Map<ReceiveEvent, VoteEvent> | WeakMap<ReceiveEvent, VoteEvent>;
   readonly #lastReceived = new Map<number, ReceiveEvent>();
-  /** By sid: the server's initial vote in its current election. */
+  /** Maps each sid to that server's initial vote in its current election. */
   readonly #initial = new Map<number, VoteEvent>();
   readonly #ownAt = new WeakMap<object, VoteEvent>();
-  /** For each server, by sid: the first `tally` event in which its current vote had a quorum. */
+  /** Maps each sid to the `tally` event in which that server's current vote first had a quorum. */
   readonly #reached = new Map<number, TallyEvent>();
-  /** By sid: when the server last handled a notification or counted votes, in ms. */
+  /** Maps each sid to the time at which that server last handled a notification or counted votes, in ms. */
   readonly #lastNews = new Map<number, number>();
   readonly #quietBefore = new WeakMap<object, number>();
-  /** By sid: the leader that the server follows, or its own sid if it leads. */
+  /** Maps each sid to the sid of that server's leader. A leader maps to itself. */
   readonly #leaders = new Map<number, number>();
   readonly #lostLeader = new WeakMap<object, number>();
   readonly #states: Map<number, ServerState>;
   readonly #leaderStates = new WeakMap<object, ServerState>();
   /**
-   * For each server, by sid: its latest vote whose triggering notification was dropped to save memory. The vote's own
-   * line number can be dropped too once a later vote replaces it.
+   * Maps each sid to that server's latest vote that the explanation will not cite. `discard` may free the stored line
+   * number of such a vote.
    */
   readonly #uncited = new Map<number, VoteEvent>();
   readonly #condensed: boolean;
@@ -103,7 +103,7 @@ export class EventIndex {
     return this.#broken.get(cast);
   }
 
-  /** Returns the vote with which the leader of this decision had last been elected. */
+  /** Returns the vote that last elected the leader named in this `decide` event. */
   electedVote(decision: object): Vote | undefined {
     return this.#electedAt.get(decision);
   }
@@ -119,8 +119,8 @@ export class EventIndex {
   }
 
   /**
-   * Frees the data stored for a vote or notification that the explanation of a large ensemble leaves out, unless it may
-   * still be cited.
+   * Frees the memory held for an event that is omitted from the explanation of a large ensemble. Data that the
+   * explanation may still cite is kept.
    */
   discard(event: VoteEvent | ReceiveEvent): void {
     if (event.type === "vote") {
@@ -136,8 +136,8 @@ export class EventIndex {
 
   add(event: TraceEvent, line: number): void {
     if (event.type === "send") return;
-    // For a large ensemble, store the line numbers of only those notifications that may change a vote. There are
-    // millions.
+    // A large ensemble produces millions of notifications, so store a notification's line number only if it may change
+    // a vote.
     if (!this.#condensed || event.type !== "receive" || mayChangeVote(event)) this.#lines.set(event, line);
     if (!("sid" in event)) return;
     const { sid } = event;
@@ -190,8 +190,8 @@ export class EventIndex {
     const received = event.by !== "initial" && last && canHaveCaused(last, event) ? last : undefined;
     if (received) this.#castOn.set(received, event);
     const tally = this.#reached.get(sid);
-    // Name the notification as the source of the new vote only if it carried that vote. After a switch to a newer
-    // election, the server may have returned to its own initial vote instead.
+    // Credit the notification for the new vote only if it carried that same vote. A notification from a newer election
+    // can instead make the server return to its own initial vote.
     const by = received && sameVote(received.vote, event.vote) ? received : undefined;
     if (tally && isBetterVote(event.vote, tally.vote)) this.#broken.set(event, { tally, by });
     this.#reached.delete(sid);
@@ -211,8 +211,8 @@ function mayChangeVote({ outcome, rule }: ReceiveEvent): boolean {
 }
 
 /**
- * Checks whether a notification can have caused a vote. If events are missing, the latest notification may not be the
- * cause.
+ * Checks whether a notification could have caused a vote. The check is needed because a trace with gaps may lack the
+ * real cause.
  */
 function canHaveCaused({ outcome, rule, vote }: ReceiveEvent, cast: VoteEvent): boolean {
   return rule === undefined ? outcome === "adopted" && sameVote(vote, cast.vote) : cast.by === "electionEpoch";

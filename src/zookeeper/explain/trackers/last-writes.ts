@@ -6,8 +6,8 @@ interface LastWrite {
 }
 
 /**
- * Tracks each server's last transaction through a trace. A zxid with counter 0 marks the start of an epoch and is not a
- * transaction, so a server that receives it in a snapshot gets the leader's last transaction.
+ * Tracks the zxid of each server's last transaction through a trace. A zxid with counter 0 only marks the start of an
+ * epoch. If a learner synchronizes to such a zxid, the leader's last transaction is recorded instead.
  */
 export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));

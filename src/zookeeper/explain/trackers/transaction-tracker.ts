@@ -21,7 +21,7 @@ interface Term {
   readonly decide: EventAtLine<DecideEvent>;
   readonly open: readonly Batch[];
   /**
-   * The uncommitted zxid ranges that were proposed during the trace, or that a server received from an earlier leader.
+   * The uncommitted zxid ranges that the trace shows being proposed, or being sent to a learner during synchronization.
    */
   readonly passedOn: readonly ZxidRange[];
   readonly committed: Quorum | undefined;
@@ -39,15 +39,18 @@ interface Quorum {
  * write is lost. Only traces of simulations contain transactions.
  */
 export class TransactionTracker {
-  /** The explanation entries about transactions found so far, ordered by the trace line at which each became true. */
+  /**
+   * The explanation entries about transactions, in trace order. `line` is the trace line at which the entry became
+   * true.
+   */
   readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
   readonly #history: HistoryTracker;
   readonly #cluster: Header["cluster"];
   readonly #atFirst: ReadonlyMap<number, ZxidSet>;
   readonly #tells: boolean;
-  /** For each elected leader, by sid: which writes were committed and uncommitted when it was elected. */
+  /** Maps each newly elected leader's sid to the committed and uncommitted writes at the time of its election. */
   readonly #terms = new Map<number, Term>();
-  /** By sid: the event in which the server was last synchronized. */
+  /** Maps each sid to the event in which that server was last synchronized with a leader. */
   readonly #brought = new Map<number, EventAtLine<PhaseEvent>>();
   readonly #written = new Map<string, Quorum>();
   readonly #proposed = new WeakMap<object, number>();
@@ -98,8 +101,8 @@ export class TransactionTracker {
   }
 
   /**
-   * Returns what finally became of each range of transactions that a change of leader affected, or that is still
-   * uncommitted.
+   * Returns the final outcome of transactions, such as survived or lost. Covers the transactions that a leader change
+   * affected, and those that are still uncommitted.
    */
   fates(): Fate[] {
     const batches = this.#history.batches();
@@ -210,16 +213,15 @@ export class TransactionTracker {
   }
 
   /**
-   * Determines, when a leader starts serving, whether each write that was uncommitted at its election survives or is
-   * lost.
+   * Records whether each uncommitted write survived an election or was lost. Called when the new leader starts serving.
    */
   #settleOpen({ decide, open, passedOn }: Term, event: PhaseEvent, line: number): void {
     const now = this.#history.batches().filter(({ committed, lost }) => committed === event || lost === event);
     for (const { range, servers } of open) {
       const fate = now.find(({ range: [first, last] }) => first <= range[0] && last >= range[0]);
       if (!fate) continue;
-      // Report a write if it is lost. Report a surviving one only if it was proposed or sent to a learner during the
-      // trace.
+      // Always report a lost write. Report a surviving write only if the trace shows it being proposed or sent to a
+      // learner.
       const isNews = fate.lost !== undefined || passedOn.includes(range);
       const kind = fate.lost ? "lost" : "survived";
       const doubt = fate.lost && !fate.proposed && findPossibleConfirmation(this.#cluster, this.#hadAtFirst(range));
