@@ -349,7 +349,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
       await r.waitForLog(1, "New election");
       await r.start(3);
       await r.waitForLog(1, "New election", 2);
-      await r.waitForLog(1, "Notification time out", 7);
+      await r.waitForLog(3, "Notification time out: 25600");
       r.note("1 hears 3, 3 does not hear 1");
       r.mark();
       deliver();
