@@ -24,21 +24,30 @@ export type Difference =
       readonly short: Support | null;
       /** True if enough servers are up, but the network ends partitioned and no side has a majority. */
       readonly split: boolean;
-      /** The leaderless protocols in which some servers still consider themselves leader, grouped by those servers. */
+      /**
+       * The protocols that end with no leader although some servers still consider themselves leader. Protocols with
+       * the same such servers form one group.
+       */
       readonly believing: readonly Group<readonly number[]>[];
       /** The protocols that still have a leader because they use an external ZooKeeper service. */
       readonly elsewhere: readonly string[];
     }
   /**
-   * Some protocols wait for a session to expire before they elect a leader. `shorter` has the other protocols that
-   * were without a leader for less time than every waiting protocol. `longer` has the rest.
+   * Some protocols must wait for a session to expire before they elect a leader.
+   *
+   * - `waiting`: the protocols that waited.
+   * - `shorter`: the protocols that were leaderless for less time than every waiting protocol.
+   * - `longer`: the remaining protocols.
    */
   | {
       readonly kind: "sessions";
       readonly waiting: Group<Span>;
       readonly shorter: Group<Span> | null;
       readonly longer: Group<Span> | null;
-      /** The protocols that also use the ZooKeeper service but never lost their leader. */
+      /**
+       * The protocols that use an external ZooKeeper service and never lost their leader, so they waited for no
+       * session.
+       */
       readonly spared: readonly string[];
     }
   /** The protocols with the shortest and the longest time without a leader. `all` is true if all end with a leader. */
@@ -53,11 +62,13 @@ export type Difference =
       readonly kind: "two";
       readonly groups: readonly Group<Two>[];
       readonly never: readonly string[];
-      /** The protocols in which nothing stops both leaders from writing to other systems. */
+      /** The protocols in which two simultaneous leaders can both write to other systems. */
       readonly unguarded: readonly string[];
-      /** The protocols in which the other servers reject the older leader. */
+      /** The protocols in which, if there are two leaders at once, the other servers reject the older leader. */
       readonly refused: readonly string[];
-      /** The protocols in which both leaders keep working until a later step, or to the end. */
+      /**
+       * The protocols in which two leaders keep working at once until a later scenario step, or to the end of the run.
+       */
       readonly both: readonly string[];
     }
   /** The outcome of uncommitted writes. `outside` lists the protocols that only elect and do not manage data. */
@@ -66,7 +77,7 @@ export type Difference =
       readonly fates: readonly Group<"kept" | "lost" | "split" | "committed-lost" | "open">[];
       readonly outside: readonly string[];
     }
-  /** The leader varies from run to run. */
+  /** The elected leader depends on the random seed, so it varies from run to run. */
   | {
       readonly kind: "chance";
       readonly count: number;
@@ -79,17 +90,18 @@ export type Difference =
       readonly several: readonly Group<readonly number[]>[];
     }
   /**
-   * The protocols that watch a single znode fire more watches than Curator's queue. Grouped by count, highest first.
+   * The protocols differ in how many watches fire. More fire if all servers watch one znode than in Curator's queue.
+   * `groups` groups the protocols by their number of fired watches, highest first.
    */
   | { readonly kind: "watches"; readonly groups: readonly Group<number>[] };
 
 /** How long two leaders overlapped: a duration in ms, or until a later step or the end of the run. */
 export type Two = { readonly ms: number } | { readonly until: Exclude<TwoLeadersUntil, null> };
 
-/** The kinds of difference that the tables already show. */
+/** The kinds of difference between protocols that the tables of `compare` already show. */
 const kindsInTables = ["same", "leaders", "times", "choice"] as const;
 
-/** A difference that the tables do not show, so it needs a sentence. */
+/** A difference between protocols that the tables of `compare` do not show. It is printed as a sentence. */
 export type NarratedDifference = Exclude<Difference, { readonly kind: (typeof kindsInTables)[number] }>;
 
 export function needsSentence(difference: Difference): difference is NarratedDifference {

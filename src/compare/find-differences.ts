@@ -71,15 +71,16 @@ function stepsOf({ steps }: TraceCluster): StepAction[] {
 }
 
 /**
- * Whether the cluster begins without a leader and starts its servers in several steps. Times are then not comparable,
- * because they depend on how long the simulator waits in the steps that have too few servers.
+ * Whether the cluster begins without a leader and starts its servers in several scenario steps. The protocols' election
+ * times cannot be compared in that case. They would include the simulator's idle waiting while too few servers are up.
  */
 function startsInSeveralSteps(cluster: TraceCluster): boolean {
   return (cluster.leader ?? null) === null && stepsOf(cluster).filter(({ start }) => start !== undefined).length > 1;
 }
 
 /**
- * Whether only a later step ended the time without a leader. That time then reflects the scenario, not the protocol.
+ * Whether the cluster stayed without a leader until a later scenario step, such as a restart. The measured time then
+ * depends on the scenario, not on the protocol.
  */
 function isEndedByLaterStep({ withoutServiceUntil, withoutLeaderMs }: Row): boolean {
   return withoutServiceUntil !== null && withoutLeaderMs !== 0;
@@ -141,7 +142,10 @@ function findTwoLeaders(rows: readonly Row[]): Difference[] {
   ];
 }
 
-/** The protocols that only elect a leader. They attach no term or epoch to its actions, so they cannot fence it. */
+/**
+ * The protocols that cannot reject the actions of a stale leader (no fencing), because those actions carry no term or
+ * epoch.
+ */
 const unfencedProtocols = ["znode-race", "curator"];
 
 /** The protocols in which a leader's messages carry its term or epoch, so servers can reject a stale leader. */
@@ -181,7 +185,10 @@ function compareEligible(rows: readonly Row[]): Difference[] {
   return [{ kind: "choice", one, several }];
 }
 
-/** Checks whether a protocol ended with a leader, and its "could win" list includes the winner of every run. */
+/**
+ * Checks that a protocol ended with a leader, and that its list of possible winners (`eligible`) includes the winner of
+ * every run.
+ */
 function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
   if (leader === null) return false;
   return runs === undefined || runs.leaders.every((led) => led.leader === null || eligible?.includes(led.leader));

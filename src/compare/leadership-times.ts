@@ -13,14 +13,21 @@ export interface MeasuredTimes {
   readonly lostMs: number;
   /** Time with two or more leaders. */
   readonly twoMs: number;
-  /** The step or end of the run at which an overlap of leaders ended, if it outlasted the step in which it began. */
+  /**
+   * How long several servers stayed leader at once: until a later scenario step (its number), or to the `end` of the
+   * run. Null if no such period outlasted the step in which it began.
+   */
   readonly twoUntil: TwoLeadersUntil;
 }
 
 /**
- * When an overlap of two leaders ended. `end`: it lasted to the end of the run. A number: it lasted until that later
- * step (numbered from 1) ended it. Null: it ended within its own step, or there was none. With several overlaps the
- * last one counts, but `end` and step numbers take precedence over null.
+ * When a period with two simultaneous leaders ended.
+ *
+ * - `end`: the period lasted to the end of the run.
+ * - A number: the period lasted until this later scenario step (numbered from 1).
+ * - Null: the period ended within the step in which it began, or there was no such period.
+ *
+ * If there are several periods, the last one with a non-null value counts.
  */
 export type TwoLeadersUntil = "end" | number | null;
 
@@ -77,7 +84,10 @@ export class LeadershipTimes {
     };
   }
 
-  /** Updates the flags after the set of leaders may have changed. */
+  /**
+   * Records whether there is a leader now, and the scenario step in which a period with several leaders ended. Called
+   * whenever the set of leaders may have changed.
+   */
   #look(): void {
     if (this.#tracker.isVacant) this.#vacant = true;
     if (this.#tracker.count > 0) this.#led = true;
@@ -91,7 +101,7 @@ export class LeadershipTimes {
     this.#twoBefore = this.#tracker.count > 1;
   }
 
-  /** Adds elapsed time to the totals that apply to the current set of leaders. */
+  /** Adds `ms` to the time without a leader or to the time with several leaders, if either applies now. */
   #pass(ms: number): void {
     if (ms === 0) return;
     if (this.#tracker.isVacant) {

@@ -18,13 +18,13 @@ export interface Run extends Summary {
   /** Virtual time without a leader, in ms. Null if the run ends without one. */
   readonly withoutLeaderMs: number | null;
   /**
-   * Virtual time after a failure, in ms, in which no leader could work because none reached a majority or its ZooKeeper
-   * service. It is 0 if service was never lost, and null if the run ends without service.
+   * Length of the outage after a failure, in virtual ms. An outage is a time in which no leader can reach a majority or
+   * its ZooKeeper service. The value is 0 if there was no outage, and null if the run ends during one.
    */
   readonly withoutServiceMs: number | null;
   /**
-   * The step (numbered from 1) that restored service, if it would not have recovered by itself. The length of the
-   * outage is then unknown. Otherwise null.
+   * The scenario step (numbered from 1) that ended an outage from which the cluster could not recover by itself. Such
+   * an outage has no meaningful length. Null if there was no such outage.
    */
   readonly withoutServiceUntil: number | null;
   /** Virtual time with two or more leaders, in ms. Null if this lasted until a later step or to the end. */
@@ -43,19 +43,23 @@ export interface Run extends Summary {
 
 /** The measurements that vary between seeds. */
 export interface Numbers {
-  /** Time without a leader, in ms. Null means no leader at the end, which ranks as worse than any duration. */
+  /**
+   * Time without a leader, in ms. Null if the run ends without a leader. When runs are sorted, null counts as longer
+   * than any duration.
+   */
   readonly withoutLeaderMs: number | null;
   readonly withoutServiceMs: number | null;
   /**
-   * The step that restored service, or null. An outage that lasts until a later step ranks as worse than any duration.
+   * The scenario step that ended an outage, or null. When runs are sorted, such an outage counts as longer than any
+   * measured duration.
    */
   readonly withoutServiceUntil: number | null;
   readonly messages: number;
   /** Number of election attempts, or null if the protocol has no such concept. */
   readonly attempts: number | null;
   /**
-   * Time with two or more leaders, in ms. Null if this lasted until a later step, which ranks as worse than any
-   * duration, or to the end, which ranks worst.
+   * Time with two or more leaders, in ms. Null if the overlap lasted until a later scenario step or to the end of the
+   * run. When runs are sorted, measured durations come first, then "until a later step", then "to the end".
    */
   readonly twoLeadersMs: number | null;
   readonly twoLeadersUntil: TwoLeadersUntil;

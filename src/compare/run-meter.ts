@@ -52,7 +52,9 @@ export class RunMeter {
     this.#isVacant = leader === null;
   }
 
-  /** Records the eligible servers when a step begins and the protocol reports no leader. */
+  /**
+   * Records which servers could be elected. Called at the start of a scenario step if the protocol reports no leader.
+   */
   vacant(eligible: readonly number[]): void {
     this.#ready = eligible;
     // A paused or unreachable leader still counts as leader until it steps down or another is elected.
@@ -60,7 +62,8 @@ export class RunMeter {
   }
 
   add(event: AnyEvent): void {
-    // Skip messages, so that the times match those of repeated runs, which have no message events.
+    // Leave `message` events out of the time measurement. Runs with further seeds emit no such events, and all runs
+    // must be measured in the same way.
     if (event.type !== "message") this.#times.add(event);
     if (event.type === "send") this.#messages++;
     else if (event.type === "message") {
@@ -106,8 +109,8 @@ export class RunMeter {
   }
 
   /**
-   * Records whether an expired session was blocking the election: that of the old leader, or of the next server in
-   * line.
+   * Handles the expiry of server `sid`'s session. Records whether the election had to wait for this expiry. That can be
+   * the case if `sid` is the old leader, or is down or paused.
    */
   #expires(sid: number): void {
     if (this.#times.leaders.length > 0) return;
@@ -141,8 +144,8 @@ export class RunMeter {
   }
 
   /**
-   * Returns the servers that were eligible in the last election. Falls back to `atEnd` if the recorded list lacks the
-   * final leader, because eligibility can change within a step.
+   * Returns the servers that could have won the last election. Normally these were recorded at the start of a scenario
+   * step. If that list is missing or lacks the final leader, returns `atEnd`, the list at the end of the run.
    */
   #eligibleOf(leader: number | null, atEnd: readonly number[]): readonly number[] {
     const known = this.#eligible;

@@ -29,7 +29,9 @@ export function measureTimeWithoutService(
   let wasServed = served;
   let total = 0;
   let step = 0;
-  /** Whether a step settled during the outage, which means that the cluster would not recover by itself. */
+  /**
+   * Whether the cluster went idle while no leader could serve. It then cannot recover without another scenario step.
+   */
   let isStuck = false;
   let until: number | null = null;
   for (const event of events as readonly AnyEvent[]) {

@@ -2,7 +2,7 @@ import type { TwoLeadersUntil } from "./leadership-times.ts";
 import type { Bucket, Numbers, Run, Runs } from "./protocol-results.ts";
 
 /**
- * Returns the median. For an even count it is the mean of the two middle values, which is infinite if either one is.
+ * Returns the median. For an even number of values, returns the mean of the two middle values. Values may be infinite.
  */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
@@ -14,8 +14,8 @@ export function median(values: readonly number[]): number {
 const maxBuckets = 10;
 
 /**
- * Counts values in at most ten buckets of equal width. The width is the smallest that fits among 1, 2 or 5 times a
- * power of ten. Each bucket starts at a multiple of the width, and empty buckets in between are kept.
+ * Builds a histogram with at most ten buckets of equal width. The width is the smallest sufficient value in the series
+ * 1, 2, 5, 10, 20, 50, and so on. Each bucket starts at a multiple of the width. Empty buckets in between are kept.
  *
  * @param values non-negative integers
  */
@@ -98,7 +98,10 @@ interface Span {
   readonly until: TwoLeadersUntil;
 }
 
-/** Returns the median duration. If one of the two middle values has no known length, returns the worse of them. */
+/**
+ * Returns the median duration. If either of the two middle durations has no known length, returns the one that sorts
+ * last instead of their mean.
+ */
 function medianSpan(all: readonly Span[]): Span {
   const sorted = [...all].sort(shorterFirst);
   const upper = sorted[sorted.length >> 1] ?? { ms: Number.NaN, until: null };
@@ -112,8 +115,8 @@ function worstSpan(all: readonly Span[]): Span {
 }
 
 /**
- * Orders spans: plain durations by length, then those ended by a later step by step number, then those that never
- * ended.
+ * Compares two durations for sorting. Measured durations come first, shortest first. Next come periods that lasted
+ * until a later scenario step, in step order. Periods that never ended come last.
  */
 function shorterFirst(a: Span, b: Span): number {
   return stepsOf(a) - stepsOf(b) || (a.ms ?? 0) - (b.ms ?? 0);

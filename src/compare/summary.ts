@@ -1,4 +1,7 @@
-/** The protocol-specific measurements of a run. Leadership times and message counts are measured generically. */
+/**
+ * The measurements of a run that each protocol computes for itself. Leadership times and message counts are not
+ * included, because shared code measures them for all protocols.
+ */
 export interface Summary {
   /** Number of watches that fired, or null if the protocol has no watches. */
   readonly watches: number | null;
@@ -12,13 +15,14 @@ export interface Summary {
    */
   readonly write: "kept" | "lost" | "split" | "committed-lost" | "open" | "none" | "outside";
   /**
-   * Virtual time after a failure, in ms, in which no leader could serve. Null if the run ends without service. Absent
-   * if only the election is simulated; the time without a leader is then used instead.
+   * Time after a failure in which no leader could serve requests, in virtual ms. Null if the run ends that way. Absent
+   * if only the election is simulated. `compare` then uses the time without a leader instead.
    */
   readonly withoutServiceMs?: number | null;
   /**
-   * The step (numbered from 1) that restored service, if it would not have recovered by itself. `withoutServiceMs` then
-   * covers only the time until the cluster went idle. Null if service recovered by itself, or never.
+   * The scenario step (numbered from 1) that ended an outage from which the cluster could not recover by itself.
+   * `withoutServiceMs` then covers only the time until the cluster went idle. Null if the outage ended by itself or
+   * never ended.
    */
   readonly withoutServiceUntil?: number | null;
 }

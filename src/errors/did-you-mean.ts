@@ -19,8 +19,8 @@ export function findClosestWord(word: string, known: readonly string[]): string 
 }
 
 /**
- * For each of zk-elect's command, option, field and protocol names, the words that other programs and articles use for
- * it. They are used for "did you mean" suggestions.
+ * Synonyms for "did you mean" suggestions. Each key is a zk-elect command, option, field or protocol name. Its value
+ * lists the words that a user might type instead, such as "crash" for `fail`.
  */
 const synonyms: Readonly<Record<string, string>> = {
   fail: "crash crashes kill stop down die dead shutdown terminate failure fault",

@@ -96,10 +96,13 @@ export type ErrorCode = Readonly<
   | ["secondDocument"]
   /** The file has more than one table of servers. */
   | ["secondTable"]
-  /** A table row such as `#3,9` could be a comment or a server. */
+  /**
+   * Error: a row in a table of servers, such as `#3,9`, is ambiguous. It could be a comment, or it could describe
+   * server 3.
+   */
   | ["commentOrServer", row: string]
   | ["givenTwice", field: string]
-  /** A table has no zxid column, but has an unknown column of numbers. */
+  /** Error: a table of servers has no zxid column. The unrecognized numeric column `column` may be meant as one. */
   | ["maybeZxids", column: string]
 
   // The following error codes are about a scenario's fields and values.
@@ -107,8 +110,8 @@ export type ErrorCode = Readonly<
   | ["unknownOf", kind: UnknownNameKind, word: string, known: readonly string[]]
   | ["unknownNear", kind: UnknownNameKind, word: string, words: readonly string[]]
   /**
-   * Error: the user named a system that is not simulated, such as etcd. `protocol` is the simulated protocol that it
-   * elects with.
+   * Error: the user named a system that is not simulated, such as etcd. `protocol` is the election protocol that this
+   * system uses, such as raft.
    */
   | ["electsBy", system: string, protocol: string]
   /** Error: a scenario field is at the top level, but belongs inside the field `owner`. */
@@ -177,7 +180,10 @@ export type ErrorCode = Readonly<
   | ["weightAgain", sid: number]
 
   // The following error codes are about containers in Compose files and Kubernetes manifests.
-  /** Error: several containers have the same server id. `isUnset` is true if one of them has it only by default. */
+  /**
+   * Error: several containers have the same server id. `isUnset` is true if one container does not set its id and so
+   * gets the default.
+   */
   | ["sameId", id: string, containers: readonly string[], variable: string, isUnset: boolean]
   | ["idNotListed", container: string, id: string, sids: readonly number[]]
   /** Error: two containers' server lists disagree about the servers in `sids`. */
@@ -186,7 +192,10 @@ export type ErrorCode = Readonly<
 
   // The following error codes are about a scenario's steps and its initial leader.
   | ["listedTwice", sid: number]
-  /** A `start` step gives its sids as a string, which could mean together or one after another. */
+  /**
+   * Error: a `start` step gives its sids as a string. It is unclear whether the servers start together or one after
+   * another.
+   */
   | ["startUnclear", found: MessagePart]
   | ["alreadyUp", sid: number]
   | ["alreadyDown", sid: number]
@@ -196,8 +205,8 @@ export type ErrorCode = Readonly<
   | ["isUp", sid: number]
   | ["isNotPaused", sid: number]
   /**
-   * Error: a step restarts a server that has never started. `word` is the flag to suggest instead, if the step came
-   * from a flag.
+   * Error: a scenario step restarts a server that has never started. If the step came from the command line, `word` is
+   * the flag to suggest instead.
    */
   | ["startInstead", sid: number, word?: string]
   | ["resumeInstead", sid: number, word?: string]
@@ -313,7 +322,7 @@ export type ErrorCode = Readonly<
   | ["commandFirst", command: string]
   /** A value was given to an option that takes none. */
   | ["flagWithValue", option: string, value: string]
-  /** An option's values were separated by spaces. `option` is the corrected form. */
+  /** Error: the user separated an option's values with spaces. `option` is the corrected option to suggest. */
   | ["valuesApart", option: string]
   | ["optionOf", option: string, commands: readonly string[]]
   /** Error: the name given for the output file is the name of a format, so the user probably meant `--format`. */

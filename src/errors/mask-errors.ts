@@ -8,8 +8,9 @@ export function maskFault<T>(fault: T): T {
 }
 
 /**
- * Masks the text that errors quote if it is part of a secret in the input `source`. This is needed because a parser
- * quotes a single token or line, often without the name that marks it as a secret.
+ * Masks secrets in the input excerpts that error messages quote. An excerpt is often a single token, without the key
+ * (such as `password`) that marks it as a secret. This function therefore looks each excerpt up in the full input,
+ * `source`.
  */
 export function maskFaultsBySource<T extends { readonly line?: number; readonly column?: number }>(
   faults: readonly T[],
@@ -26,8 +27,8 @@ export function maskFaultsBySource<T extends { readonly line?: number; readonly 
 }
 
 /**
- * Applies `change` to the text inside a JSON-quoted string, as `quote` produces, and quotes it again. Returns undefined
- * if `text` is not such a string.
+ * Unquotes the JSON string `text`, applies `change` to its content, and quotes the result again. Returns undefined if
+ * `text` is not a JSON string.
  */
 function withinQuotes(text: string, change: (content: string) => string): string | undefined {
   if (!text.startsWith('"')) return undefined;

@@ -6,7 +6,10 @@ import type { MessagePart } from "./message-parts.ts";
 const maxQuoted = 60;
 const maxShown = 20;
 
-/** Describes a value for an error message. Strings are quoted, numbers are literal, and lists and objects are named. */
+/**
+ * Describes a value for an error message. A string is quoted and a number is printed as it is. A list or an object is
+ * described only by its type.
+ */
 export function describeValue(value: unknown): MessagePart {
   if (value === null || value === undefined) return ["nothing"];
   if (Array.isArray(value)) return value.length === 0 ? ["emptyList"] : ["list"];

@@ -4,25 +4,32 @@ import { hashOf, StateStore, slotsPerState } from "./state-store.ts";
 export interface SearchProgress {
   readonly states: number;
   readonly depth: number;
-  /** The memory that the stored states use. */
+  /** The memory used by the stored states, in bytes. */
   readonly bytes: number;
 }
 
 export interface SearchOptions {
   readonly maxStates: number;
-  /** The search stops at the first state that has one of these label bits. */
+  /**
+   * A bit mask of conditions, as returned by `Model.labelsOf`. The search stops at the first state that meets one of
+   * them.
+   */
   readonly stopAt?: number;
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
 }
 
-/** Returns the memory for one state of a model: the state, the index of its parent and its share of the hash table. */
+/**
+ * Returns the number of bytes needed to store one state of a model. This includes the index of its parent state and its
+ * share of the hash table.
+ */
 export function bytesPerState({ initial }: Model): number {
   return initial.byteLength + 4 + 4 * slotsPerState;
 }
 
 /**
- * Visits every reachable state, nearest first, so the paths in the result are the shortest. States are compared
- * exactly, not by their hash. The result is incomplete if there are more than `maxStates`, or the model runs out of ids.
+ * Visits every reachable state of a model breadth-first, so the paths in the result are shortest paths. States are
+ * compared in full, not only by hash. The search stops early after `maxStates` states, or if the model runs out of
+ * 16-bit ids.
  */
 export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProgress }: SearchOptions): Exploration {
   const createState = () => {
@@ -63,7 +70,8 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
     return true;
   };
 
-  // Actions are not stored. The first one that leads from the parent to the state is the one that the search took.
+  // Rebuild the list of actions that leads to a state. Only parent states are stored, so try each action on the parent.
+  // The first action that produces the state is the one that the search took.
   const pathTo = (index: number): number[] => {
     if (index === 0) return [];
     const path = pathTo(store.parentOf(index));

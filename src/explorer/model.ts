@@ -1,8 +1,11 @@
-/** What the explorers need to know about a system. They know nothing about elections. */
+/**
+ * The interface between a state-space search (breadth-first or random) and the system that it explores. It is not
+ * specific to elections.
+ */
 
 /** A finite state machine whose states are short arrays of 16-bit ids. */
 export interface Model {
-  /** The first state. Every state has its length, which must be even. */
+  /** The initial state. All states have the same length as this array, and that length must be even. */
   readonly initial: Uint16Array;
   /** The actions are the integers from 0 to `actionCount - 1`. */
   readonly actionCount: number;
@@ -12,7 +15,10 @@ export interface Model {
    * @throws IdOverflowError if the model needs an id that does not fit in 16 bits
    */
   apply(state: Uint16Array, action: number, next: Uint16Array): boolean;
-  /** Returns one bit for each condition of interest that is true in a state, such as a violated property. */
+  /**
+   * Returns a state's labels as a bit mask. Each bit stands for a condition that holds in the state, such as a violated
+   * safety property.
+   */
   labelsOf(state: Uint16Array): number;
 }
 
@@ -21,11 +27,13 @@ export interface Exploration {
   readonly states?: number;
   /** The number of actions applied. */
   readonly edges: number;
-  /** The largest number of actions from the first state to a state that was reached. */
+  /** The depth of the search: the largest number of actions taken from the initial state. */
   readonly depth: number;
   /** True if every reachable state was visited. */
   readonly complete: boolean;
-  /** By label bit: the shortest list of actions found that leads to a state with that label. */
+  /**
+   * For each condition that was found (a bit of `Model.labelsOf`), the shortest known list of actions that leads to it.
+   */
   readonly paths: ReadonlyMap<number, readonly number[]>;
 }
 

@@ -1,8 +1,8 @@
 import { type Exploration, IdOverflowError, type Model, splitBits } from "./model.ts";
 
 /**
- * Walks from the first state to a state without actions, `walks` times. Each step picks one of the possible actions with
- * equal probability. The model must have no cycles.
+ * Explores a model with `walks` random walks. A walk starts at the initial state and ends when no action is possible.
+ * All possible actions are equally likely. The model must have no cycles.
  *
  * @param createModel called again whenever the model runs out of ids, which keeps the memory bounded
  * @param random returns numbers in [0, 1)
@@ -30,13 +30,16 @@ export function walkRandomly(
   return { edges, depth, complete: false, paths };
 }
 
-/** Does one walk and returns its length. Adds to `paths` every label that it reaches sooner than the walks before. */
+/**
+ * Performs one random walk and returns its number of actions. `paths` holds the shortest known path to each condition
+ * of `Model.labelsOf`, and is updated if this walk finds a shorter path.
+ */
 function walkOnce(model: Model, random: () => number, paths: Map<number, readonly number[]>): number {
   let [state, next] = [model.initial.slice(), model.initial.slice()];
   const actions = Array.from({ length: model.actionCount }, (_, action) => action);
   const path: number[] = [];
   let labelsSeen = 0;
-  // The actions that have not been tried in this state are the first `untried` of the list.
+  // Try the actions in random order. The first `untried` entries of `actions` have not been tried in this state yet.
   for (let untried = actions.length; untried > 0; ) {
     const at = Math.floor(random() * untried--);
     const action = actions[at] as number;

@@ -12,23 +12,25 @@ export function hashOf(state: Uint32Array): number {
 }
 
 /**
- * A set of states in insertion order, with the parent of each. It allocates its arrays once. The operating system
- * provides the memory only when it is first written, so a small search stays small.
+ * The set of states that a search has visited, in insertion order, with each state's parent. The arrays are allocated
+ * once, at full size. A small search still uses little memory, because the operating system maps pages only when they
+ * are written.
  */
 export class StateStore {
   size = 0;
-  /** Keeps the reads of `prefetch` from being optimized away. */
+  /** A dummy value that `prefetch` writes to, so that the JavaScript engine cannot optimize its memory reads away. */
   prefetched = 0;
   readonly #width: number;
   readonly #words: Uint32Array;
   readonly #parents: Uint32Array;
   /**
-   * A hash table with linear probing. A slot is 0 if it is free. Otherwise its low bits are the index of a state plus
-   * one. The other bits come from the state's hash, and rule out most wrong states without reading them.
+   * A hash table with linear probing. A free slot is 0. In a used slot, the low bits hold the state's index plus one,
+   * and the high bits hold part of the state's hash. Comparing the hash bits first avoids reading most non-matching
+   * states.
    */
   readonly #slots: Int32Array;
   readonly #indexMask: number;
-  /** The number of slots in use. It grows with the set. */
+  /** The current size of the hash table, in slots. It grows as states are added. */
   #slotCount: number;
 
   /** @param width the number of 32-bit words in a state */
@@ -41,7 +43,10 @@ export class StateStore {
     this.#slotCount = Math.min(1 << 16, this.#slots.length);
   }
 
-  /** Loads the slot of a hash into the CPU cache. Several such loads in a row wait for the memory at the same time. */
+  /**
+   * Loads the hash table slot for `hash` into the CPU cache. Prefetching several slots in a row is faster than separate
+   * lookups, because the memory reads overlap.
+   */
   prefetch(hash: number): void {
     this.prefetched |= (this.#slots[hash % this.#slotCount] as number) & 1;
   }

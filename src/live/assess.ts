@@ -1,4 +1,4 @@
-/** Judges an ensemble from its servers' reports. */
+/** Assesses the health of a running ensemble from the status that its servers report. */
 import { epochOf, hexZxid, isEpochStart } from "../zxid.ts";
 import { type EnsembleView, hasUnsyncedFollowers } from "./ensemble-view.ts";
 import { assessQuorum } from "./fault-tolerance.ts";
@@ -7,7 +7,7 @@ import { predictNextLeader } from "./predict.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 import type { StatusDocument, StatusNote } from "./status-document.ts";
 
-/** The notes that decide the verdict. The other notes only inform. */
+/** Maps each kind of status note to the verdict that it causes. Kinds that are not listed do not affect the verdict. */
 const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided">> = {
   "several-leaders": "problems",
   standalone: "problems",
@@ -54,7 +54,10 @@ function chooseVerdict(reports: readonly ServerReport[], notes: readonly StatusN
 
 const addressesOf = (reports: readonly ServerReport[]) => reports.map(({ target }) => target.address);
 
-/** Returns the signs that the reports do not describe one ensemble with one leader. Nothing is predicted from those. */
+/**
+ * Finds conflicts between the servers' reports, such as two leaders or a duplicate sid. If there is a conflict,
+ * `status` does not predict the next leader.
+ */
 function findConflicts(view: EnsembleView): StatusNote[] {
   const { reports, leader, membership } = view;
   const serving = reports.filter(isServing);
@@ -93,7 +96,10 @@ function doMembersDiffer(reports: readonly ServerReport[]): boolean {
   );
 }
 
-/** Checks that the servers that vote are voters in the member list, and that the leader has as many voters as the list. */
+/**
+ * Checks the servers' reports against the member list. Each server's role (voter or observer) must match the list. The
+ * number of voters that the leader reports must match too.
+ */
 function fitsMembership({ reports, leader, followers, membership, voters }: EnsembleView): boolean {
   const hasListedRole = ({ sid, state }: ServerReport) =>
     !membership ||
@@ -113,7 +119,10 @@ function findProblems(view: EnsembleView, hasConflicts: boolean): StatusNote[] {
   return [{ kind: "leader-not-seen", sid: others.length === 0 ? sid : null }];
 }
 
-/** Returns what could not be learned, and what is easy to misread. */
+/**
+ * Returns informational notes for `status`. They say what could not be determined (such as sids), or explain values
+ * that are easy to misread (such as zxids just after an election).
+ */
 function findLimits({ reports, leader, followers, membership, notAsked }: EnsembleView): StatusNote[] {
   const notes: StatusNote[] = [];
   const withoutSid = reports.filter((report) => isServing(report) && report.sid === undefined);

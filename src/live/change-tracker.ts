@@ -13,7 +13,7 @@ export interface Poll {
 export class ChangeTracker {
   #previous: Poll | undefined;
   #lastWithLeader: Poll | undefined;
-  /** The first of the latest polls that all found no leader. */
+  /** The poll at which the current period without a leader was first seen. */
   #firstWithoutLeader: Poll | undefined;
 
   /** Records a poll and returns the changes since the previous one. The reports must always be in the same order. */

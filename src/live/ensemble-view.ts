@@ -1,22 +1,31 @@
-/** Combines the servers' reports with the member list, to find which voters serve and which were not asked. */
+/**
+ * Combines the servers' reports with the ensemble's member list. This shows which voters are serving clients, and which
+ * members were not queried.
+ */
 import { isVoter, type Member, type Membership } from "./membership.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
 export interface EnsembleView {
   readonly reports: readonly ServerReport[];
-  /** The only server that answers as the leader. */
+  /** The leader's report. Undefined unless exactly one server says that it is the leader. */
   readonly leader: ServerReport | undefined;
   readonly followers: readonly ServerReport[];
   /** The members according to the servers, or else according to the user's zoo.cfg. */
   readonly membership: Membership | undefined;
-  /** The members that no report has the sid of. Undefined unless the members and all serving servers' sids are known. */
+  /**
+   * The ensemble members whose sid appears in no server's report. Undefined if the member list is unknown, or if a
+   * serving server did not report its sid.
+   */
   readonly unmatched: readonly Member[] | undefined;
-  /** The number of voters. Without a member list or mntr, every given server except an observer counts as one. */
+  /**
+   * The number of voters in the ensemble. It comes from the member list or from the leader's response to `mntr`. If
+   * neither is available, every queried server except an observer is assumed to be a voter.
+   */
   readonly voters: number;
   readonly areVotersAssumed: boolean;
-  /** The number of members that were certainly not given. */
+  /** The minimum number of ensemble members that were not queried, because the user did not give their addresses. */
   readonly notAsked: number;
-  /** How many of the members that were not given can be voters. */
+  /** The maximum number of voters among the members counted in `notAsked` (those that were not queried). */
   readonly votersNotAsked: number;
 }
 
@@ -37,13 +46,17 @@ export function buildEnsembleView(reports: readonly ServerReport[], configured: 
     const notAsked = Math.max(0, voters - givenVoters);
     return { ...view, unmatched: undefined, notAsked, votersNotAsked: notAsked };
   }
-  // A server that does not serve cannot report its sid, so each such address accounts for one unmatched member.
+  // Find the members whose sid no server reported. A server that is not serving cannot report its sid, so it may be one
+  // of these members. The remaining ones were not queried.
   const unmatched = membership.members.filter((member) => !reports.some(({ sid }) => sid === member.sid));
   const notAsked = Math.max(0, unmatched.length - withoutSid.length);
   return { ...view, unmatched, notAsked, votersNotAsked: Math.min(notAsked, unmatched.filter(isVoter).length) };
 }
 
-/** Returns whether the leader counts fewer synchronized followers than answered as followers or were not asked. */
+/**
+ * Returns whether the leader reports fewer synchronized followers than expected. The expected number is the followers
+ * that answered plus the voters that were not queried.
+ */
 export function hasUnsyncedFollowers({ leader, followers, votersNotAsked }: EnsembleView): boolean {
   return leader?.synced !== undefined && leader.synced < followers.length + votersNotAsked;
 }

@@ -7,7 +7,8 @@ import type { QuorumStatus } from "./status-document.ts";
 /** Returns the quorum status of an ensemble that has a leader. */
 export function assessQuorum(view: EnsembleView): QuorumStatus {
   const { leader, followers, membership, voters, votersNotAsked } = view;
-  // The leader counts a paused follower for syncLimit ticks, so its count is used only if it is the lower one.
+  // There are two follower counts: `possible`, and the count that the leader reports. Use the lower count, because the
+  // leader keeps counting a paused follower for syncLimit ticks.
   const possible = followers.length + votersNotAsked;
   const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
   const serving = isKnown ? 1 + Math.min(possible, leader?.synced ?? possible) : null;
@@ -16,7 +17,10 @@ export function assessQuorum(view: EnsembleView): QuorumStatus {
   return { voters, serving, mayFail: spare >= 0 ? spare : null, assumes };
 }
 
-/** Returns the spare voters of a hierarchical quorum, or -1. This needs to know exactly which voters serve. */
+/**
+ * Returns how many more voters may fail before a hierarchical quorum is lost. Returns -1 if it is not known exactly
+ * which voters are serving.
+ */
 function countSpareInGroups(view: EnsembleView): number {
   const { leader, followers, membership, unmatched, votersNotAsked } = view;
   if (!membership || !unmatched || votersNotAsked > 0 || hasUnsyncedFollowers(view)) return -1;
@@ -25,8 +29,9 @@ function countSpareInGroups(view: EnsembleView): number {
 }
 
 /**
- * Returns the smallest number of failures that leaves no quorum (QuorumHierarchical.containsQuorum). In the worst case
- * the heaviest servers fail, in the groups that are closest to losing their majority.
+ * Returns the smallest number of server failures that destroys a hierarchical quorum
+ * (QuorumHierarchical.containsQuorum). This assumes the worst case: the servers with the highest weight fail, in the
+ * groups that are closest to losing their majority.
  */
 export function countFailuresToLoseQuorum(voters: readonly Member[], isUp: (sid: number) => boolean): number {
   const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0);

@@ -12,7 +12,10 @@ export interface Membership {
   readonly timing?: Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
 }
 
-/** A longer member list is ignored, so that a faulty response cannot start a long simulation. */
+/**
+ * Maximum number of members to accept from a server. A longer list is ignored, so that a faulty response cannot start a
+ * long simulation.
+ */
 const maxMembers = 255;
 
 /** Parses the server's own sid from its response to `conf` or `/commands/configuration`. */

@@ -15,7 +15,7 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   const nobody = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
   if (!snapshot || winner === undefined) return { outcome: "unknown", ...nobody };
   const elected = snapshot.servers.find(({ sid }) => sid === winner);
-  // The zxids and sids decide who wins, but not whether a quorum is left.
+  // If no quorum is left, doubts about zxids ("writes") and sids are irrelevant. They only affect which server wins.
   const ofQuorum = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
   if (!elected) return { outcome: "no-quorum", ...nobody, doubts: ofQuorum };
 
@@ -42,7 +42,7 @@ export function predictNextLeader(view: EnsembleView): Prediction {
 
 /** Returns the sid of the next leader, null if none is elected, or undefined if the servers reported an invalid ensemble. */
 function simulateCrash(snapshot: Snapshot): number | null | undefined {
-  // A crash is noticed at once, so the servers' timing does not matter.
+  // Leave out the servers' timeout settings. They do not matter, because the followers notice a crash at once.
   const { timing, ...scenario } = toScenarioData(snapshot);
   const data = { ...scenario, until: "elected", steps: [{ fail: [snapshot.leader] }] };
   try {
@@ -56,7 +56,8 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // A voter that did not answer takes no part if the leader does not count it either. A LOOKING one may still vote.
+  // Treat the missing voters as down only if the leader does not count them as synchronized followers. A server that is
+  // running but not serving may be LOOKING, so it could still vote.
   const areConfirmedDown =
     leader?.synced === followers.length &&
     !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");
@@ -71,10 +72,14 @@ function findDoubts(view: EnsembleView): Doubt[] {
   return (Object.keys(doubts) as Doubt[]).filter((doubt) => doubts[doubt]);
 }
 
-/** A server reports its last processed zxid, but votes with its last logged one. The two differ during a write. */
+/**
+ * Returns whether a write may be in progress. The reported zxids are then unreliable for a prediction: a server reports
+ * its last processed zxid, but votes with its last logged zxid.
+ */
 function mayBeWriting({ leader, followers }: EnsembleView): boolean {
   const zxid = leader?.zxid ?? 0n;
-  // Before the first write of an epoch, a follower keeps its older zxid, unless it was synchronized with a snapshot.
+  // Before the first write of an epoch, a follower's zxid may be lower than the leader's without any write in progress.
+  // The follower keeps its old zxid unless it was synchronized with a snapshot.
   const differs = (own = 0n) => (isEpochStart(zxid) ? own > zxid : own !== zxid);
   return leader?.isBusy === true || followers.some((follower) => follower.isBusy || differs(follower.zxid));
 }

@@ -1,4 +1,7 @@
-/** Asks servers for their state. It sends only read-only commands, and never opens a session, because that is a write. */
+/**
+ * Queries running servers for their state, using only read-only commands. No client session is opened, because
+ * ZooKeeper treats opening a session as a write.
+ */
 import { parseServerMode, parseStatusFields, type ServerMode, type StatusFields } from "../parsers/server-status.ts";
 import { splitLines } from "../text/lines.ts";
 import { maskSecrets } from "../text/mask-secrets.ts";
@@ -9,7 +12,7 @@ import type { Reply, Send } from "./network.ts";
 import type { ResponseError, ServerState } from "./status-document.ts";
 import type { Target } from "./targets.ts";
 
-/** All that one server reported. */
+/** Everything that one server reported about itself. */
 export interface ServerReport {
   readonly target: Target;
   readonly state: ServerState | null;
@@ -52,7 +55,10 @@ export function queryStates(targets: readonly Target[], send: Send): Promise<Ser
   return Promise.all(targets.map((target) => queryState(target, send)));
 }
 
-/** Adds what the optional commands report. A server that did not answer `srvr` is not asked again. */
+/**
+ * Sends follow-up commands, such as `conf` and `mntr`, and adds the results to the reports. Only servers that are
+ * serving clients or are read-only are queried.
+ */
 export function queryDetails(reports: readonly ServerReport[], send: Send): Promise<ServerReport[]> {
   return Promise.all(
     reports.map((report) => (isServing(report) || report.state === "READ_ONLY" ? addDetails(report, send) : report)),
@@ -76,7 +82,7 @@ async function queryState(target: Target, send: Send): Promise<ServerReport> {
   if (state && zxid !== undefined && zxid <= maxZxid) {
     return { target, sid: target.sid, state, zxid, isBusy: outstanding > 0 };
   }
-  // A web server may repeat the request's credentials, so its response is never quoted.
+  // Never quote an HTTP response in the error, because a web server may echo the request's credentials.
   return failed("malformed", target.admin ? null : excerptOf(reply.text));
 }
 
@@ -112,7 +118,10 @@ function ask({ host, port, tls, admin }: Target, command: string, send: Send): P
   return send({ host, port, tls, ...request });
 }
 
-/** Matches the lines that can hold a wanted value. A response to mntr has hundreds of others. */
+/**
+ * Matches the response lines that are worth parsing. It skips the hundreds of `zk_…` metrics in a response to `mntr`,
+ * except for the two that are needed.
+ */
 const wantedLine = /^(?!zk_)|^zk_(?:synced_followers|quorum_size)/;
 
 function parseResponse(text: string): StatusFields & { mode?: ServerMode | undefined } {

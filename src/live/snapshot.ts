@@ -5,7 +5,7 @@ import type { Member, Membership } from "./membership.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
 export interface SnapshotServer extends Member {
-  /** Undefined for a member that no given address is known to belong to. */
+  /** What this ensemble member reported. Undefined if none of the queried addresses is known to be this member. */
   readonly report: ServerReport | undefined;
   readonly zxid: bigint;
   readonly isDown: boolean;
@@ -16,7 +16,7 @@ export interface Snapshot {
   readonly leader: number;
   /** The leader's epoch. It is also each follower's currentEpoch, even if the follower's zxid is from an earlier one. */
   readonly epoch: number;
-  /** False if the servers are only numbered in the order in which they were given. */
+  /** False if the real sids are unknown. The servers are then numbered in the order in which the user listed them. */
   readonly hasRealSids: boolean;
   readonly timing: Membership["timing"];
 }
@@ -25,7 +25,8 @@ export interface Snapshot {
 export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
   const { leader, followers, membership, unmatched } = view;
   if (leader?.zxid === undefined) return undefined;
-  // Assume that a server without a zxid is as current as the best follower. A new leader's zxid can be higher than that.
+  // If a server reported no zxid, assume that it has the highest zxid of any follower. The leader's zxid is only a
+  // fallback, because a newly elected leader can be ahead of all followers.
   const zxids = followers.flatMap(({ zxid }) => zxid ?? []).sort(compareZxids);
   const assumedZxid = zxids.at(-1) ?? leader.zxid;
   const servers = (unmatched ? matchMembers(view) : listGivenServers(view))?.map((server) => ({
@@ -42,7 +43,8 @@ type Listed = Omit<SnapshotServer, "zxid">;
 
 /** Pairs each member with its report. A member that was not asked is assumed to be up. */
 function matchMembers({ reports, membership, notAsked, unmatched = [] }: EnsembleView): Listed[] | undefined {
-  // Some unmatched members are down and others were not asked, and nothing shows which are which.
+  // Give up if the members without a report are a mix of down servers and servers that were not queried. There is no
+  // way to tell which member is in which group.
   if (notAsked > 0 && notAsked < unmatched.length) return undefined;
   const members = membership?.members ?? [];
   const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>
@@ -56,7 +58,9 @@ function matchMembers({ reports, membership, notAsked, unmatched = [] }: Ensembl
   });
 }
 
-/** Treats the given servers as the members. If their sids are not known, they are numbered from 1. */
+/**
+ * Builds the member list from the queried servers themselves. If their sids are not known, they are numbered from 1.
+ */
 function listGivenServers(view: EnsembleView): Listed[] | undefined {
   const { reports, voters } = view;
   const givenVoters = reports.filter(({ state }) => state !== "OBSERVING").length;

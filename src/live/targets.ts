@@ -55,7 +55,8 @@ function parseUrl(text: string): Target | undefined {
     const { protocol, hostname, port, origin, pathname, username, password } = new URL(text);
     const tls = protocol === "https:";
     const server = parseHostPort(`${hostname}:${port || (tls ? 443 : 80)}`, tls);
-    // Accept the URL of one command too. Any other path is the server's admin.commandURL.
+    // Shorten the URL of a single command, such as /commands/stat, to /commands. Treat any other path as the server's
+    // admin.commandURL setting.
     const path = pathname.replace(/(?<=\/commands)\/.*|\/+$/, "") || "/commands";
     const credentials = username || password ? decodeURIComponent(`${username}:${password}`) : undefined;
     return (
@@ -66,7 +67,7 @@ function parseUrl(text: string): Target | undefined {
   }
 }
 
-/** Masks all that could be credentials in a malformed address: the text before the last "@", and a query. */
+/** Masks possible credentials in a malformed address: everything before the last "@", and the query string. */
 function maskCredentials(text: string): string {
   return text.replace(/^(\w+:\/\/)?.*@/s, "$1***@").replace(/\?.*/s, "?***");
 }

@@ -30,7 +30,8 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
     ]);
   };
   const targets = properties.flatMap(toTarget);
-  // If several servers share a host, the file's clientPort belongs to one of them, and the file does not say to which.
+  // Drop the sid if several servers end up with the same address. This happens if they share a host: the file has one
+  // clientPort and does not say which server uses it.
   return targets.map(({ sid, ...target }) =>
     sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
       ? target

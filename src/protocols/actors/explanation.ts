@@ -25,7 +25,10 @@ import type { ProtocolModule } from "../api/protocol-module.ts";
 import type { ExplainOptions, ExplainResult, ProtocolService, Source } from "../api/protocol-service.ts";
 import { renderExplanationJson } from "./explanation-json.ts";
 
-/** A trace with the input line number of each event (`places`) and, if it is truncated, its last usable line. */
+/**
+ * A trace with its positions in the input file. `places` has the line number of each event. If the trace is truncated,
+ * `cutAfter` is its last usable line.
+ */
 interface LocatedTrace {
   readonly trace: ProtocolTrace;
   readonly places: readonly number[];
@@ -113,8 +116,8 @@ interface TruncatedTraceFact extends Fact {
 }
 
 /**
- * If the trace is truncated, its final outcome is unknown, so this replaces the explanation's main answer with a list
- * of the servers that were leading at its last line.
+ * Replaces the explanation's main answer (who leads and why) if the trace is truncated. The final outcome is then
+ * unknown, so the new answer only lists the servers that were leading at the last line.
  */
 function replaceAnswerIfTruncated(
   explanation: ProtocolExplanation<Fact>,

@@ -113,8 +113,8 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
   words(language: Language): FactMessages<F>;
   /**
-   * The protocol's messages for the short explanation. If it has them, `explain` prints the short explanation unless
-   * `--full` or `--source` is given.
+   * The protocol's messages for the short explanation. If this field is present, `explain` prints the short explanation
+   * unless `--full` or `--source` is given.
    */
   readonly short?: {
     words(language: Language): ShortFactMessages<F>;

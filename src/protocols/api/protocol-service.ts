@@ -69,7 +69,10 @@ export interface ExplainTools {
   readonly style: () => Style;
   readonly normalize: (description: Description) => Cluster;
   readonly applyChanges: (cluster: Cluster, changes: readonly Change[]) => Cluster;
-  /** Returns the command-line arguments that describe the cluster, or else the text of a scenario file. */
+  /**
+   * Returns command-line arguments that reproduce the cluster. If arguments cannot describe it, returns the text of a
+   * scenario file instead.
+   */
   readonly argumentsFor: (cluster: Cluster) => readonly string[] | string;
   /**
    * Tells the user that the trace is truncated after `line`, and that the scenario in the trace's header is therefore
@@ -104,7 +107,7 @@ export interface MeasuredRuns {
    * Simulates the cluster once and measures the run.
    *
    * @param seed the random seed for the network and the timers
-   * @param again true for the runs after the first, of which only the numbers are needed
+   * @param again true for every run after the first; such runs only contribute to the statistics
    * @returns the measurements; `drawn` is true if randomness was used, so another seed may give another result
    */
   run(seed: number, again?: true): { readonly run: Run; readonly drawn: boolean };

@@ -104,8 +104,8 @@ function dimUnchangedCells(rows: readonly BoardRow[]): BoardRow[] {
 }
 
 /**
- * Builds one heading for several table columns that were merged: their servers as one list, followed by the headings of
- * any other columns.
+ * Builds the heading of a merged table column. Server headings such as "S1" and "S2" are combined into one list, and
+ * any other headings follow it.
  */
 function joinHeadings(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
   const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));

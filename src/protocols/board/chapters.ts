@@ -26,8 +26,8 @@ export interface BoardContext<E extends OwnEvent> {
 }
 
 /**
- * A row of the election table whose cells may not be filled in yet. Such cells later get the servers' states at the
- * start of the next row.
+ * A row of the election table that may not have its cells yet. Missing cells are filled in later, with the servers'
+ * states just before the next row begins.
  */
 type PlannedRow = { readonly index: number; readonly label: string } | ProtocolRow;
 
@@ -42,8 +42,8 @@ export function buildChapter<E extends OwnEvent>(
   const drafts: PlannedRow[] = [
     ...ownRows,
     ...changes.map(({ index: began, electedAt, elected, left }) => {
-      // Decide where the row for this leader change goes. If the protocol has rows of its own (such as Raft terms)
-      // between the old leader stepping down and the new election, it goes after them.
+      // Decide where to put the row for this leader change. The protocol may add rows (such as Raft terms) between the
+      // old leader stepping down and the new election. In that case, put the leader change after those rows.
       const isBetween = ownRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return { index, label: elected.length > 0 ? (part.elected ?? own.elected)(elected) : own.stepsDown(left) };

@@ -22,8 +22,8 @@ export interface LeaderChange {
 const takeoverWindowMs = 100;
 
 /**
- * Finds the leader changes during one scenario step, ignoring leaderships shorter than 1 ms. What the step does
- * directly, such as stopping a leader or resuming a paused one, is not included.
+ * Finds the leader changes during one scenario step. Ignores a server that leads for less than 1 ms. Also ignores the
+ * direct effect of the step itself, such as stopping a leader or resuming a paused leader.
  */
 export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
   const changes: (LeaderChange & { readonly t: number })[] = [];
@@ -43,7 +43,10 @@ export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segmen
   return changes;
 }
 
-/** Returns each millisecond in which leaderships begin or end, with the indexes of the first and last such event. */
+/**
+ * Finds the times at which a server starts or stops leading. Returns one entry per millisecond, with the indexes of the
+ * first and last such trace event.
+ */
 function findLeadershipBoundaries<E extends AnyEvent>(view: TraceView<E>, { from, to }: Segment<E>) {
   const moments = new Map<number, { readonly t: number; readonly first: number; last: number }>();
   const ends = view.leaderships.flatMap(({ began, ended }) => [began, ended].filter((at) => at !== undefined));

@@ -21,8 +21,8 @@ export function describeOutcome<E extends OwnEvent>(
 }
 
 /**
- * Returns the start of the headline for a scenario without a title: a description of its only step. Returns undefined
- * unless exactly one step is shown.
+ * Describes the scenario's only step, such as the leader's crash. The headline starts with this text if the scenario
+ * has no title. Returns undefined unless exactly one step is shown.
  */
 export function describeSubject<E extends OwnEvent>(
   chapters: readonly Chapter<E>[],

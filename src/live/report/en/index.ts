@@ -37,7 +37,7 @@ const assumptions = { members: "If these are all the members, ", majority: "With
 
 export const texts = {
   columns: { sid: "sid", state: "state", zxid: "zxid", address: "address" },
-  /** Joins two sentences. */
+  /** The separator between two sentences. */
   space: " ",
 
   leader: (name: string, epoch: number) => `${name} is the leader (epoch ${epoch}).`,

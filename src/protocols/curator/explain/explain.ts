@@ -179,8 +179,8 @@ function turnFacts({ events: any, lineOf }: CuratorStep, ms: number, inTurns: Re
 }
 
 /**
- * Summarizes a Curator trace for `compare`. The number of attempts is the number of turns as leader (LeaderSelector),
- * or of checks for being first in the queue (LeaderLatch).
+ * Summarizes a Curator trace for `compare`. With LeaderSelector, each turn as leader counts as one election attempt.
+ * With LeaderLatch, an attempt is counted each time a server checks whether it is first in the queue.
  */
 export function summarize(trace: CuratorTrace): Summary {
   const events = trace.events as readonly TracedCuratorEvent[];
@@ -199,8 +199,8 @@ export function summarize(trace: CuratorTrace): Summary {
 }
 
 /**
- * Whether the event is the result of a leadership check: becoming leader, setting a watch, or finding the preceding
- * znode already deleted.
+ * Whether the event shows that a server checked if it is first in the queue. After such a check, the server becomes
+ * leader, sets a watch, or finds that the preceding znode is already gone.
  */
 function isLeadershipCheck(event: TracedCuratorEvent): boolean {
   if (event.type === "state") return event.to === "LEADING";

@@ -16,7 +16,10 @@ export type CuratorFact =
   | { readonly kind: "nobody"; readonly down: boolean; readonly empty: boolean }
   /** The servers in Curator's queue when the scenario step begins, in order. */
   | { readonly kind: "line"; readonly sids: readonly number[] }
-  /** The znode of server `gone` was deleted. `woken` were watching it; `asleep` counts the other queued servers. */
+  /**
+   * The znode of server `gone` was deleted. `woken` lists the servers that were watching it. `asleep` is the number of
+   * other servers in the queue.
+   */
   | { readonly kind: "woken"; readonly gone: number; readonly woken: readonly number[]; readonly asleep: number }
   | { readonly kind: "first"; readonly sid: number; readonly since: number; readonly znode: string }
   /** Server `sid` is waiting in the queue directly behind server `behind`. */
@@ -70,7 +73,10 @@ export interface QueuePlace {
   readonly znode: string;
 }
 
-/** Returns Curator's queue of znodes as the first and the last `queue` event among the given events report it. */
+/**
+ * Returns Curator's queue of znodes before and after the given events. It is read from the first and the last `queue`
+ * event.
+ */
 export function findQueues(events: CuratorTrace["events"]): {
   readonly before: readonly QueuePlace[];
   readonly after: readonly QueuePlace[];

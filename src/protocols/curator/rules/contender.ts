@@ -78,8 +78,8 @@ function withLeader(contender: Contender, leader: number, up: readonly number[])
 
 function onSessionChange(draft: Draft, news: SessionNews): void {
   if (draft.contender.role === "OBSERVING") {
-    // This server has left the election. If it still has a znode, as a LeaderSelector does that was interrupted while
-    // disconnected, it deletes the znode once it reconnects (LockInternals.deleteOurPathQuietly).
+    // This server has left the election, but may still have a znode. That happens if a LeaderSelector was interrupted
+    // while disconnected. Delete the znode after reconnecting (LockInternals.deleteOurPathQuietly).
     if (news === "reconnected") deleteZnode(draft);
     else if (news === "expired") draft.contender = { ...draft.contender, node: null };
     return;
@@ -189,8 +189,8 @@ function requeue(draft: Draft): void {
 }
 
 /**
- * Runs at the start of each scenario step and resets the count of the server's turns as leader. If the server is in its
- * second turn, which has no timer yet, this starts the timer that ends it.
+ * Resets the count of the server's turns as leader at the start of each scenario step. A server that led twice in the
+ * previous step may still be leading without a timer. In that case, starts the timer that ends its turn.
  */
 function onScenarioStepStart(draft: Draft): void {
   const { role, options, turns } = draft.contender;

@@ -41,14 +41,13 @@ export const curator: Protocol<CuratorState, CuratorMessage, CuratorEvent, Curat
     return { state: role, leader: role === "LEADING" ? sid : null, behind: before?.owner ?? null };
   },
   quietMs({ options: { sessionTimeout, turnMs } }: Ensemble<CuratorOptions>) {
-    // Wait long enough for an idle session to expire, which happens within its timeout, and for a returning client to
-    // learn of the expiry at its next ping.
+    // Wait for one session timeout, so that an idle session can expire. Add two ping intervals, so that a reconnecting
+    // client can learn of the expiry.
     return Math.max(sessionTimeout, turnMs) + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Tests whether nothing can change any more. With LeaderLatch that is so once the sessions are stable, because a
-  // latch only waits for replies and watches. With LeaderSelector it never is, because a timer ends each turn as
-  // leader.
+  // Tests whether the cluster is idle for good. A LeaderLatch is idle once the sessions are stable, because it only
+  // waits for replies and watches. A LeaderSelector never counts as idle, because a timer ends each turn as leader.
   atRest(view, { options }, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -120,8 +119,8 @@ function nameOf(path: string): string {
  * Determines the result of a Curator election. The leader is the running server that owns the first znode and considers
  * itself leader.
  *
- * `eligible` lists who could be leader: of the servers that are running and can reach ZooKeeper, the first one in the
- * queue, or all of them if none is queued yet.
+ * `eligible` lists the servers that could be leader. Only running servers that can reach ZooKeeper qualify. The list
+ * holds the first such server in the queue, or all such servers if none is queued yet.
  */
 function outcome(
   { states, running, reachable }: ClusterView<CuratorState>,

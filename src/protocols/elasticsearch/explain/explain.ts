@@ -29,7 +29,10 @@ export function minimumMasterNodesOf(trace: ZenTrace): number {
   return event?.type === "pinged" ? event.need : majority(countEligibleNodes(trace));
 }
 
-/** Finds a master's last election: the ping round in which it chose itself, its join count, and the trace lines. */
+/**
+ * Finds the last election that node `master` won. Returns the ping round in which the node chose itself, the number of
+ * nodes that joined it, and the related trace lines.
+ */
 function electionOf(trace: ZenTrace, master: number) {
   const own = listZenEvents(trace).filter(({ event }) => "sid" in event && event.sid === master);
   const won = own.findLastIndex(({ event }) => event.type === "state" && event.reason === "elected");

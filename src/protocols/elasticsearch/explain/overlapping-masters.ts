@@ -13,7 +13,10 @@ export interface Overlap {
   readonly lines: readonly number[];
 }
 
-/** Returns the history of each node's master: its own sid for a master, and undefined for a node without one. */
+/**
+ * Records which master each node follows at each point of the trace. A master follows itself. A node without a master
+ * has the value undefined.
+ */
 const mastersOf = oncePerTrace((trace: ZenTrace) => {
   const view = viewOf(trace);
   const { leader } = trace.header.cluster;

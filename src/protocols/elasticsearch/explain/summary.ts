@@ -4,8 +4,9 @@ import { listZenEvents, type ZenTrace } from "./collect-facts.ts";
 import { minimumMasterNodesOf } from "./explain.ts";
 
 /**
- * Summarizes a trace for `compare`. Attempts are ping rounds: for each election, the most rounds that any node needed.
- * A round that finds an existing master is not counted. Client writes do not go through the master.
+ * Summarizes an Elasticsearch trace for `compare`. For each election, the number of attempts is the highest number of
+ * ping rounds that any node needed. A round that finds an existing master is not counted. Client writes are not
+ * measured, because they do not go through the master.
  */
 export function summarize(trace: ZenTrace): Summary {
   let count = 0;

@@ -22,9 +22,11 @@ type Choice =
 /**
  * Chooses a master after a ping round.
  *
- * If other nodes report masters, the one with the lowest id is chosen (ElectMasterService.tieBreakActiveMasters), but
- * it cannot be joined unless it answered too. Otherwise the best candidate is chosen, provided that there are at least
- * `need` candidates (ElectMasterService.hasEnoughCandidates, electMaster).
+ * If other nodes report existing masters, chooses the master with the lowest id
+ * (ElectMasterService.tieBreakActiveMasters). That master can be joined only if it answered the ping itself.
+ *
+ * If no master is reported, chooses the best candidate. This requires at least `need` candidates
+ * (ElectMasterService.hasEnoughCandidates, electMaster).
  *
  * @param masters the masters that other nodes report, in id order and excluding this node
  */

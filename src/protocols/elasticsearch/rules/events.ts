@@ -8,7 +8,7 @@ export type Reason =
   | "elected"
   | "joined"
   /**
-   * The node's connection to its master broke. Elasticsearch detects this in MasterFaultDetection, as it does
+   * The node's connection to its master broke. Elasticsearch's MasterFaultDetection detects this case. It also detects
    * `master-silent`, `no-longer-master` and `not-in-cluster`.
    */
   | "master-crashed"
@@ -42,8 +42,12 @@ export interface PingRoundEvent {
   readonly need: number;
   readonly chosen: number | null;
   /**
-   * Why the node chose the master `chosen`, or none. `named`: other nodes reported it as master. `unreachable`: they
-   * did, but it did not answer. `first`: it is the best candidate. `too-few`: there are too few candidates.
+   * The reason for the node's choice of master (`chosen`).
+   *
+   * - `named`: other nodes reported `chosen` as their master.
+   * - `unreachable`: other nodes reported `chosen` as their master, but it did not answer the ping.
+   * - `first`: `chosen` is the best candidate.
+   * - `too-few`: there are too few candidates, so no master was chosen.
    */
   readonly why: "named" | "unreachable" | "first" | "too-few";
 }
@@ -109,8 +113,8 @@ export interface SteppedDownEvent {
   readonly sid: number;
   readonly why: "not-enough-nodes" | "failed-to-publish" | "older-state" | "told-to";
   /**
-   * Number of master-eligible nodes, including the master, that remain in its cluster or that acknowledged its cluster
-   * state.
+   * Number of master-eligible nodes that still supported the master when it stepped down, including the master. A
+   * supporting node is one that is still in the cluster, or that acknowledged the published cluster state.
    */
   readonly have: number;
   readonly need: number;

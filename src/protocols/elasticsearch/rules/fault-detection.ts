@@ -1,6 +1,7 @@
 /**
- * Fault detection between a master and its nodes (NodesFaultDetection, MasterFaultDetection). The master's pings also
- * show the nodes that it is alive. Real nodes ping their master regularly; here they do so only after a timeout.
+ * Fault detection between a master and its nodes (NodesFaultDetection, MasterFaultDetection). In real Elasticsearch,
+ * both sides ping regularly. In the simulation, the master's pings serve as its heartbeat, and a node pings the master
+ * only after a timeout.
  */
 import type { Reason } from "./events.ts";
 import { maxPingsFromAnotherMaster } from "./options.ts";
@@ -100,9 +101,9 @@ export function onPingFromMaster(node: Node, from: number, version: number, atte
 }
 
 /**
- * Handles a ping that a master receives from another master. A few such pings are tolerated, because they may be stale
- * (NodeFaultDetectionListener.onPingReceived). After that, the master with the older cluster state must step down; on a
- * tie, the other master must (ZenDiscovery.handleAnotherMaster).
+ * Handles a ping that a master receives from another master. The first few such pings are ignored, because they may be
+ * stale (NodeFaultDetectionListener.onPingReceived). After that, the master with the older cluster state must step
+ * down. On a tie, the sender of the ping steps down (ZenDiscovery.handleAnotherMaster).
  */
 function onPingFromOtherMaster(node: Node, other: number, otherVersion: number): ZenStep {
   const { role, sid, version } = node;
@@ -121,7 +122,10 @@ export function onRejoinRequest(node: Node): ZenStep {
   return node.role.kind === "master" ? stepDown(node, "told-to", countEligible(node, members(node))) : idle(node);
 }
 
-/** Handles a timeout of the node's master: pings the master, or gives up on it after the last retry. */
+/**
+ * Handles a node's timeout while it waits to hear from its master. The node pings the master again, or treats the
+ * master as failed after the last retry.
+ */
 export function onMasterTimeout(node: Node): ZenStep {
   const { role, sid } = node;
   if (role.kind !== "following") return idle(node);

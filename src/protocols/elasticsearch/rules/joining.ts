@@ -94,7 +94,10 @@ export function onJoinTimeout(node: Node): ZenStep {
     : idle(node);
 }
 
-/** Handles the loss of a node that had asked to join this node, whose election is still in progress. */
+/**
+ * Handles the loss of node `gone` while this node is trying to become master. The join request from `gone` no longer
+ * counts as a vote.
+ */
 export function onJoinerGone(node: Node, gone: number): ZenStep {
   const joins = node.joins.filter((sid) => sid !== gone);
   const next = { ...node, joins };

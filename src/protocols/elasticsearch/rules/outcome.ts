@@ -19,11 +19,11 @@ export function quietMs({ options }: Ensemble<ZenOptions>): number {
 /**
  * Determines the result of an Elasticsearch election. `masters` lists all running masters.
  *
- * The leader is a master that has enough reachable master-eligible followers, counting itself. If several qualify, the
- * one with the most followers wins, then the lowest id.
+ * The leader is a master that can reach enough master-eligible followers, counting itself. If several masters qualify,
+ * the master with the most followers wins. On a tie, the lowest id wins.
  *
- * `eligible` lists who could be leader, at most one node on each side of a network partition: the side's current
- * master, or else its best candidate if the side has enough master-eligible nodes.
+ * `eligible` lists the nodes that could be leader. For each side of a network partition, this is the side's current
+ * master. If a side has no master but enough master-eligible nodes, it is the side's best candidate.
  */
 export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));

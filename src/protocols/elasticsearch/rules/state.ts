@@ -68,8 +68,8 @@ export function createInitialNodes({ servers, leader, options }: Ensemble<ZenOpt
   return new Map(
     servers.map(({ sid, zxid }) => {
       const peers = sids.filter((other) => other !== sid);
-      // For nodes that run before the first step, the zxid's counter is used as the cluster state version. It is at
-      // least 1, because 0 means that a node has no cluster state.
+      // A node that is running when the scenario begins takes its cluster state version from its zxid's counter. The
+      // version is at least 1, because 0 means that a node has no cluster state.
       const version = Math.max(1, counterOf(newest !== undefined && newest < zxid ? newest : zxid));
       return [sid, { ...blank, sid, options, peers, eligible, version }];
     }),
@@ -146,8 +146,8 @@ export function changeRole(node: Node, role: Role, reason: Reason, master?: numb
 }
 
 /**
- * Runs the handler `next` on the node state that an earlier handler returned (`step`), and concatenates the effects of
- * both.
+ * Runs two handlers in sequence. `step` is the result of the first handler, and `next` is called with its node state.
+ * Returns the final state and the effects of both handlers.
  */
 export function chainSteps(step: ZenStep, next: (node: Node) => ZenStep): ZenStep {
   const { state, effects } = next(step.state);

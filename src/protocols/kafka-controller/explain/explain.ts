@@ -22,8 +22,8 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
   const { steps } = viewOf(trace);
   const changes = leaderChanges(events);
-  // If the last scenario step is a preferred leader election, the note on when Kafka runs one automatically goes with
-  // that step instead of into the closing notes.
+  // The explanation has a note that Kafka runs preferred leader elections automatically. It is normally a closing note.
+  // If the last scenario step is such an election, the note is printed with that step instead.
   const endsSo = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;
@@ -111,7 +111,10 @@ function answerOf(trace: KafkaTrace): KafkaStatement {
   return { fact: { kind: "wonRace", sid, epoch, tried, ...end }, lines };
 }
 
-/** Finds the brokers that tried to create /controller between its last deletion and its creation before `line`. */
+/**
+ * Finds the brokers that competed in the last controller election before trace line `line`. These are the brokers that
+ * tried to create /controller after it was deleted.
+ */
 function raceBefore(trace: KafkaTrace, line: number): { tried: number[]; lines: number[] } {
   const { events } = trace;
   const before = events.slice(0, line - 1);

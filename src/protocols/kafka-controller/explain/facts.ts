@@ -44,8 +44,11 @@ export type KafkaFact =
       readonly controller: boolean;
     }
   /**
-   * The znode /controller was deleted, which fired `woken` watches; recreating it fired `again` watches. For
-   * comparison, `followers` watches would fire if every follower watched its partition's leader.
+   * The data of a sentence about the number of watches that fired.
+   *
+   * - `woken`: the watches fired by deleting the znode /controller.
+   * - `again`: the watches fired by creating /controller again.
+   * - `followers`: for comparison, the watches that would fire if every follower watched its partition's leader.
    */
   | {
       readonly kind: "woken";
@@ -95,9 +98,9 @@ export type KafkaFact =
       readonly epoch: number | null;
       readonly selector: Selector | null;
       readonly reason: PartitionChangeReason;
-      /** True if the new leader is not running, but its session has not expired yet. */
+      /** True if the partition's new leader is down or paused, but its ZooKeeper session has not expired yet. */
       readonly leaderStill: boolean;
-      /** If the partition is being reassigned, the brokers among its target replicas that are not running. */
+      /** The brokers that the partition is being reassigned to and that are not running. */
       readonly missing: readonly number[];
     }
   | { readonly kind: "more"; readonly partitions: number }

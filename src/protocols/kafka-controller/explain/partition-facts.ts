@@ -86,7 +86,10 @@ function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"pa
   return written?.type === "znode" ? (decodePartitionState(written.data).target ?? []) : [];
 }
 
-/** Maps each of the given trace lines to the brokers that were down or paused, whether or not ZooKeeper knew. */
+/**
+ * Returns the brokers that were down or paused at each of the given trace lines. This includes brokers whose ZooKeeper
+ * session had not expired yet.
+ */
 function notRunningAt(
   events: readonly AnyEvent[],
   lines: ReadonlySet<number>,

@@ -6,8 +6,8 @@ import { hasUndecidedRecords, leaderChanges } from "./surviving-records.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 
 /**
- * Summarizes a Kafka trace for `compare`. To be comparable with the other protocols that elect through znodes, it
- * counts only the watches fired by the deletion of /controller, and not those fired by its re-creation.
+ * Summarizes a Kafka trace for `compare`. Only the watches fired by deleting /controller are counted, not those fired
+ * by creating it again. This makes the count comparable with the other protocols that elect through znodes.
  */
 export function summarize(trace: KafkaTrace): Summary {
   const { events } = trace;

@@ -10,7 +10,10 @@ export interface PartitionLeaderChange {
   readonly was: number | null;
   /** Number of committed records that the new leader lacks. */
   readonly committedLost: number;
-  /** Number of uncommitted records that the new leader has. `lost` counts those that it lacks. */
+  /**
+   * Number of uncommitted records that the new partition leader has. The field `lost` counts the uncommitted records
+   * that it lacks.
+   */
   readonly kept: number;
   readonly lost: number;
   readonly line: number;
@@ -136,10 +139,7 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   return { appended, committed, proofs, waiting: [...waiting.values()].flat() };
 }
 
-/**
- * Of the uncommitted appends in `waiting`, returns those that their partition leader commits in the later trace events
- * `after`.
- */
+/** Returns the appends in `waiting` that their partition leader commits later. `after` holds the later trace events. */
 export function findCommittedLater(
   waiting: readonly IndexedEvent<"records">[],
   after: readonly IndexedEvent<"records">[],

@@ -185,8 +185,8 @@ function validatePartitions(
 }
 
 /**
- * Builds a partition's initial state. The leader is the first in-sync replica among those with the most records. By
- * default, replicas with fewer records are out of sync.
+ * Builds a partition's initial state. The leader is the in-sync replica with the most records; on a tie, the first one
+ * listed. If the scenario gives no `isr`, only the replicas with the most records are in sync.
  */
 function asPartition({ name, replicas, isr: given }: PartitionData, { servers }: Cluster): Partition {
   const records = new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
