@@ -11,8 +11,8 @@ export const leaderGaveUp: ReadonlySet<FollowCause> = new Set<FollowCause>(["rea
 type WildcardFinding = FindingOf<"wildcard-address">;
 
 /**
- * Returns whether a finding shows peers that never connect back to a server, without proof that 0.0.0.0 in its server
- * line is the cause.
+ * Returns whether a `wildcard-address` finding is only a suspicion. The logs show that peers never connect back to the
+ * server, but no configuration confirms that the server uses 0.0.0.0.
  */
 export function isNotCalledBack(one: Finding): one is WildcardFinding {
   return one.kind === "wildcard-address" && one.peer !== null && !one.proven;
@@ -20,7 +20,7 @@ export function isNotCalledBack(one: Finding): one is WildcardFinding {
 
 export type Collision = FindingOf<"port-collision">;
 
-/** Returns whether these servers do not start because their requests to join are refused. */
+/** Returns whether the finding `other` says that every server in `sids` asked to join the ensemble and was refused. */
 export function isBlockedByRefusedReconfig(sids: readonly number[], other: Finding): boolean {
   return (
     other.kind === "reconfig-refused" &&
@@ -31,8 +31,8 @@ export function isBlockedByRefusedReconfig(sids: readonly number[], other: Findi
 }
 
 /**
- * Returns whether `other` shows that the servers in `sids` use the wrong address for `peers`, or that `peers` listen at
- * another address than everyone else uses.
+ * Returns whether the finding `other` shows an address mismatch between two groups of servers. Either the servers in
+ * `sids` have wrong addresses for `peers`, or `peers` have wrong addresses for themselves.
  */
 export function hasOtherAddress(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
@@ -41,15 +41,15 @@ export function hasOtherAddress(sids: readonly number[], peers: readonly number[
 }
 
 /**
- * Returns whether `other` shows that each of these servers has another address in its own zoo.cfg than in its peers'
- * files.
+ * Returns whether the finding `other` shows an address mismatch for every server in `sids`. A mismatch means that the
+ * server's own zoo.cfg and its peers' files give the server different addresses.
  */
 export function listenAtOtherAddress(sids: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address") return false;
   return sids.length > 0 && sids.every((sid) => other.ids.includes(sid) && other.sids.includes(sid));
 }
 
-/** Returns whether the servers that do not hear each other are on different sides of the partition. */
+/** Returns whether a network partition separates the first server in `sids` from all servers in `peers`. */
 export function isSilentAcrossPartition(
   { sids, peers }: { readonly sids: readonly number[]; readonly peers: readonly number[] },
   { groups }: FindingOf<"partition">,
@@ -62,14 +62,14 @@ export function occurredOnce({ count }: Finding): boolean {
   return count === 1;
 }
 
-/** Returns whether the second finding's first line is within `graceMs` of the first finding's last line. */
+/** Returns whether the second finding begins within `graceMs` of the end of the first finding. */
 export function isSoonAfter({ last }: Finding, { first }: Finding): boolean {
   return Math.abs((first?.ms ?? 0) - (last?.ms ?? 0)) < graceMs;
 }
 
 /**
- * Returns whether a `one-way` finding is about the same server and leader as a `left-out` finding, which is more
- * specific.
+ * Returns whether a `one-way` finding only repeats a `left-out` finding. That is so if both are about the same server,
+ * and the server receives no votes from its leader.
  */
 export function isLeftOut(silence: Finding, other: Finding): boolean {
   return (
@@ -82,20 +82,26 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
   );
 }
 
-/** Returns whether a `no-quorum` finding already lists the silent peers of a `one-way` finding as not heard. */
+/**
+ * Returns whether a `one-way` finding only repeats a `no-quorum` finding. That is so if both report that no votes
+ * arrive from the same peers.
+ */
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
   const unheard = election.missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
   return silence.peers.every((peer) => unheard.includes(peer)) && election.looking.includes(silence.sids[0] ?? -1);
 }
 
-/** Returns whether both findings are about one server: by id, or by log file if one has no id. */
+/** Returns whether two findings are about the same server. Compares server ids, or log files if a finding has no id. */
 export function isSameServer(one: Finding, other: Finding): boolean {
   if (one.sids.length > 0 && other.sids.length > 0) return one.sids.some((sid) => other.sids.includes(sid));
   return one.first !== null && one.first.file === other.first?.file;
 }
 
-/** Returns whether `other` reports two leaders, and one of them uses the differing server list of this finding. */
+/**
+ * Returns whether the finding `other` reports two leaders, and one of those leaders has a different server list from
+ * its peers.
+ */
 export function hasSecondMemberList({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
   return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));

@@ -16,12 +16,10 @@ export function isCertificateProblem(problem: TlsProblem): boolean {
 /** One server's rejection of another's certificate. */
 export interface Refusal {
   readonly problem: TlsProblem;
-  /** The server that owns the rejected certificate, or null if unknown. `by` is the server that rejects it. */
+  /** The id of the server whose certificate was rejected, or null if unknown. */
   readonly of: number | null;
   readonly by: number | null;
-  /**
-   * The server that logged the rejection. `to` is the peer that it connected to, or null for an incoming connection.
-   */
+  /** The id of the server that logged the rejection. */
   readonly teller: number;
   readonly to: number | null;
   readonly address: string;
@@ -34,7 +32,7 @@ export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
   return tls.all.flatMap(({ peer, address, said, seen, reason }): Refusal[] => {
     const problem = classifyTlsError(said);
     if (isKeyStoreError(said) || !isCertificateProblem(problem)) return [];
-    // A TLS "fatal alert" is sent by the peer, so it is this server's own certificate that was rejected.
+    // A TLS "fatal alert" comes from the peer. It means that the peer rejected the certificate of the logging server.
     const [of, by] = /fatal alert/i.test(said) ? [sid, peer] : [peer, sid];
     const to = address === "" ? null : peer;
     const reasons = reason ? [singleOccurrence(reason)] : [];

@@ -1,4 +1,4 @@
-/** Checks of configuration files that several rules share. */
+/** Configuration checks that are used by several rules. */
 
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import { cached } from "../facts/analysis-cache.ts";
@@ -6,7 +6,10 @@ import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts
 import type { Finding } from "../model/finding.ts";
 import { isLoopbackHost } from "../parse/local-addresses.ts";
 
-/** Runs a check on each configuration. `sids` holds the id of the server that reads the file, or is empty if that is unknown. */
+/**
+ * Calls `check` for each configuration file. The callback also gets the id of the server that reads the file, as a list
+ * that is empty if the id is unknown.
+ */
 export function checkEachConfig<F>(
   { configs, myids }: Facts,
   check: (config: ConfigFile, sids: readonly number[]) => readonly F[],
@@ -21,7 +24,7 @@ export function checkEachConfig<F>(
 export function findPeerTypeMismatches(facts: Facts): Finding[] {
   const logged = facts.tallies.of("peer-type").flatMap((tally): Finding[] => {
     const votes = tally.args["listed"] === "PARTICIPANT";
-    // The server was listed as an observer then, but a later reconfiguration has made it a voter.
+    // Ignore the mismatch if a later reconfiguration turned this observer into a voter.
     if (!votes && facts.lists.roleOf(tally.sid) === "participant") return [];
     return [
       findingFromLogs(votes ? "error" : "note", [tally.sid], [tally], {
@@ -32,7 +35,9 @@ export function findPeerTypeMismatches(facts: Facts): Finding[] {
   return [...logged, ...checkEachConfig(facts, (config, [owner]) => checkPeerType(config, owner))];
 }
 
-/** Returns the line with the number of servers in the values of Bitnami's or Confluent's Helm chart. */
+/**
+ * Returns the line that sets the number of servers in a Helm values file. Supports Bitnami's and Confluent's charts.
+ */
 function findReplicaCount({ lines }: ConfigFile): ConfigLine | undefined {
   const has = (key: string) => lines.some((line) => line.key === key);
   const key = has("cp-zookeeper") ? "servers" : has("tickTime") || has("fourlwCommandsWhitelist") ? "replicaCount" : "";
@@ -86,7 +91,8 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const owner = findConfigOwner(config, myids, configs);
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
-    // Skip `localhost` if the ensemble spans several hosts, because it then means a different machine in each file.
+    // In an ensemble with several hosts, `localhost` means a different machine in each file, so such a server is
+    // skipped.
     const isOwn = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
     if (host === undefined || isWildcard(host) || isOwn || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];

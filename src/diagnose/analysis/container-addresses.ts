@@ -1,11 +1,13 @@
-/** Finds containers that are configured to listen on their host's address, which they do not have. */
+/**
+ * Finds containers that try to listen on the Docker host's IP address. That address does not exist inside a container.
+ */
 
 import { type ConfigFile, findConfigOwner } from "../evidence/config/zoo-cfg.ts";
 import type { Facts } from "../facts/facts.ts";
 import type { Evidence } from "../model/finding.ts";
 import { isRemoteHost } from "../parse/local-addresses.ts";
 
-/** A container whose own server line has the address of its host. */
+/** A container whose own `server.N` line contains the address of the Docker host. */
 export interface HostAddressBinding {
   readonly sid: number;
   /** The host's address with the election port, such as "192.0.2.7:3888". */
@@ -14,8 +16,8 @@ export interface HostAddressBinding {
 }
 
 /**
- * Finds containers whose own server line has the address of their host. Checks only containers that have their own
- * network and forwarded ports.
+ * Finds containers whose own `server.N` line contains the address of the Docker host. Only containers with a separate
+ * network and forwarded ports are checked.
  */
 export function findHostAddressBindings({ configs, myids }: Pick<Facts, "configs" | "myids">): HostAddressBinding[] {
   return configs.flatMap((config) => {

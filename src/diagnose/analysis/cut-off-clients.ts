@@ -13,7 +13,8 @@ export function isCutOffFromHealthyServers(
   facts: Facts,
   reported: readonly Finding[],
 ): boolean {
-  // A server accepts TCP connections even without a leader, so a wrong port or a timeout counts in either case.
+  // A server accepts TCP connections even without a leader. So a wrong port or a connection timeout is a client
+  // problem, whether or not a leader exists.
   const shouldConnect =
     findUnusedPorts(client, loggedClientPorts(facts)).length > 0 || client.trouble === "unreached" || isServed(facts);
   return areAllNotes(reported) && neverConnected(client, facts) && shouldConnect;
@@ -31,13 +32,13 @@ function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { t
   const [line] = evidence;
   if (hadSession || !line || !/^(?:refused|unreached|silent)$/.test(trouble)) return false;
   const bound = tallies.of("client-port").map(({ last }) => last);
-  // A client that tried before the servers listened may have connected since.
+  // Require that the client failed after the servers opened their ports. An earlier failure may have been temporary.
   return bound.length > 0 && bound.every((one) => isAfter(line, one));
 }
 
 /**
- * Returns the ports on which the servers listen, if the client's connections were refused at other ports. Otherwise
- * returns an empty list.
+ * Returns the servers' real client ports if the client was refused because it used a different port. Otherwise returns
+ * an empty list.
  */
 export function findUnusedPorts({ servers, trouble }: ClientLogFinding, listens: readonly number[]): readonly number[] {
   const called = servers.flatMap((one) => portOf(one) ?? []);
@@ -50,8 +51,8 @@ function isServed(facts: Facts): boolean {
 }
 
 /**
- * Returns whether `line` was logged after `bound`, or true if that is unknown. Compares line numbers within one file,
- * and timestamps across files.
+ * Returns whether `line` was logged after `bound`. Returns true if the order is unknown. Compares line numbers within
+ * one file, and timestamps across files.
  */
 function isAfter(line: Evidence, bound: Evidence): boolean {
   if (line.file === bound.file) return line.line > bound.line;
@@ -60,7 +61,7 @@ function isAfter(line: Evidence, bound: Evidence): boolean {
 }
 
 /**
- * The longest time, in ms, that a healthy follower may lag behind its leader. Clients that are rejected for longer have
- * seen data that the server will never get.
+ * The longest time that a healthy follower may lag behind its leader, in ms. If a server rejects a client for longer
+ * than this, the server is not just lagging: it lacks data that the client has seen.
  */
 export const maxLagMs = 60_000;

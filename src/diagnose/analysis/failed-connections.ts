@@ -20,7 +20,7 @@ import { describeKeyStoreError, findCertificateRefusals } from "./certificates.t
 import { isServing } from "./silent-peers.ts";
 import { findStalledElections } from "./stalled-election.ts";
 
-/** Returns `unreachable`, `unresolved`, `tls` and `key-store` findings. */
+/** Reports failed election connections, as findings of kind `unreachable`, `unresolved`, `tls` or `key-store`. */
 export function connectionFindings(facts: Facts): Finding[] {
   return groupByCause(findLastingFailures(facts), facts).map((group) => toConnectionFinding(group, facts));
 }
@@ -37,14 +37,18 @@ export function findLastingFailures(facts: Facts): FailedConnection[] {
     [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
   );
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isLasting(one, facts, missing));
-  // A server that has found a leader stops trying, but still has the same wrong name in its configuration.
+  // Include other servers that failed to resolve the same host name only briefly. They stopped retrying when they found
+  // a leader, but their configuration is still wrong.
   const hasSameBadName = (one: FailedConnection) =>
     one.cause === "unresolved" &&
     lasting.some(({ cause, peer, address }) => cause === "unresolved" && peer === one.peer && address === one.address);
   return failed.filter((one) => lasting.includes(one) || hasSameBadName(one));
 }
 
-/** Returns what port settings, firewall output and `ping` show about the hosts of servers that cannot be reached. */
+/**
+ * Collects firewall hints for unreachable servers: the ports that must be open, whether the firewall is off, and
+ * whether `ping` gets a reply.
+ */
 export function firewallHints(
   sids: readonly number[],
   facts: Facts,
@@ -66,8 +70,8 @@ export function firewallHints(
 }
 
 /**
- * Returns the port on which a peer really listens, with the log line that shows it, if `called` has another port on the
- * same host.
+ * Detects a connection to the right host but the wrong port. `called` is the address that was tried. Returns the port
+ * on which the peer really listens, and the log line that shows that port.
  */
 function findMismatchedPort(
   peer: number,
@@ -82,16 +86,19 @@ function findMismatchedPort(
   return seen && isThere && port !== calledPort ? { port: Number(port), seen } : undefined;
 }
 
-/** Returns the line in which a peer logs that it listens on exactly the address that others use. */
+/** Returns the log line in which `peer` says that it listens on the address `called`, if there is one. */
 function findListenLine(peer: number, called: string, facts: Pick<Facts, "tallies">): FailureCount | undefined {
   const seen = lastListenLine(peer, facts);
   return resolvedAddress.test(called) && seen?.args["address"] === called ? seen : undefined;
 }
 
-/** How long a peer must be unreachable before that is reported even without repeated failures, in ms. */
+/** A peer that stays unreachable for this many ms is reported, even if only one connection attempt failed. */
 const minAbsenceMs = 60_000;
 
-/** The longest time between two connection attempts of a LOOKING server, in ms. Other servers do not retry. */
+/**
+ * The longest time between two connection attempts of a LOOKING server, in ms. A server in any other state does not
+ * retry.
+ */
 const maxRetryMs = defaultTiming.maxNotificationInterval;
 
 /** ZooKeeper's timeout for opening an election connection (QuorumCnxManager.cnxTO), in ms. */
@@ -102,18 +109,18 @@ interface FailedConnection extends Unreachable {
   readonly peer: number;
 }
 
-/** Returns whether one side rejects the other's certificate, which is reported separately. */
+/** Returns whether a connection failed because of a rejected TLS certificate. Such failures are reported separately. */
 function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
   return cause === "tls" && findCertificateRefusals(log).some(({ to }) => to === peer);
 }
 
 /**
- * Groups failed connections so that each group becomes one finding. It tries two groupings and uses the one with fewer
- * groups: by the servers that try to connect, and by all servers involved.
+ * Groups failed connections so that each group becomes one finding. Failures can be grouped by the connecting servers,
+ * or by the servers at both ends. The method that gives fewer groups is used.
  */
 function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
-  // Builds a key for the kind of failure. It ignores whether the peer runs for TLS failures, because only a running
-  // peer causes them.
+  // Builds a grouping key for the kind of failure. For a TLS failure the peer must be running, so the key omits the
+  // peer's state.
   const how = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
   const whoTries = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
@@ -126,8 +133,8 @@ function groupByCause(failed: readonly FailedConnection[], facts: Facts): [Faile
 const networkCauses: ReadonlySet<string> = new Set(["no-route", "timeout", "unresolved"]);
 
 /**
- * Returns whether a failed connection should be reported: it lasted longer than a normal start, or the user pasted only
- * these lines.
+ * Returns whether a failed connection is worth reporting. Typically the failures lasted longer than a normal startup,
+ * or the user pasted a short excerpt to show them.
  */
 function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, missing: ReadonlySet<number>): boolean {
   // Skip a peer that was removed from the ensemble.
@@ -135,25 +142,28 @@ function isLasting({ log, peer, seen, cause }: FailedConnection, facts: Facts, m
   // The peer answers status commands now, so it only refused connections because it had not started yet.
   if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
-  // A later vote whose sender is cut off in the log may have come from this peer.
+  // A later vote in this log has no readable sender. That vote may be from this peer, so the peer may be back.
   const isUnsure = log.heardUnknownMs > (seen.last.ms ?? 0);
   const away = isUnsure ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
-  // Refusals are normal while servers start, so a brief one counts only if all logs are fragments without a leader.
+  // "Connection refused" is normal during startup. Report a brief refusal only if every log is a short excerpt in which
+  // no leader is elected.
   const isSelected = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.foundMs))
     : isFragment(log);
-  // If the peer has a log too, the failure counts only if that log is a fragment that cannot reach this server either.
+  // If the input includes the peer's log, that log must also be a short excerpt and show a network failure in the
+  // opposite direction.
   const isCut =
     isSelected && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
-  // Report an unresolved name if it is in a fragment, occurs three times, or keeps the peer out of a failed election.
+  // Report an unresolved host name in three cases: the log is a short excerpt, the lookup failed at least three times,
+  // or the peer is missing from a stalled election.
   if (cause === "unresolved") return isCut || seen.count >= 3 || missing.has(peer);
   const runs = isPeerRunning(log, peer, facts);
   // The `no-quorum` finding already lists the missing peers that are not running.
   if (missing.has(peer) && !runs) return false;
   if (runs && lasted < graceMs) return false;
-  // Skip a peer that later logs show to be running again, even if this log has no further vote from it.
+  // Skip a peer that was running again later, according to any of the logs.
   if (!runs && !isCut && isBack(peer, seen.last.ms ?? 0, facts)) return false;
   if (!log.isFull && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
   // A short log that ends with "no route to host" was probably cut there on purpose, to show that error.
@@ -166,12 +176,15 @@ function isBack(sid: number, ms: number, { logs }: Facts): boolean {
   return logs.some((log) => (log.sid === sid ? !log.exit && log.until > ms : (log.heard.get(sid)?.last ?? ms) > ms));
 }
 
-/** Returns when the first failed attempt began. A timeout is logged only when it expires. */
+/**
+ * Returns when the first failed connection attempt began. For a timeout, that is `connectTimeoutMs` before the log
+ * line.
+ */
 function firstAttemptMs({ seen, cause }: Pick<Unreachable, "seen" | "cause">): number {
   return (seen.first.ms ?? 0) - (cause === "timeout" ? connectTimeoutMs : 0);
 }
 
-/** Returns whether the peer is shown to have been running while it could not be reached. */
+/** Returns whether the logs show that `peer` was running while connections to it failed. */
 function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): boolean {
   const { logs } = facts;
   const calls = unreachable.get(peer);
@@ -194,8 +207,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
-    // Blame the DNS server only for qualified names outside Kubernetes. Container networks give this error for any
-    // stopped container.
+    // Blame the DNS server only if the host names contain a dot and are not Kubernetes names. In a container network,
+    // any stopped container causes the same DNS error.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
@@ -221,7 +234,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const { have, need, guessed } = standing.support;
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.service.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  // A fragment with a few seconds of refusals may be from a normal start, unless it shows a lost quorum too.
+  // A few seconds of refused connections may be a normal startup, so they are only a warning unless the log also shows
+  // a lost quorum.
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
   const moved = findChangedAddress(peer, address, facts);
   const detail = {
@@ -246,8 +260,8 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
 }
 
 /**
- * Reports host names that do not resolve, from the separate warning that ZooKeeper 3.4 to 3.6 logs for them. It takes
- * three warnings, or one in a fragment or at the end of a log.
+ * Reports host names that do not resolve, based on a warning that ZooKeeper 3.4 to 3.6 logs. The warning must occur
+ * three times. Once is enough in a short excerpt or at the end of a log.
  */
 export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConnection[]): FindingOf<"unresolved">[] {
   const { tallies, members, logs } = facts;

@@ -6,10 +6,7 @@ import { type Facts, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import { detectProtocol } from "../parse/foreign-protocol.ts";
 
-/**
- * Returns whether a failed connection was caused by SASL authentication. Only the exception tells it from other
- * failures.
- */
+/** Returns whether a connection failed because of SASL authentication, judging by the text of the exception. */
 export function isSaslError({ cause }: { readonly cause: string }): boolean {
   return /Sasl|GSS|authenticat|LoginException/i.test(cause);
 }
@@ -37,8 +34,8 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
     ...groupBy(foreign, ({ speaks, tally }) => `${speaks} ${tally.signature}`).map((group) => {
       const tallies = group.map(({ tally }) => tally);
       const clients = [...new Set(tallies.flatMap(({ args }) => args["client"] ?? []))];
-      // A single piece of text is only a note. It may be the rest of a client packet, cut off when the server lost its
-      // leader.
+      // Report a single packet that looks like text only as a note. It may be the remainder of a normal client packet
+      // that was interrupted when the server lost its leader.
       const isStray = group[0].speaks === "text" && tallies.every(({ count }) => count === 1) && tallies.length === 1;
       return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
         kind: "other-protocol",

@@ -1,4 +1,4 @@
-/** Finds hosts on which nothing listens at a server's port, or only at an address that others cannot use. */
+/** Finds hosts where a ZooKeeper port is closed, or is open only on an address that other servers cannot reach. */
 
 import type { PortListing } from "../evidence/hosts/listening-ports.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
@@ -68,7 +68,10 @@ export function checkListeningPorts(facts: Facts): Finding[] {
 
 const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
 
-/** Returns the addresses at which others reach a host, if its server does not listen on them. */
+/**
+ * Detects a server that listens on the wrong address of its host. Returns the addresses that other servers would use,
+ * or an empty list if there is no such problem.
+ */
 function findExternalAddresses(
   { host }: PortListing,
   own: PortListing["listeners"],
@@ -86,14 +89,15 @@ function findExternalAddresses(
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
-  // Report only if the host still has the addresses that its peers tried, because it may have moved since.
+  // The host's IP addresses may have changed. Report a mismatch only if the host still has the addresses that its peers
+  // tried.
   const isOwn = called.every((address) => outer.includes(address));
   return isOwn && !called.some((address) => places.includes(address)) ? [...new Set(called)] : [];
 }
 
 /**
- * Returns whether the host runs further servers, judging by loopback listeners on similar election ports such as 3889
- * or 13888.
+ * Returns whether several ZooKeeper servers seem to run on one host. The sign is a second loopback listener on a port
+ * similar to the election port, such as 3889 or 13888.
  */
 function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
   const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
@@ -105,8 +109,8 @@ function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[
 }
 
 /**
- * Returns the leader's host, which is the only one that listens on the quorum port. Returns null unless exactly one of
- * several hosts does.
+ * Returns the leader's host, based on open ports: only a leader listens on the quorum port. Returns null unless there
+ * are several port listings and exactly one host has that port open.
  */
 export function findLeaderByOpenPort(facts: Facts): string | null {
   const { listings } = facts.machines;

@@ -1,4 +1,4 @@
-/** Finds leaders and followers that lost each other after an election. */
+/** Finds cases where a leader and its followers lost contact after an election. */
 
 import type { Support } from "../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";
@@ -30,7 +30,8 @@ export function findLeaderLosses(facts: Facts): Finding[] {
     const kept = parseSyncedSids(one.reason) ?? [];
     const left = silent.filter(({ leader }) => leader === one.sid);
     const isNear = left.every(({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs);
-    // It is a partition only if the leader kept a follower. A leader that loses all of them may just have been paused.
+    // Report a partition only if the leader kept at least one follower. A leader that loses all followers may just have
+    // been paused.
     const isParted = isKnownSid(one.sid) && kept.some((sid) => sid !== one.sid) && left.length > 0 && isNear;
     return isParted && left.every(({ sid }) => !kept.includes(sid)) ? [{ one, kept, left }] : [];
   });
@@ -76,7 +77,10 @@ function isNear({ last }: Occurrence, other: Occurrence): boolean {
   return Math.abs((last.ms ?? 0) - (other.last.ms ?? 0)) < partitionWindowMs;
 }
 
-/** Fills in the leader of a follower whose log does not name it, if exactly one server lost its quorum at that time. */
+/**
+ * Fills in which leader a follower lost, if the follower's log does not say. If exactly one other server lost its
+ * quorum at that time, that server is assumed to be the leader.
+ */
 function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLeader {
   const [only, ...others] = lost.filter(
     (other) => isKnownSid(other.sid) && other.sid !== one.sid && isNear(one, other),
@@ -110,7 +114,10 @@ function toLeaderSilentFinding(
   return [isAlone ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
 }
 
-/** Returns the leader that all entries with a known leader share, or null if there are several. */
+/**
+ * Returns the leader that the entries agree on, ignoring null values. Returns null if they name no leader or different
+ * leaders.
+ */
 export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
   const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
   const [leader = null] = leaders;

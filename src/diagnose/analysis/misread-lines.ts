@@ -1,4 +1,7 @@
-/** Finds zoo.cfg lines that the server reads differently than a person does (QuorumPeerConfig.parseProperties). */
+/**
+ * Finds zoo.cfg lines that look correct but that the server parses differently than intended
+ * (QuorumPeerConfig.parseProperties).
+ */
 
 import { parseServerAddress } from "../../deployment/server-address.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
@@ -69,10 +72,10 @@ interface Mistake {
     | { readonly kind: "misplaced-line" };
 }
 
-/** Returns one finding per type of mistake, which is usually repeated in other lines. */
+/** Returns one finding per type of mistake, because the same mistake often occurs on several lines. */
 function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   return groupBy(mistakes, ({ what }) => `${what.kind} ${mistakeType(what)}`).map((group) => {
-    // A server still starts with a wrong path, so prefer a mistake that prevents it from starting.
+    // Choose the mistake to show. Prefer one that stops the server from starting; a wrong path does not.
     const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
     const keys = [...new Set(group.map((one) => one.key))];
     const evidence = group.map((one) => one.evidence);
@@ -151,7 +154,10 @@ function misspeltServer(key: string, value: string): string | undefined {
   return id !== undefined && key !== `server.${id}` && parseServerAddress(value) ? `server.${id}` : undefined;
 }
 
-/** Returns the setting that a key would be without its invisible characters or wrong case. */
+/**
+ * Returns the intended setting name for a key with invisible characters or wrong letter case, such as `dataDir` for
+ * `datadir`.
+ */
 function findIntendedKey(key: string): string | undefined {
   const plain = key
     .normalize("NFKC")

@@ -1,5 +1,6 @@
 /**
- * Checks that a StatefulSet, its Service and the server lines match. Kubernetes only gives pods DNS names if they do.
+ * Checks that a StatefulSet, its Service and the `server.N` lines match. If they do not match, the pods do not get the
+ * expected DNS names.
  */
 
 import type { Service, StatefulSet } from "../../deployment/kubernetes-workloads.ts";
@@ -102,7 +103,7 @@ function lineAt({ file, lines }: ManifestFile, line: number): Evidence {
   return evidenceAt(file, line - 1, lines[line - 1]);
 }
 
-/** Returns the line of one label in a block of labels. */
+/** Returns the manifest line that sets the label `key`, searching from line number `from`. */
 function findLabelLine(of: ManifestFile, key: string, from: number): Evidence {
   const isLabel = (line: string) => line.replace(/["']/g, "").trim().startsWith(`${key}:`);
   const at = of.lines.slice(from - 1).findIndex(isLabel);
@@ -110,8 +111,8 @@ function findLabelLine(of: ManifestFile, key: string, from: number): Evidence {
 }
 
 /**
- * Returns the manifest files that have a StatefulSet whose Service is in the input too. Leaves out files that are
- * already counted as configurations.
+ * Returns the manifest files in which a StatefulSet can be checked, because its Service is also in the input. Omits
+ * files that already count as ZooKeeper configurations.
  */
 export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
   const services = objects.flatMap((one) => one.services);

@@ -1,4 +1,4 @@
-/** Classifies each exit of a server process once. Every exit is reported, even if its cause is not a known one. */
+/** Turns each exit of a server process into one finding. An exit with an unknown cause is reported too. */
 
 import type { ProcessEnd, ProcessStart, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
@@ -17,7 +17,10 @@ import { classifyAbort, classifySettingError } from "../parse/startup-errors.ts"
 import { fullTextOf, notInPeerList } from "./startup-failures.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
-/** Connection errors, and exceptions of clients and their libraries, which need not come from a server. */
+/**
+ * Matches exceptions that may not come from a ZooKeeper server: connection errors, client errors and exceptions of
+ * other libraries.
+ */
 const unrelatedExceptions =
   /\b(?:Connect|Socket\w*|NoRouteToHost|EOF|Keeper|Interrupted|ClosedChannel)Exception\b|KeeperErrorCode|^(?!javax?\.|sun\.|org\.apache\.(?:zookeeper|jute)\.|org\.eclipse\.jetty\.|io\.(?:netty|prometheus)\.)/;
 
@@ -32,16 +35,17 @@ export function classifyStackTraces(facts: Facts): Finding[] {
     .map(({ evidence }) => exitFindingFromException(evidence, evidence.text, facts));
 }
 
-/**
- * Returns the stream numbers of the logs that show a startup failure with its own finding, such as a missing myid file.
- */
+/** Returns the stream numbers of the logs that show a known startup failure, such as a missing myid file. */
 function streamsWithStartupFinding({ tallies }: Facts): Set<number> {
   const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
   const known = tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen");
   return new Set([...byMain, ...known].map(({ stream }) => stream));
 }
 
-/** The shortest time between restarts, in ms, that suggests a liveness probe or watchdog instead of a crash loop. */
+/**
+ * Restarts at least this many ms apart suggest that a liveness probe or watchdog stops the server. Faster restarts
+ * suggest a crash loop.
+ */
 const minProbeIntervalMs = 20_000;
 
 export const minExits = 3;
@@ -55,16 +59,16 @@ const bugExceptions =
 /** A script's error for a configuration file that it cannot find. */
 const missingConfig = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
 
-/** Signatures of the exits that a missing zoo.cfg can cause, in the start script or in the server. */
+/** The types of exit that a missing zoo.cfg can cause, in the start script or in the server. */
 const missingConfigExits: ReadonlySet<string> = new Set(["script-failed", "invalid-config"]);
 
-/** Signatures of exits that are skipped here, because other rules always report them. */
+/** The types of exit that this module skips, because other rules always report them. */
 const startupExits: ReadonlySet<string> = new Set(["database", "not-in-list", "listener-left"]);
 
-/** Signatures of exits that give no specific reason. They are skipped if the same log shows a known startup failure. */
+/** The types of exit that give no specific reason. They are skipped if the same log shows a known startup failure. */
 const genericExits: ReadonlySet<string> = new Set(["invalid-config", "aborted", ""]);
 
-/** Signatures of exit messages that do not contain the reason. Only the exception below the message does. */
+/** The types of exit whose log message has no reason. The reason is in the exception below the message. */
 const exitsWithoutReason: ReadonlySet<string> = new Set(["cannot-go-on", "aborted"]);
 
 export function classifyExits(facts: Facts): Finding[] {
@@ -112,7 +116,7 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
   const reason = spoken.reason ?? said;
   const seen = end.said || !spoken.said ? [end.seen] : [singleOccurrence(spoken.said), end.seen];
   const text = exceptionMessageOf(reason);
-  // The JVM failed to open an agent's port, so the server never ran.
+  // The JVM could not open the port of a Java agent, such as JMX, so ZooKeeper never started.
   if (end.signature === "no-jvm" && /BindException|Port already in use/.test(reason)) {
     return findingFromLogs("error", [sid], seen, { kind: "aborted", reason: text, problem: "agent-port" });
   }
@@ -181,7 +185,10 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
   });
 }
 
-/** Returns the other program that has the process id which `zkServer.sh` mistakes for a running server. */
+/**
+ * Handles the error "already running as process N" from `zkServer.sh`. Returns the name of process N if that process is
+ * not ZooKeeper.
+ */
 function findPidOwner(reason: string, { programs }: Facts): string | undefined {
   const pid = /already running as process (\d+)/.exec(reason)?.[1];
   const name = programs.findLast((one) => one.pid === pid)?.name;
@@ -222,7 +229,7 @@ function bindDetail(port: "admin" | "metrics" | "client", reason: string) {
   const address =
     adminPort ?? /(?:Failed to bind to|address|Bind for|listen tcp) (\/?[\w.:[\]-]*:\d+)/.exec(reason)?.[1] ?? "";
   const why = classifyBindError(reason);
-  // If Docker may not publish the port, leave out the address, because no ZooKeeper setting is at fault.
+  // Docker was denied permission to publish the port. Omit the address, because no ZooKeeper setting is at fault.
   if (why === "denied" && /listen tcp/.test(reason))
     return { kind: "cannot-bind", port, address: "", inUse: false, why } as const;
   return { kind: "cannot-bind", port, address, inUse: why === "in-use", why } as const;
@@ -232,7 +239,10 @@ function isOutOfMemory(reason: string): boolean {
   return /OutOfMemoryError|insufficient memory|Could not reserve enough space|pthread_create failed/.test(reason);
 }
 
-/** Returns the first error of the last burst of errors in a log, as the likely reason for an unexplained exit. */
+/**
+ * Returns the likely reason for an unexplained exit. If a log ends with several errors close together, the first of
+ * them is used.
+ */
 function lastErrorOf(
   { stream }: Pick<ProcessTracker, "stream">,
   { logs }: Facts,

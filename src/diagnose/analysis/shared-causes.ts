@@ -6,12 +6,15 @@ import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/finding-helpers.ts";
 import { isSoonAfter, occurredOnce } from "./cause-conditions.ts";
 
-/** Returns whether the cause is about one of the servers on which the effect was seen. */
+/** Returns whether the finding `cause` is about at least one server of the finding `effect`. */
 export function sharesServer(effect: Finding, cause: Finding, { involves }: CauseContext): boolean {
   return involves(cause, effect.sids);
 }
 
-/** Returns whether a finding occurred during a `repeated-elections` finding that is itself shown in the report. */
+/**
+ * Returns whether `effect` happened during a series of repeated elections. Returns false if another finding already
+ * explains those elections.
+ */
 export function isPartOfRepeatedElections(effect: Finding, elections: Finding, { isExplained }: CauseContext): boolean {
   const isWithin =
     (effect.first?.ms ?? 0) >= (elections.first?.ms ?? 0) - graceMs &&
@@ -20,8 +23,8 @@ export function isPartOfRepeatedElections(effect: Finding, elections: Finding, {
 }
 
 /**
- * Returns whether a finding is about the death of a thread that sends or receives votes, or accepts election
- * connections.
+ * Returns whether a finding reports that an election thread died. Election threads send votes, receive votes or accept
+ * election connections.
  */
 export function hasLostVoteThread({ thread, said }: FindingOf<"ended">): boolean {
   return thread && voteThreads.test(`${said}`);

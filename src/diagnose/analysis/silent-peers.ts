@@ -20,14 +20,14 @@ import type { FindingOf } from "../model/finding-helpers.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 
 /**
- * The number of dropped election connections that shows a fault. A server drops its connection to a peer with a higher
- * id, and expects that peer to connect back.
+ * This many dropped election connections indicate a fault. A single drop is normal: a server closes its connection to a
+ * peer with a higher id, and waits for that peer to connect back.
  */
 export const minDropped = 3;
 
 /**
- * Returns whether a server dropped enough connections to show that the peer never connects back: three, or two that are
- * at least `graceMs` apart.
+ * Returns whether a server dropped its connection to a peer so often that the peer evidently never connects back. That
+ * takes three drops, or two drops at least `graceMs` apart.
  */
 function isOften(dropped: Occurrence | undefined): dropped is Occurrence {
   if (!dropped) return false;
@@ -35,7 +35,7 @@ function isOften(dropped: Occurrence | undefined): dropped is Occurrence {
   return dropped.count >= minDropped || (dropped.count > 1 && apartMs >= graceMs);
 }
 
-/** Finds peers that were running but not heard during a server's longest LOOKING period. */
+/** Finds running peers whose votes did not reach a server. Checks the longest period that each server spent LOOKING. */
 export function findSilentPeers(facts: Facts): Finding[] {
   const pairs = findSilentPairs(facts);
   const each = groupBy(pairs, (one) => `${one.kind} ${one.sids[0]} ${"mutual" in one && one.mutual}`).map(mergePeers);
@@ -58,7 +58,7 @@ function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
   return [findingFromLogs("error", sides.flat(), seen, { kind: "partition", leader: null, groups: sides, halved })];
 }
 
-/** Combines one server's findings about several peers. */
+/** Merges findings in which the same server receives no votes from different peers. */
 function mergePeers(group: readonly [Silence, ...Silence[]]): Silence {
   const [first] = group;
   if (group.length === 1) return first;
@@ -85,7 +85,7 @@ function findSilentPairs(facts: Facts): Silence[] {
   const reported = new Set<string>();
   return pairs.flatMap(({ log, looking, peer, silence }): Silence[] => {
     const mutual = pairs.some((other) => other.log.sid === peer && other.peer === log.sid);
-    // Report mutual silence only once.
+    // If two servers receive no votes from each other, report the pair only once.
     if (mutual && reported.has(`${peer} ${log.sid}`)) return [];
     reported.add(`${log.sid} ${peer}`);
     const seen = looking.timeouts ?? singleOccurrence(looking.since);
@@ -123,14 +123,15 @@ function findSilentPairs(facts: Facts): Silence[] {
 function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
   const silence = longestSilence(looking, peer);
   const { from, to } = silence;
-  // A dropped connection was opened first, which proves that the peer is running.
+  // A server can only drop a connection that was established, so dropped connections prove that the peer is running.
   const isDropped = isOften(looking.dropped.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
-  // If the peer has not voted before, any long silence counts. After a vote, it waits for its own timeout before it
-  // sends again.
+  // Check whether the silence came before the peer's first vote. If so, any long silence is a fault. After a vote, the
+  // peer may just be waiting for its notification timeout.
   const isFirst = (looking.heard.get(peer) ?? to) >= to;
-  // A peer that has a leader only replies to votes, so this server's own waits count too.
+  // A peer that already has a leader sends a vote only as a reply. In that case, the silence may also last as long as
+  // this server's own timeout.
   const waitMs = Math.max(longestRetryMs(peer, facts), looking.answered.has(peer) ? looking.longestWaitMs : 0);
   return isFirst || to - from > waitMs + graceMs / 10 ? silence : undefined;
 }

@@ -38,10 +38,13 @@ const electionMs = 1000;
 /** Servers that start together find each other and agree within this time, in ms. */
 const startupElectionMs = 5000;
 
-/** A LOOKING server that is not waiting logs something at least this often, in ms. */
+/** The longest normal gap between the log lines of a LOOKING server, in ms, apart from its waits for votes. */
 const quietMs = 2000;
 
-/** Returns `no-quorum` if there is no leader, or else `left-out` for each server that has not joined it. */
+/**
+ * Reports servers that are still LOOKING when the logs end. Returns one `no-quorum` finding if there is no leader. If
+ * there is a leader, returns a `left-out` finding for each server that has not joined.
+ */
 export function findStalledElections(facts: Facts): Finding[] {
   const { endMs, members } = facts;
   const current = lastLogs(facts.logs);
@@ -77,7 +80,8 @@ export function findStalledElections(facts: Facts): Finding[] {
   const strangers = looking.filter(({ sid }) => isVoteless(sid, facts));
   const [first, ...rest] = [voters, observers, strangers].find(({ length }) => length > 0) ?? [];
   const found = first && toNoQuorumFinding([first, ...rest], current, facts);
-  // If enough servers for a quorum have only just come up, they may still elect a leader, so report nothing yet.
+  // If the servers needed for a quorum have only just started, the election may still succeed. Report nothing in that
+  // case.
   const isNew = found && hasQuorum(found) && quorumPresentMs(searching, found.looking, facts) < startupElectionMs;
   return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
 }
@@ -90,7 +94,7 @@ function hasQuorum({ support }: NoQuorum): boolean {
 
 /** Returns whether a log ends so soon after the server's start that the other servers may not be up yet. */
 function isNewlyStarted({ start, until, round, heard, length = Number.POSITIVE_INFINITY }: ServerLog): boolean {
-  // If the log lacks the start of the process, election round 1 shows that this is its first election.
+  // If the log does not show the server's start, use the election round: round 1 is the first election after a start.
   if (!start) return (round ?? Math.max(...Array.from(heard.values(), (peer) => peer.round))) === 1;
   return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
 }
@@ -107,7 +111,7 @@ function isCompletedByNewcomers(
   return have >= need && current.some((log) => isNew(log) && !looking.includes(log.sid));
 }
 
-/** Returns how long enough of these servers for a quorum have been in the election, in ms. */
+/** Returns how long a quorum of the servers in `sids` has been taking part in the election, in ms. */
 function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
   const cameAt = (sid: number) =>
     searching.find((log) => log.sid === sid)?.looking?.since.ms ??
@@ -122,7 +126,8 @@ function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[
 }
 
 /**
- * Returns whether a server cannot reach a peer, and also answers a status command with "not serving" or is not ready.
+ * Returns whether a server has both of these problems: it cannot reach a peer, and its status is "not serving" or not
+ * ready.
  */
 function reportsNotServing({ sid, unreachable }: ServerLog, { answers, logs }: Facts): boolean {
   const isOwn = (asked: number | undefined) => asked === sid || (asked === undefined && logs.length === 1);
@@ -140,14 +145,15 @@ function toNoQuorumFinding(
   const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
-    // Blame a loopback address only if the server is alone. If it hears any peer, the servers may share a host or use a
-    // local proxy.
+    // Blame a loopback address only if a single voter takes part in the election. If several do, they may share a host
+    // or use a local proxy.
     .map((sid) => ({
       sid,
       why: sids.length === 1 && isLocal(sid, voters) ? "local" : whyMissing(sid, voters, current),
     }));
   const support = members.supportOf(sids);
-  // Quote the start of each server's LOOKING period. For a leader without a quorum, use its longest earlier period.
+  // Quote the line where each server started LOOKING. For a server that is no longer LOOKING, use its longest earlier
+  // LOOKING period.
   const seen = voters.flatMap(({ looking, longest }) => {
     const own = looking ?? longest;
     return own ? [singleOccurrence(own.since)] : [];
@@ -172,7 +178,10 @@ function toNoQuorumFinding(
   return { ...finding, evidence, count: refused.reduce((sum, { count }) => sum + count, 0) || finding.count };
 }
 
-/** Returns whether a server is not a voter, because its leader or a dynamic configuration file does not list it. */
+/**
+ * Returns whether a server has no vote because the member list omits it. The list comes from the leader or from a
+ * dynamic configuration file.
+ */
 function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
   if (!isKnownSid(sid) || members.has(sid)) return false;
   return (
@@ -180,15 +189,18 @@ function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
   );
 }
 
-/** Returns whether a log covers the end of the input. One that ends earlier was cut, or its server died. */
+/**
+ * Returns whether a log continues until `endMs`, the latest time in all logs. A log that ends earlier was truncated, or
+ * its server died.
+ */
 function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
   // A LOOKING server logs nothing while it waits, and each wait is twice the previous one.
   return endMs - until <= 2 * (looking?.longestWaitMs ?? 0) + quietMs;
 }
 
 /**
- * Returns the log lines about failed or dropped connections to the missing servers. The first line of each LOOKING
- * server comes first.
+ * Returns the log lines about failed or dropped connections to the missing servers. The result starts with one line
+ * from each LOOKING server.
  */
 function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["missing"]): Occurrence[] {
   const all = voters.map(({ unreachable, looking }) =>
@@ -232,7 +244,8 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
 }
 
 /**
- * Returns whether the server `sid` received a vote from a LOOKING server, which then waited a long time for a reply.
+ * Returns whether votes seem to travel in one direction only. The server `sid` received a vote from a LOOKING server,
+ * but the sender stayed LOOKING long afterwards.
  */
 function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);
@@ -258,10 +271,10 @@ function toLeftOutFinding(log: ServerLog, leader: number | null, facts: Facts): 
   return findingFromLogs("error", [log.sid], seen, { kind: "left-out", leader, ms, why: why ?? null });
 }
 
-/** Returns whether a server was elected and has had no quorum since, while another leader has one. */
+/** Returns whether a server considers itself elected but never got a quorum, while a different leader has a quorum. */
 function leadsWithoutQuorum({ sid, service, foundMs, until, last }: ServerLog, facts: Facts): boolean {
   const { leader, isSeen } = determineLeadership(facts);
-  // It counts only if another leader is shown to have a quorum, and the log shows when this server was elected.
+  // Require evidence that a different leader has a quorum, and a known time for this server's election.
   if (service.isDone || !isSeen || leader === sid || !Number.isFinite(foundMs)) return false;
   const terms = facts.logs.flatMap((log) => (log.sid === leader ? (log.service.terms.at(-1)?.from.ms ?? []) : []));
   const isOfSame = (log: ServerLog) => log.until === facts.endMs && log.last.file === last.file;
@@ -278,8 +291,8 @@ function toIdleLeaderFinding({ sid, last, foundMs }: ServerLog, leader: number |
 }
 
 /**
- * Explains from the received votes why a server cannot join the leader. Either the leader's supporters report different
- * rounds, or they are fewer than a quorum. Returns undefined in other cases.
+ * Explains why a server cannot join the leader, based on the votes that the server received. Either the votes for the
+ * leader have different election rounds, or there are too few of them. Returns undefined in other cases.
  */
 function explainByVotes(
   { sid: own, looking }: ServerLog,
@@ -299,8 +312,8 @@ function explainByVotes(
 }
 
 /**
- * Returns the cause "waits" if the server last sent its vote before the leader was elected, and its next attempt is not
- * due yet.
+ * Returns the cause "waits" if a server has not joined the leader only because it is waiting to resend its vote. The
+ * server's last vote was sent before the leader was elected.
  */
 function explainByWait(
   { looking }: ServerLog,
@@ -309,7 +322,7 @@ function explainByWait(
 ): LeftOutCause | undefined {
   const ledMs = Math.max(...logs.flatMap((log) => (log.sid === leader ? log.foundMs : [])), Number.NEGATIVE_INFINITY);
   const askedMs = looking?.timeouts?.last.ms ?? ledMs;
-  // Each wait is twice the previous one.
+  // ZooKeeper doubles the notification timeout after each wait, up to a maximum.
   const waitMs = Math.min(2 * (looking?.longestWaitMs ?? 0), defaultTiming.maxNotificationInterval);
   const isWaiting = askedMs < ledMs && askedMs + waitMs > endMs;
   return isWaiting ? { is: "waits", asksInMs: askedMs + waitMs - endMs } : undefined;
@@ -319,8 +332,9 @@ function explainByWait(
 const minTimeouts = 2;
 
 /**
- * Returns the running servers if they are a quorum, but elect no stable leader because connections to another peer time
- * out. Up to 3.5.7 and in 3.6.0, a server sends no votes while it connects (ZOOKEEPER-2164).
+ * Detects a quorum of running servers that cannot elect a stable leader because connections to another peer time out.
+ * Returns the logs of the running servers. Up to 3.5.7 and in 3.6.0, a server sends no votes while it is connecting
+ * (ZOOKEEPER-2164).
  */
 function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): ServerLog[] {
   const { members } = facts;

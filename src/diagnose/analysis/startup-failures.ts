@@ -14,8 +14,8 @@ import { decodeAsLatin1 } from "../parse/java-properties-quirks.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
 /**
- * Finds logs that contain two overlapping processes with the same server id. To rule out a clock that was set back, one
- * process must find its port in use, or the overlap must be long and without any vote from a peer.
+ * Finds logs written by two simultaneous processes with the same server id. A clock that was set back looks similar, so
+ * more evidence is needed: a "port in use" error, or a long overlap in which no peer's vote arrives.
  */
 export function findTwinsInOneLog({ lives, tallies, logs }: Facts): ProcessTracker[] {
   const taken = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
@@ -64,7 +64,10 @@ export function checkMyids(facts: Facts): Finding[] {
   ];
 }
 
-/** Returns whether the missing myid file was looked for in the server's `dataDir`, as far as that is known. */
+/**
+ * Returns whether an error about a missing myid file refers to a configured `dataDir`. Returns true if either folder is
+ * unknown.
+ */
 function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
   const folder = /(\/[^\s'"‘“]*)\/myid/.exec(text)?.[1];
   const folders = configs.flatMap(({ settings }) => settings.get("dataDir")?.value.replace(/\/+$/, "") ?? []);
@@ -88,8 +91,7 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
     return findingFromLogs("error", [sid], [tally], {
       ...{ kind: "myid-missing", cut: pathWithoutBackslashes.test(fullTextOf(tally)) },
       ...(/^(?:\/var)?\/tmp\//.test(args["path"] ?? "") && { swept: true }),
-      // Name the container's id variable only if the server looks for myid outside the folder in which the image writes
-      // it.
+      // Mention the container's id variable only if the server and the Docker image use different folders for myid.
       ...(args["path"] && !imageDataDirs.test(args["path"]) && idVariableOf(sid, facts)),
     });
   // For an empty myid file, the logged id is the string "null".
@@ -104,14 +106,14 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
 
 export function findLoadFailures(facts: Facts): Finding[] {
   const { tallies } = facts;
-  // Report a gap in the transaction log on its own only if the log has no exception about the failed load.
+  // Report a gap in the transaction log only if the same server log has no error about loading the database.
   const reported = new Set(tallies.of("database", "aborted", "cannot-go-on").map(({ stream }) => stream));
   const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
   return [...tallies.of("database"), ...gaps].map((tally) => {
     const { sid } = tally;
     // Up to 3.4, the server logs the damaged file in a separate line, before the load fails.
     const damaged = facts.tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
-    // In a retyped log, the exception may be on the same line as the message.
+    // If a user retyped the log by hand, the exception may be on the same line as the message.
     const behind = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];
     const cause = tally.cause || (behind ?? findDetachedDiskError(tally, facts) ?? damaged[0]?.first.text ?? "");
     if (tally.signature === "log-gap") {

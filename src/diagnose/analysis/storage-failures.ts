@@ -44,8 +44,8 @@ export function toDiskFinding(
 }
 
 /**
- * Returns the first disk error anywhere in the same file, or null. In a sorted log, an exception is no longer below its
- * message.
+ * Returns the first disk error anywhere in the same log file, or null. This handles logs whose lines were sorted, which
+ * separates an exception from its message.
  */
 export function findDetachedDiskError({ first: { file } }: Occurrence, { tallies }: Facts): string | null {
   return tallies.of("disk-error").find(({ first }) => first.file === file)?.first.text ?? null;

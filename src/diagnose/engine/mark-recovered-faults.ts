@@ -48,7 +48,8 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
 }
 
 /**
- * For a finding that names no server, this many healthy status responses show that the whole ensemble has recovered.
+ * The number of healthy status responses needed to treat the whole ensemble as recovered. It applies to findings that
+ * name no server.
  */
 const smallestEnsemble = 3;
 

@@ -8,8 +8,8 @@ import { ofKind } from "../model/finding-helpers.ts";
 import type { RuleSet } from "./rule-set.ts";
 
 /**
- * Merges a finding from a log with findings from files that show the same fault. A fault that is over in the log stays
- * separate, because the file may have been changed since.
+ * Merges a finding from a log with findings from files that show the same fault. If the log shows that the fault is
+ * over, the findings stay separate, because the file may have changed since.
  */
 export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const inFiles = findings.filter(({ first, severity }) => first === null && severity === "error");
@@ -24,7 +24,8 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
     for (const one of same) absorbed.add(one);
     const sids = sortUnique(new Set([logged, ...same].flatMap((one) => one.sids)));
     const evidence = [...same.flatMap((one) => one.evidence).slice(0, 3), ...logged.evidence].slice(0, 4);
-    // Keep the fields that only the file's finding has, such as the names of empty transaction logs.
+    // Start from the findings from files, so that their extra fields are kept, such as the names of empty transaction
+    // logs.
     const parts: readonly object[] = [...same, logged, { sids, evidence }];
     return Object.assign({}, ...parts) as Finding;
   });
@@ -63,7 +64,7 @@ export function mergeRepeats(findings: readonly Finding[], rules: RuleSet): Find
     if (group.length === 1) return first;
     const sids = sortUnique(group.flatMap((one) => one.sids));
     const evidence = firstNewLines(group).slice(0, 4);
-    // With several servers, the count and the last line are those of the first server.
+    // If the findings are about several servers, take the count and the last line from the first finding only.
     const logged = sids.length > 1 ? first.count : group.reduce((sum, one) => sum + one.count, 0);
     const count = first.first ? logged : group.length;
     const last = sids.length > 1 ? first.last : (group.at(-1)?.last ?? null);
@@ -86,8 +87,8 @@ function repeatKey(finding: Finding, rules: RuleSet): string {
 }
 
 /**
- * If exactly one finding is about a wrong zoo.cfg line, adds the server's startup error to the evidence of that
- * finding.
+ * Adds the server's startup error as evidence to the finding about a wrong zoo.cfg line. Does nothing unless there is
+ * exactly one such finding.
  */
 export function quoteStartupComplaint(
   findings: readonly Finding[],
@@ -106,7 +107,7 @@ function mayBeSameServer(one: Finding, other: Finding): boolean {
   return one.sids.length === 0 || other.sids.length === 0 || one.sids.some((sid) => other.sids.includes(sid));
 }
 
-/** Returns one evidence line per finding: its first line that has not been chosen for an earlier finding. */
+/** Picks one evidence line from each finding, skipping lines that were already picked. */
 function firstNewLines(group: readonly Finding[]): Evidence[] {
   const lines: Evidence[] = [];
   const isNew = ({ file, line }: Evidence) => !lines.some((one) => one.file === file && one.line === line);

@@ -1,4 +1,4 @@
-/** Computes what the reported faults together mean for the quorum. */
+/** Computes the combined effect of all reported faults on the quorum. */
 
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
@@ -6,8 +6,8 @@ import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./rule-set.ts";
 
 /**
- * Updates the quorum state (`standing`) of each finding, so that it counts the absent servers of all findings, not only
- * its own.
+ * Recomputes the quorum state (`standing`) of each finding. The new state counts every server that any finding reports
+ * as absent.
  */
 export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { leader, isSeen, following } = determineLeadership(facts);
@@ -21,11 +21,11 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const reported = new Set(findings.flatMap(rules.absent));
   const absent = participants.filter((sid) => reported.has(sid));
   const withoutAbsent = stateWithout(absent);
-  // A server whose election port is unreachable may still be following.
+  // Do not count a server as gone if it leads or follows. Only its election port may be unreachable.
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
   const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
   const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
-  // If a server cannot reach peers that lead or follow, the ensemble lacks that server and not those peers.
+  // If a server cannot reach peers that are leading or following, count that server as missing, not the peers.
   const isIsolated = (finding: Finding) =>
     !reachesNoQuorum && finding.kind === "unreachable" && finding.peers.every(serves) && !finding.sids.some(serves);
   return findings.map((finding) => {

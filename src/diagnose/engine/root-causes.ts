@@ -1,4 +1,6 @@
-/** Chooses the findings to report, so that every hidden finding has a chain of causes that ends in a reported one. */
+/**
+ * Chooses which findings to report. A finding is hidden only if a reported finding causes it, directly or indirectly.
+ */
 
 /**
  * Returns whether a finding is a symptom of one or more of the candidates. The list may contain the finding itself,
@@ -35,8 +37,7 @@ export function findRootCauses<T>(
     roots.add(one);
     covered = withConsequences([...covered, one]);
   }
-  // The loop above may have added a symptom of a cycle before the cycle itself. Remove each added root that is not
-  // needed.
+  // The loop above may have chosen a finding as a root although a root chosen later explains it. Remove such roots.
   for (const one of added.slice(0, -1)) {
     roots.delete(one);
     if (withConsequences(roots).size < covered.size) roots.add(one);

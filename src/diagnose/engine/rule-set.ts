@@ -1,10 +1,13 @@
-/** Finds the rule of a finding, and reads the rule's properties with their defaults. */
+/** Looks up the rule that produced a finding, and reads the rule's properties with defaults applied. */
 
 import type { Basis, Finding } from "../model/finding.ts";
 import type { Kind } from "../model/finding-helpers.ts";
 import type { Rank, Recovery, Rule, Tag } from "./rule.ts";
 
-/** A rule of unknown kind. The engine only passes it findings of its own kind, which the compiler cannot verify. */
+/**
+ * A rule for any kind of finding. The engine passes each rule only findings of that rule's kind, but the compiler
+ * cannot verify this.
+ */
 export type AnyRule = Rule<Kind, Finding>;
 
 export class RuleSet {
@@ -52,12 +55,15 @@ export class RuleSet {
   readonly absent = (finding: Finding): readonly number[] => {
     // A note does not make a server absent, except `server-down`, which reports a server that is still down.
     if (finding.severity === "note" && finding.kind !== "server-down") return [];
-    // A "process-down" finding is only a warning if the server has recovered.
+    // A "process-down" finding has the severity "warning" if the server has recovered, so only errors count as absent.
     if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
     return this.of(finding).servers?.absent?.(finding) ?? [];
   };
 
-  /** Returns the servers that a finding says are down, unreachable, or running without their votes arriving. */
+  /**
+   * Returns the servers that a finding reports as cut off: they are down, they are unreachable, or their votes do not
+   * arrive.
+   */
   cutOff(finding: Finding): readonly number[] {
     return this.of(finding).servers?.cutOff?.(finding) ?? this.absent(finding);
   }

@@ -4,7 +4,7 @@ import type { Facts } from "../facts/facts.ts";
 import type { Basis, Finding, Severity } from "../model/finding.ts";
 import type { FindingOf, Kind } from "../model/finding-helpers.ts";
 
-/** The kinds of input in which a fault can show. */
+/** The kinds of input that can reveal a fault. */
 export type Source =
   | "server logs"
   | "client logs"
@@ -25,13 +25,16 @@ export type Tag =
   | "blocks-leading"
   /** The finding shows that servers are missing or have no leader, but not why. */
   | "symptom-only"
-  /** The finding comes from a host command or a client, and shows the state of a server without the reason. */
+  /**
+   * The finding comes from a client's log or from a command run on the host. It shows a server's state but not the
+   * reason.
+   */
   | "seen-from-outside"
   /** The finding is a zoo.cfg error that prevents the server from starting. */
   | "config-error"
   /**
-   * The finding is about one wrong zoo.cfg line. If it is the only such finding, the server's startup error is quoted
-   * with it.
+   * The finding is about one wrong zoo.cfg line. If only one finding has this tag, the server's startup error is added
+   * to its evidence.
    */
   | "config-line"
   /** The finding is the error that a server logs when it rejects its configuration at startup. */
@@ -47,8 +50,8 @@ export type Tag =
    */
   | "ensemble-wide"
   /**
-   * The heading names only the first affected server, and the report lists the others below it. "ensemble-wide" implies
-   * this.
+   * The finding's heading names only the first affected server. The report lists the remaining servers below the
+   * heading. The tag "ensemble-wide" has this effect too.
    */
   | "names-first-server";
 
@@ -71,7 +74,7 @@ export type Rank = "first" | "urgent" | "host" | "server" | "link" | "symptom";
 
 type PerFinding<F, T> = T | ((finding: F) => T);
 
-/** The results of the stages that ran before a "dependent" or "late" rule. */
+/** The findings that other rules have already produced. They are passed to rules that run in a later stage. */
 export interface EarlierFindings {
   /** All findings so far, including those that are hidden as symptoms of others. */
   readonly all: readonly Finding[];
@@ -107,11 +110,11 @@ export interface CauseCondition<Effect, By> {
    */
   readonly when?: (effect: Effect, cause: By, context: CauseContext) => boolean;
   /**
-   * Returns servers that must each be covered by a matching cause before `effect` is hidden. By default, one matching
-   * cause is enough.
+   * Returns the affected servers, if each needs its own explanation. `effect` is then hidden only if there is a cause
+   * for every one of these servers. By default, a single cause is enough.
    */
   readonly forAll?: (effect: Effect) => readonly number[];
-  /** Returns the servers that one matching cause covers, for the `forAll` check. Default: the `sids` of the cause. */
+  /** Returns the servers whose problem `cause` explains. Used together with `forAll`. Default: `cause.sids`. */
   readonly covers?: (effect: Effect, cause: By, context: CauseContext) => readonly number[];
 }
 
@@ -121,8 +124,8 @@ export type Cause<Effect> =
   | ({ readonly kind?: undefined; readonly anyOf: readonly (Kind | Tag)[] | "all" } & CauseCondition<Effect, Finding>);
 
 /**
- * Kinds of finding that are symptoms of a rule's own finding. It saves listing one cause in the `causedBy` of many
- * rules.
+ * Declares which kinds of finding are symptoms of a rule's finding. This is the reverse of `causedBy`, and avoids
+ * repeating one cause in many rules.
  */
 export interface Consequence<By> {
   readonly kinds: readonly Kind[];
@@ -144,11 +147,11 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    * and is listed after observed causes.
    */
   readonly basis: PerFinding<F, Basis>;
-  /** Whether the finding relies on the absence of log lines. If so, it is dropped when a log has gaps. */
+  /** Whether the finding is based on log lines being absent. Such a finding is dropped if a log has gaps. */
   readonly needsWholeLog?: PerFinding<F, boolean>;
   /**
-   * When the rule runs, if it needs the findings of other rules. "dependent": after the ordinary rules. "late": after
-   * symptoms are hidden, so its findings cannot hide others.
+   * Delays a rule that needs the findings of other rules. A "dependent" rule runs after the ordinary rules. A "late"
+   * rule runs after symptoms have been hidden, so its findings cannot hide any other finding.
    */
   readonly stage?: "dependent" | "late";
   readonly check: (facts: Facts, earlier: EarlierFindings) => readonly F[];
@@ -156,8 +159,8 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   /** The position of the finding in the report, from causes to symptoms. Default: "server". */
   readonly rank?: PerFinding<F, Rank>;
   /**
-   * Rules with the same value have their findings sorted by configuration file, instead of by rule, when all else is
-   * equal.
+   * Groups rules for sorting. Within a group, findings that otherwise tie are sorted by configuration file instead of
+   * by rule.
    */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
@@ -168,13 +171,13 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
     /** Servers that are gone or unreachable. Default: none, or `sids` for an error tagged "process-down". */
     readonly absent?: (finding: F) => readonly number[];
     /**
-     * Returns the servers that are down, unreachable, or running without their votes arriving. Default: the result of
-     * `absent`.
+     * Returns the servers that are cut off: they are down, they are unreachable, or their votes do not arrive. Default:
+     * the result of `absent`.
      */
     readonly cutOff?: (finding: F) => readonly number[];
     /**
-     * Returns the servers that must lead or follow at the end of the logs for the fault to count as over. Default:
-     * `sids`.
+     * Returns the servers to check for recovery. The fault is over if all of them lead or follow when the logs end.
+     * Default: `sids`.
      */
     readonly recovered?: (finding: F, facts: Facts) => readonly number[];
   };
@@ -183,7 +186,10 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
 
   /** Returns whether a finding from a log and one from a file describe one fault of the same server. */
   readonly isSameFault?: (logged: F, inFile: F) => boolean;
-  /** Combines findings of this kind. Returns undefined for one that was merged into another. */
+  /**
+   * Merges `finding` with other findings of the same kind. Returns the merged finding, or undefined if `finding` has
+   * become part of another one.
+   */
   readonly merge?: (finding: F, ofSameKind: readonly F[], facts: Facts) => F | undefined;
   /**
    * Fields to ignore when findings from several configuration files are compared, so that the same mistake is reported
@@ -192,13 +198,13 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly perFileFields?: readonly string[];
   /** Returns the finding with details added from other input or other findings. It runs before symptoms are hidden. */
   readonly enrich?: (finding: F, facts: Facts, all: readonly Finding[]) => F;
-  /** Returns whether another finding must not count as a cause of this one. */
+  /** Returns true to prevent `other` from being treated as a cause of `finding`. */
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
   /** Returns the finding with details added from the findings that were hidden as symptoms. */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
   /**
-   * Returns whether to drop the finding, instead of making it a note, if its servers lead or follow at the end of the
-   * logs.
+   * Returns whether to drop the finding if its servers lead or follow when the logs end. By default, such a finding is
+   * kept as a note.
    */
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
   /** Returns whether to drop the finding because other findings say the same. It is called after all rules have run. */

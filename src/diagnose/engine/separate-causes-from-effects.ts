@@ -62,7 +62,8 @@ function hasCause(effect: Finding, candidates: readonly Finding[], leader: numbe
 }
 
 /**
- * Returns whether other findings match one entry of a rule's `causedBy` list, so that `effect` is only their symptom.
+ * Returns whether another finding explains `effect` in the way that `cause` describes. `cause` is one entry of a rule's
+ * `causedBy` list.
  */
 function causeApplies(cause: Cause<Finding>, effect: Finding, context: CauseContext, rules: RuleSet): boolean {
   // The cast is safe, because `isCandidateFor` passes on only findings of the kind that the callbacks expect.

@@ -9,7 +9,7 @@ import type { RuleSet } from "./rule-set.ts";
 const severityOrder: readonly Severity[] = ["error", "warning", "note"];
 
 /**
- * The sort position of each rank: the closer to a root cause, the lower. Problems of the host, such as a full disk,
+ * The sort position of each rank. Root causes have lower numbers than symptoms. Host problems, such as a full disk,
  * come first.
  */
 const depths: Readonly<Record<Rank, number>> = { host: 0, first: 1, urgent: 1, server: 1, link: 2, symptom: 3 };

@@ -24,8 +24,8 @@ const connectError =
 const clientPort = ":(?:2181|2182|2281)\\b";
 
 /**
- * Matches any program's failure to connect to a usual client port, for example that of a proxy (stunnel, HAProxy,
- * nginx, socat), an exporter or a probe.
+ * Matches a failed connection to port 2181, 2182 or 2281 in the log of any program. Examples are proxies (stunnel,
+ * HAProxy, nginx, socat), exporters and probes.
  */
 export const connectFailedPattern = new RegExp(
   `${clientPort}.*(?:${connectError})|(?:${connectError}).*${clientPort}`,
@@ -34,9 +34,10 @@ export const connectFailedPattern = new RegExp(
 
 /** The log pattern for each kind of client problem. If several match, the first in this list is reported. */
 export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] = [
-  // Logged by Strimzi's operator after it has asked every pod.
+  // Strimzi's operator logs this message after it has asked every pod and found no leader.
   ["leaderless", /[Zz]ookeeper leader could not be found/],
-  // The next patterns name the cause, so they come before the connection errors that result from it.
+  // The following patterns identify a specific cause, so they take precedence over the generic connection errors
+  // further down.
   ["too-long", packetTooLongPattern],
   [
     "unknown-user",

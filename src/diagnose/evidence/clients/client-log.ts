@@ -22,9 +22,12 @@ import { findLostSessionIds } from "./expired-sessions.ts";
 
 export interface ClientLog {
   readonly trouble: ClientTrouble;
-  /** The servers that the client connects to, as it names them. */
+  /** The addresses of the servers that the client connects to, as written in the client's log. */
   readonly servers: readonly string[];
-  /** The protocol that answered the client, such as HTTP, or null if it was ZooKeeper's. */
+  /**
+   * The protocol of the reply that the client received, such as HTTP. Null unless the reply was in a protocol other
+   * than ZooKeeper's.
+   */
   readonly speaks: ForeignProtocol | null;
   /** Whether the client had a session when the problem occurred. */
   readonly hadSession: boolean;
@@ -43,7 +46,7 @@ const address = "[\\w.-]+(?:\\/[\\w.:-]+|\\([\\w.:]+\\))?:\\d+";
 const server = new RegExp(
   `(?:connection to server |connection established to |for server|error occurred:|resolve address:|Socket \\[?|[Cc]onnect(?:ing)? to|refused \\() ?(${address}|[\\w.-]+\\/[\\w.:-]+)`,
 );
-/** Captures the last address with a usual ZooKeeper client port in a line of any format. */
+/** Captures the last `host:port` in a line where the port is 2181, 2182 or 2281. */
 const anyServer = /^.*(?<![\w.-])([\w.-]+:(?:2181|2182|2281))\b/;
 /** Matches the message that the Java client logs when it starts to connect (ClientCnxn). */
 const opening = /Opening socket connection to server/;
@@ -53,8 +56,8 @@ const established =
   /session establishment complete on server|State change: (?:RE)?CONNECTED|Zookeeper connection established|\bAuthenticated: id=\d/i;
 
 /**
- * Matches what only servers and their start scripts log, such as server classes and a numeric myid. Since 3.5, a client
- * logs the address of its server as myid.
+ * Matches text that only servers and their start scripts log, such as server class names or a numeric myid. Clients
+ * since 3.5 also log a myid, but its value is a server address.
  */
 const serverMarker =
   /\[myid[:=]\d+\]|Welcome to the Bitnami zookeeper container|\*\* Starting ZooKeeper(?: setup)? \*\*|zookeeper\.server\b|\b(?:QuorumPeer|NIOServerCnxn|ZooKeeperServer|SessionTrackerImpl)\b/;
@@ -71,13 +74,16 @@ export function hasServerLines(text: string): boolean {
   return /\d:\d\d:\d\d.{0,200}\b(?:DEBUG|INFO|WARN|ERROR)\b/.test(text) && isServerLog(text);
 }
 
-/** How far above an exception its log message may be, in lines. */
+/** The maximum number of lines to search above an exception for the log message that it belongs to. */
 const nearLines = 20;
 
 /** Matches the first line of a log message, of a server or a client. */
 const messageStart = /\[myid[:=]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 
-/** Blanks all lines except those of clients, in a log that mixes servers and clients, such as that of Docker Compose. */
+/**
+ * Keeps the client lines of a log and replaces all other lines with empty ones. Used for logs that mix servers and
+ * clients, such as Docker Compose output.
+ */
 export function keepClientLines(text: string): string {
   let isInClientMessage = false;
   let isInServerMessage = false;
@@ -101,7 +107,7 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
   const lines = splitLines(translateOsMessages(text));
   if (!lines.some(isClientLine)) return undefined;
   const isForeign = (line: string) => !clientMarker.test(line) && connectFailedPattern.test(line);
-  // In a proxy's log line, the server is the last address, because the proxy's own client comes first.
+  // A proxy logs the client's address first and the server's address last, so use the last address of such a line.
   const parseServer = (line: string) => (isForeign(line) ? anyServer : server).exec(line)?.[1];
   const servers = new Set(lines.flatMap((line) => parseServer(line) ?? []));
   const pause = findLongestPause(lines);

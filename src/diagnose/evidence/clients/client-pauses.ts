@@ -1,6 +1,6 @@
 /**
- * Detects paused clients: a sleeping laptop, a suspended machine or a long garbage collection. A client gives up on a
- * server after two thirds of the session timeout. If it notices much later, it was not running in the meantime.
+ * A period in which a client was not running, for example because of laptop sleep or a long garbage collection. A
+ * client normally times out after two thirds of the session timeout. A much later timeout message reveals a pause.
  */
 
 export interface ClientPause {
@@ -26,7 +26,7 @@ const maxSessionMs = 180_000;
 /** The session timeout to assume if the log does not show it, in ms. Most clients use this or less. */
 const usualSessionMs = 30_000;
 
-/** Returns the longest pause of a client that exceeded its session timeout. */
+/** Returns a client's longest pause, counting only pauses that lasted at least the session timeout. */
 export function findLongestPause(lines: readonly string[]): ClientPause | undefined {
   const sessionMs = Math.max(...lines.map((line) => Number(negotiated.exec(line)?.[1] ?? 0)));
   const isLost = lines.some((line) => sessionLost.test(line));

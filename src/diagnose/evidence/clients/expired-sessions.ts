@@ -40,7 +40,10 @@ export function readExpiredSessions(file: string, { text, isWhole }: TailBuffer)
   });
 }
 
-/** Returns an expired session whose connection this client lost. Prefers the one that the client's evidence line names. */
+/**
+ * Returns an expired session that belonged to this client. If there are several, prefers the session named in the
+ * client's evidence line.
+ */
 export function matchExpiredSession(
   { sessions, evidence }: DisconnectedClient,
   expired: readonly ExpiredSession[],

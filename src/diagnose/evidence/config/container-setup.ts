@@ -12,22 +12,26 @@ export interface Container {
   /** The file, or the part of a pasted text, that defines the container. */
   readonly origin: string;
   /**
-   * The container's network. "named": it can reach other containers by name. "own": it has its own network, but no such
-   * names are known. Undefined if it may use the host network.
+   * The container's type of network. "named": the container can reach other containers by name. "own": the container
+   * has a separate network, but no reachable names are known. Undefined: the container may use the host network.
    */
   readonly network: "own" | "named" | undefined;
   /** The variables that configure the container's image, or undefined if the image is not known. */
   readonly setup: Setup | undefined;
-  /** The line that defines the container, if it is meant for an ensemble but has no server list. */
+  /**
+   * Set if the container is meant to join an ensemble but has no server list. Holds the line that defines the
+   * container.
+   */
   readonly unlisted: Evidence | undefined;
   readonly scaled: Scaled | undefined;
   /**
-   * Settings of client containers that wrongly use the port published on the host, instead of this container's `port`.
+   * Wrong addresses that client containers use for this container. Each has the port published on the host, but should
+   * have the container's internal `port`.
    */
   readonly miscalled: readonly { readonly address: string; readonly port: number; readonly evidence: Evidence }[];
   /**
-   * Variables that are missing or invalid. `addresses` has the servers that the list was meant to contain, if that is
-   * clear.
+   * Environment variables that are missing or invalid. `addresses` holds the intended server list, if it can be
+   * determined.
    */
   readonly badVariables: readonly (Omit<BadVariable, "line"> & {
     readonly addresses: readonly string[];
@@ -68,8 +72,8 @@ function listedAddresses({ settings }: ComposeServer): string[] {
 }
 
 /**
- * Returns the image variables that configure these servers, or all containers if none has one of these ids. Returns
- * undefined if the images differ or are not known.
+ * Returns the Docker image variables that configure the servers in `sids`. If no container has one of these ids, all
+ * containers are considered. Returns undefined if the images differ or are unknown.
  */
 export function findCommonSetup(
   { myids, containers }: { readonly myids: readonly MyidFile[]; readonly containers: readonly Container[] },

@@ -11,7 +11,10 @@ import type { Document } from "../document/document.ts";
 const shownReturn = /\^M\$?$/gm;
 const shownEnd = /\$$/gm;
 
-/** Restores the real content of a configuration that was printed with visible line ends. */
+/**
+ * Removes the line end markers that tools such as `cat -A` print. `^M` becomes a carriage return again, and a final `$`
+ * is removed.
+ */
 export function restoreLineEndings(text: string): string {
   const lines = text.split("\n").filter((line) => /\S/.test(line));
   const isShown = lines.length > 1 && lines.every((line) => /\$\r?$/.test(line));
@@ -30,8 +33,8 @@ export function findCrlfLine(file: string, text: string): Evidence | undefined {
 const folderRow = /^\s*d[rwxsStT-]{9}\S* .*\s'?([^\s'?]+?)'?(\?|\\r|\$'\\r'|\^M)?$/;
 
 /**
- * Finds folders in `ls -l` output whose name ends with a carriage return. zkServer.sh creates such a twin of dataDir if
- * zoo.cfg has Windows line ends.
+ * Finds folders in `ls -l` output whose name ends with a carriage return. If zoo.cfg has Windows line ends, zkServer.sh
+ * creates such a folder next to the real dataDir.
  */
 export function findCrlfFolders({ file, text }: Document): Evidence[] {
   // Split the text again, because `document.lines` would also break a line at a lone carriage return.

@@ -6,7 +6,7 @@ import type { Document } from "../document/document.ts";
 
 export interface LoadedConfigPath {
   readonly path: string;
-  /** The variables of the image whose entry point wrote the file, or undefined if no image is recognized. */
+  /** The environment variables of the Docker image that generated this file. Undefined if no image is recognized. */
   readonly image: ImageVariables | undefined;
   readonly evidence: Evidence;
 }

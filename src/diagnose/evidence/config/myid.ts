@@ -9,9 +9,9 @@ export interface MyidFile {
   readonly id: number | undefined;
   readonly text: string;
   readonly evidence: Evidence;
-  /** The variables of the container image that writes this myid file, if one does. */
+  /** The environment variables of the Docker image that generates this myid file, if any. */
   readonly setup?: Setup | undefined;
-  /** Present if the file belongs to one of several replicas of a container definition. */
+  /** Set if the myid file belongs to a container that is scaled to several replicas. */
   readonly scaled?: Scaled | undefined;
   /** The host on which the file was printed, or "" if the host is not named. Present only for terminal output. */
   readonly host?: string;
@@ -23,7 +23,10 @@ export function readMyidFile(file: string, content: string): MyidFile {
   return { file, id, text, evidence: { file, line: 1, at: null, ms: null, text } };
 }
 
-/** Recognizes a myid file by its name, because a wrong one may contain anything. */
+/**
+ * Returns whether a file is named `myid`. The content is not checked, because an invalid myid file may contain
+ * anything.
+ */
 export function isMyidFile(file: string): boolean {
   return /(?:^|[/\\])myid$/.test(file);
 }

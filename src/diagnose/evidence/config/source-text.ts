@@ -8,12 +8,15 @@ export interface NamedText {
   readonly text: string;
 }
 
-/** The text that settings come from. The lines of a Compose override file are numbered as if it followed the main file. */
+/**
+ * The source file of a configuration, plus an optional Compose override file. Line numbers continue from the main file
+ * into the override file.
+ */
 export class SourceText {
   readonly #parts: readonly { readonly file: string; readonly lines: readonly string[] }[];
 
   constructor(main: NamedText, override?: NamedText) {
-    // Each text is masked as a whole, because the key of a secret can be on another line than its value.
+    // Mask secrets in the whole file at once, because a secret's key and value can be on different lines.
     const texts = override ? [main, override] : [main];
     this.#parts = texts.map(({ file, text }) => ({ file, lines: splitLines(maskSecrets(text)) }));
   }

@@ -1,4 +1,7 @@
-/** Detects templates that Ansible, Puppet, Helm or envsubst has yet to render. No server reads them in this form. */
+/**
+ * Detects a zoo.cfg that is still an Ansible, Puppet, Helm or envsubst template. A server only ever reads the rendered
+ * file.
+ */
 import { splitLines } from "../../../text/lines.ts";
 import { looksLikeConfig } from "./zoo-cfg.ts";
 

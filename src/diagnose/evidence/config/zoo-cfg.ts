@@ -62,7 +62,10 @@ export interface ConfigFile {
   readonly windowsLine?: Evidence | undefined;
   /** The first setting of the file, which is quoted when a finding is about the whole file. */
   readonly top: Evidence;
-  /** The path and the host of the file, if it is part of a longer text. */
+  /**
+   * The path and host of the configuration file, if its content was found inside a longer input such as a terminal
+   * session.
+   */
   readonly shown?: LineContext | undefined;
   /** For a container, the Compose file or the commands that define it. */
   readonly origin?: string;
@@ -72,9 +75,12 @@ export interface ConfigFile {
   readonly published?: readonly number[] | undefined;
   /** For a container, maps each published port of the host to the port in the container. */
   readonly forwarded?: ReadonlyMap<number, number> | undefined;
-  /** For a container, whether a file or command that was not given may add settings. */
+  /** Whether the container may get more settings from a file or command that is not in the input. */
   readonly isOpen?: boolean;
-  /** For a container, whether settings are left out because they depend on something that was not evaluated. */
+  /**
+   * Whether some of the container's settings are missing here, because their values could not be determined from the
+   * input.
+   */
   readonly isPartial?: boolean;
   readonly container?: {
     readonly name: string;
@@ -115,7 +121,7 @@ export function isDynamic(config: Named): boolean {
 
 type Named = Pick<ConfigFile, "file" | "shown">;
 
-/** Returns the path on the server if that is known, otherwise the name of the given file. */
+/** Returns the configuration's path on the server if known, and otherwise the name of the input file. */
 function pathOf({ file, shown }: Named): string {
   return shown?.path || file;
 }
@@ -144,7 +150,8 @@ export function parseConfig(name: string, source: SourceText, properties: readon
   const settings = new Map<string, Setting>();
   for (const property of properties) {
     const { key } = property;
-    // Java keeps only the last line with a key. A repeated server line is a mistake of its own.
+    // If a key is repeated, Java keeps only the last line. Repeated `server.N` lines are kept here so that they can be
+    // reported.
     if (lastByKey.get(key) !== property && !key.startsWith("server.")) continue;
     const raw = source.locate(property.line).text;
     // If the setting comes from an environment variable, quote the variable instead of the generated setting.
@@ -202,8 +209,8 @@ export function versionOf(config: Versioned): bigint {
 }
 
 /**
- * Drops outdated dynamic files. A server keeps one for each version, but only the latest applies, even if that file is
- * only named in `dynamicConfigFile` and was not given.
+ * Drops outdated dynamic configuration files. A server keeps one file per version, but uses only the latest. A version
+ * named in `dynamicConfigFile` counts even if its file is not in the input.
  */
 export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]): T[] {
   const latestOn = (host: string | undefined) => {
@@ -246,15 +253,18 @@ function nameOf({ file, shown }: ConfigFile): string {
   return shown?.host || file;
 }
 
-/** Returns the myid file that the same text shows for the same host, if there is exactly one. */
+/**
+ * Returns the myid file that was printed for the same host in the same input file. Returns undefined unless there is
+ * exactly one.
+ */
 function myidShownOnSameHost({ shown, top }: ConfigFile, myids: readonly MyidFile[]): MyidFile | undefined {
   const near = myids.filter((one) => shown !== undefined && one.host === shown.host && one.evidence.file === top.file);
   return near.length === 1 ? near[0] : undefined;
 }
 
 /**
- * Returns whether a myid file is in the configuration's dataDir, in the same container, or in a folder with no other
- * configuration.
+ * Returns whether a myid file and a configuration belong to the same server. They do if they share a container, if the
+ * myid file is in `dataDir`, or if they share a folder that has no other configuration.
  */
 export function myidBelongsToConfig(myid: MyidFile, config: ConfigFile, configs: readonly ConfigFile[]): boolean {
   if (myid.file === config.file) return true;
