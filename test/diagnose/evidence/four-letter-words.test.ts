@@ -275,7 +275,7 @@ test("the pods of a Deployment are distinguished by their names, which have no i
   const ask = (words: string) => `$ kubectl ${words} -- zkServer.sh status\nMode: standalone\n`;
   const text = ask("exec -n mw zookeeper-6c7d9b8f5d-2kx8p -c zk") + ask("-n mw exec -it zookeeper-6c7d9b8f5d-9zq4m");
   const { out } = await run(["diagnose", "a"], { files: { a: text } });
-  expect(out).toMatch(/^zookeeper-6c7d9b8f5d-2kx8p and zookeeper-6c7d9b8f5d-9zq4m each run stand-alone/);
+  expect(out).toMatch(/^zookeeper-6c7d9b8f5d-2kx8p and zookeeper-6c7d9b8f5d-9zq4m each run standalone/);
   const loop = `$ for i in 0 1; do kubectl exec zk-$i -n mw -- zkServer.sh status; done\nMode: leader\nMode: follower\n`;
   expect((await run(["diagnose", "a"], { files: { a: loop } })).code).toBe(0);
 });
