@@ -126,3 +126,9 @@ describe("numbered steps", () => {
     expect(await print("-f", "github")).toContain("%0A2. Stop S1.%0A3. ");
   });
 });
+
+test("the fix for a missing myid warns against starting several empty servers together", async () => {
+  const log = logOf(3, [0, "Caused by: java.lang.IllegalArgumentException: myid file is missing"]);
+  const { out } = await run(["diagnose", "zookeeper-3.log"], { files: { "zookeeper-3.log": log } });
+  expect(out.replaceAll(/\s+/g, " ")).toContain("do not start those servers together");
+});

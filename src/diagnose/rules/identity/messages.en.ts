@@ -116,7 +116,7 @@ export const messages: Messages<
           ? `The system may have emptied /tmp at boot, which removes both myid and the data.${moveDataDir(sids)}`
           : cut
             ? "Use / or \\\\ in the dataDir path in zoo.cfg. Java drops a single \\, which changes the path."
-            : "Write the server's id into the file myid in its dataDir.",
+            : "Write the server's id into the file myid in its dataDir. If the version-2 folder is also gone on several servers, do not start those servers together: they could elect a leader without the data.",
   },
   "myid-not-number": {
     what: ({ sids, found, field, variable }) =>
