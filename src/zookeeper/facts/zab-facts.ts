@@ -1,7 +1,4 @@
-/**
- * The types of the facts about the phases after an election (discovery, synchronization and broadcast) and their effect
- * on writes.
- */
+/** Types for the explanation entries ("facts") about Zab's discovery, synchronization and broadcast phases. */
 
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { SyncReason, ZxidRange } from "../../trace/format/events.ts";
@@ -13,7 +10,7 @@ export interface DiscoveredFact extends OfServer {
   readonly kind: "discovered";
   readonly t: number;
   readonly epoch: number;
-  /** The acceptedEpoch of each server that the leader heard from until it had a quorum, including its own. */
+  /** The acceptedEpochs that the leader collected from the first quorum of servers, including the leader itself. */
   readonly heard: readonly { readonly sid: number; readonly epoch: number }[];
   /** The servers whose acceptedEpoch was the highest among those that the leader heard from. */
   readonly highest: readonly number[];
@@ -54,8 +51,8 @@ export interface SynchronizedFact extends OfServer {
   readonly inTree?: readonly ZxidRange[];
   readonly received: readonly ZxidRange[];
   /**
-   * Whether the learner has written the leader's data and its own currentEpoch, and so acknowledged NEWLEADER, by the
-   * end of this scenario step or election.
+   * True if the learner has acknowledged NEWLEADER by the end of this scenario step or election. A learner does that
+   * after it writes the leader's data and the new currentEpoch to disk.
    */
   readonly written: boolean;
 }
@@ -68,8 +65,8 @@ export interface AcknowledgedFact extends OfServer {
   readonly kind: "acknowledged";
   readonly epoch: number;
   /**
-   * The servers that acknowledged NEWLEADER before the leader started serving, or so far if it has not started. In sid
-   * order, including the leader.
+   * The servers that acknowledged NEWLEADER, including the leader, in sid order. Acknowledgements that came after the
+   * leader started serving are not listed.
    */
   readonly sids: readonly number[];
   readonly support: Support;
@@ -87,10 +84,7 @@ export interface LoggedFact extends OfServer {
   readonly support: Support;
 }
 
-/**
- * The fields that describe why transactions survived a change of leader or not: which servers had them, and which
- * servers elected the new leader.
- */
+/** Fields shared by the entries that explain whether transactions survived a leader change. */
 interface Settled extends OfServer {
   /** When the new leader started serving clients, in ms since the trace's first event. */
   readonly t: number;
@@ -111,13 +105,13 @@ export interface SurvivedFact extends Settled {
 export interface LostFact extends Settled {
   readonly kind: "lost";
   readonly range: ZxidRange;
-  /** Why clients may have been told that these lost writes succeeded; absent if no client can have been told so. */
+  /** The reason why a client may have been told that these lost writes succeeded. Absent if that is impossible. */
   readonly mayBeConfirmed?: PossibleConfirmation;
 }
 
 /**
- * Committed transactions that are lost, because the new leader or one of its voters claims a newer epoch than its
- * history covers.
+ * Committed transactions that were lost in a leader change. The cause is that the new leader, or one of its voters, has
+ * a newer epoch but lacks the transactions.
  */
 export interface UndoneFact extends Settled {
   readonly kind: "undone";
@@ -139,7 +133,7 @@ export interface CommittedLostFact extends OfServer {
   readonly kind: "committed-lost";
   readonly t: number;
   readonly range: ZxidRange;
-  /** The servers that had the transactions on a disk that was replaced by an empty one, in sid order. */
+  /** The servers that lost the transactions because their disks were wiped, in sid order. */
   readonly wiped: readonly number[];
 }
 
@@ -166,7 +160,10 @@ export type ZabFact =
   | CommittedLostFact
   | SnapshotVoteFact;
 
-/** What finally became of a range of transactions that a change of leader affected, or that is still uncommitted. */
+/**
+ * The final outcome of a range of transactions. Reported for ranges that a leader change affected, or that are still
+ * uncommitted.
+ */
 export type Fate = Readonly<{
   /**
    * What became of the transactions. `survived`: uncommitted, until a new leader committed them. `lost`: not known to
@@ -174,32 +171,23 @@ export type Fate = Readonly<{
    * `undone`: committed, but lost. `committed-lost`: committed, but lost because disks were replaced by empty ones.
    */
   kind: "survived" | "lost" | "undone" | "open" | "kept" | "committed-lost";
-  /**
-   * The first and last zxid of the transactions. If `kind` is "kept", the range starts at 0 and covers all up to the
-   * last.
-   */
+  /** The first and last zxid of the transactions. If `kind` is "kept", the first zxid is 0. */
   range: ZxidRange;
-  /**
-   * The new leader that started serving with or without the transactions. If they are still uncommitted, the leader
-   * that proposed them.
-   */
+  /** The new leader that kept or lost the transactions. If `kind` is "open", this is the leader that proposed them. */
   leader: number;
   /**
-   * The servers that had the transactions when the new leader was elected. If `kind` is "open", the servers that have
-   * them now. If it is "committed-lost", the servers whose disks were wiped.
+   * The servers that had the transactions when the new leader was elected. If `kind` is "open", these are the servers
+   * that have them now. If `kind` is "committed-lost", these are the servers whose disks were wiped.
    */
   sids: readonly number[];
   /** For lost transactions: the servers that have discarded them. `left` lists the servers that still have them. */
   dropped: readonly number[];
   left: readonly number[];
-  /**
-   * If the transactions were lost before being committed (`kind` is "lost"): every server that ever had them, in sid
-   * order.
-   */
+  /** Every server that ever had the transactions, in sid order. Present only if `kind` is "lost". */
   had?: readonly number[];
   /**
-   * If `kind` is "lost": why clients may have been told that the writes succeeded; absent if no client can have been
-   * told so.
+   * The reason why a client may have been told that the writes succeeded. Present only if `kind` is "lost" and that is
+   * possible.
    */
   mayBeConfirmed?: PossibleConfirmation;
   /** The servers that keep the transactions in their data tree, although not in their log; absent if there are none. */

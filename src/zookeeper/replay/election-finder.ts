@@ -28,8 +28,8 @@ export interface ElectionListener {
   end(summary: ElectionSummary | undefined, after: Snapshot): void;
   divergence(divergence: Divergence): void;
   /**
-   * Called when logs that are being followed have no new lines and no election is in progress. `summary` describes the
-   * latest election so far. More events may follow.
+   * Called while following live logs, when there are no new lines and no election is in progress. `summary` describes
+   * the latest election. More events may come later.
    */
   pause?(summary: ElectionSummary | undefined): void;
 }

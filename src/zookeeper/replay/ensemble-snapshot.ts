@@ -31,7 +31,10 @@ export interface EnsembleInfo extends Ensemble {
   readonly timing: Readonly<Record<string, number>>;
 }
 
-/** Removes from both snapshots the servers that are not members, are down, and appear in none of the events. */
+/**
+ * Removes irrelevant servers from the `before` and `after` snapshots. A server is irrelevant if it is not a member, is
+ * down, and has no events.
+ */
 export function dropIdleNonMembers(
   before: Snapshot,
   after: Snapshot,
@@ -76,14 +79,14 @@ function server(
   const own = events.filter(
     (event) => ("sid" in event && event.sid === member.sid) || (event.type === "receive" && event.from === member.sid),
   );
-  // A server without events may have been running before its log begins. Treat it as DOWN only if a connection to it
-  // was refused.
+  // A server whose state never appears in the logs may still have been running. Its DOWN state counts as known only if
+  // a connection to it was refused.
   const isUnseen = unknown && (was?.state ?? "DOWN") === "DOWN" && !own.some(({ type }) => type === "state");
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (own.length > 0 || !wasRefused(member.sid)));
   const missing = [
     ...(inferred ? ["role"] : []),
-    // Mark the weight as guessed if the group is unknown: weights apply within groups, which only a configuration file
-    // lists.
+    // Mark the weight as a guess if the server's group is unknown. A weight counts only within a group, and groups
+    // appear only in configuration files.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isStateKnown ? [] : ["state"]),

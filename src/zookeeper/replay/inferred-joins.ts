@@ -1,23 +1,26 @@
 import type { LogRecord } from "../../logs/model/record.ts";
 import type { Ballot, ReplayContext } from "./server/replay-context.ts";
 
-/** A server that finds an existing leader stops sending its vote within this time, in ms. */
+/** The maximum time that a LOOKING server is assumed to need to join an existing leader, in ms. */
 const joinsWithinMs = 1000;
 
-/** What other servers' logs show about a server whose own log is missing, while it looks for the existing leader. */
+/**
+ * One server's attempt to join the existing leader, as seen in other servers' logs. The server's own log is missing.
+ */
 interface JoinAttempt {
   readonly ballot: Ballot;
   /** The vote that the servers which already have a leader send in reply to the LOOKING server. */
   readonly told: Ballot;
   readonly firstMs: number;
   readonly lastMs: number;
-  /** The ms between the last two notifications received from the LOOKING server. */
+  /** The time between the last two notifications from the LOOKING server, in ms. */
   readonly gapMs: number;
   readonly record: LogRecord;
 }
 
 /**
- * Infers that a server whose log is missing has joined the leader, once other servers stop receiving its LOOKING votes.
+ * Infers when a server with a missing log joined the leader. The sign is that other servers stop receiving its LOOKING
+ * votes.
  */
 export class InferredJoins {
   readonly #context: ReplayContext;
@@ -43,8 +46,8 @@ export class InferredJoins {
   }
 
   /**
-   * Assumes that the servers which have stopped sending LOOKING votes by `now` have joined the leader. A server that is
-   * still LOOKING resends its vote after at most twice the previous interval.
+   * Marks servers as having joined the leader if their LOOKING votes have stopped by `now`. A server that is still
+   * LOOKING would have resent its vote within twice its previous interval.
    */
   settle(now: number): void {
     for (const [sid, look] of this.#attempts) {
@@ -55,8 +58,8 @@ export class InferredJoins {
   }
 
   /**
-   * Emits inferred events that say the server joined the leader which other servers reported to it. Does nothing unless
-   * it was seen LOOKING.
+   * Emits inferred events in which a LOOKING server joins the existing leader. Does nothing if no attempt to join was
+   * recorded.
    */
   found(sid: number): void {
     const look = this.#attempts.get(sid);

@@ -51,7 +51,7 @@ export class InferredServers {
   }
 
   /**
-   * Handles a LOOKING notification whose receiver already has a leader.
+   * Handles a LOOKING notification from a server with a missing log, sent to a server that already has a leader.
    *
    * @param told the receiver's vote
    */
@@ -66,14 +66,17 @@ export class InferredServers {
     if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
   }
 
-  /** Emits inferred events for servers whose logs are missing and that must have joined the leader by `now`. */
+  /**
+   * Emits inferred events for the servers that must have joined the leader by `now`. Applies only to servers with
+   * missing logs.
+   */
   settle(now: number): void {
     this.#joins.settle(now);
   }
 
   /**
-   * Called when a logged server decides. Among servers whose logs are missing, infers that the chosen leader is now
-   * LEADING and those that voted for it are FOLLOWING.
+   * Updates the servers with missing logs after another server logs a decision. The chosen leader becomes LEADING, and
+   * the servers that voted for it become FOLLOWING.
    */
   follow({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
     if (leader === null) return;
@@ -98,7 +101,10 @@ export class InferredServers {
     if ((this.#context.states.get(sid) ?? "DOWN") !== to) this.#enter(sid, to, electionEpoch, t, record);
   }
 
-  /** Emits an inferred state change, even if the state is the same, as when a LOOKING server starts a new election. */
+  /**
+   * Emits an inferred `state` event. The old and new state may be equal, for example if a LOOKING server starts a new
+   * election.
+   */
   #enter(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
     const from = this.#context.states.get(sid) ?? "DOWN";
     this.#context.states.set(sid, to);

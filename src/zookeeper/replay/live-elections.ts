@@ -7,8 +7,8 @@ import { AllElections, SelectedElections } from "./selected-elections.ts";
 import type { Divergence } from "./server/divergence.ts";
 
 /**
- * Writes the trace of the latest elections when the logs end. If the logs are still being written, it writes them as
- * soon as the logs go idle, and then streams every new event.
+ * Writes a trace of the latest elections in the logs. For complete logs, the trace is written at the end. For live
+ * logs, the trace starts once no new lines arrive, and later events are streamed.
  */
 export class LiveElections implements ElectionListener {
   readonly #ensemble: EnsembleInfo;

@@ -16,23 +16,23 @@ export class ReplayTally implements ElectionListener {
   decisions = 0;
   readonly divergences: Divergence[] = [];
   /**
-   * The number of logged votes and decisions that cannot be checked, because the logs do not show what the server knew.
+   * The number of logged votes and decisions that cannot be checked, for example because the received votes were not
+   * logged.
    */
   unknown = 0;
   readonly #wanted: (election: ElectionSummary) => boolean;
   readonly #onElection: (election: ElectionSummary) => void;
-  /**
-   * True once the logs being followed have run out of new lines. From then on, each election is reported as it ends.
-   */
+  /** True once the reader has caught up with live logs. From then on, each election is reported as soon as it ends. */
   #isLive = false;
   #last = 0;
   /**
-   * The servers whose latest logged decision cannot be checked against the algorithm. It is left out of `decisions`.
+   * The sids of the servers whose latest decision cannot be checked against the algorithm. Such a decision is not
+   * counted.
    */
   readonly #uncheckable = new Set<number>();
   #now = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
 
-  /** @param told called with each selected election as soon as it ends, if the logs are still being written */
+  /** @param told a callback for live logs, which receives each selected election as soon as the election ends */
   constructor(wanted: (election: ElectionSummary) => boolean, told: (election: ElectionSummary) => void = () => {}) {
     this.#wanted = wanted;
     this.#onElection = told;

@@ -16,13 +16,13 @@ import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./s
 import { Replica } from "./server/replayed-server.ts";
 
 /**
- * Servers' clocks differ, so a vote may be logged as received before it is logged as sent. The replay delays the
- * receipt by at most this many ms to restore the order.
+ * The maximum delay that the replay adds to a received vote, in ms. Clocks differ between servers, so the logs may show
+ * a vote being received before it was sent.
  */
 const maxReorderMs = 1000;
 
 /**
- * Replaces a negative electionEpoch in an event with 0. `send` and `receive` events keep it, because a real
+ * Replaces a negative electionEpoch in an event with 0. `send` and `receive` events are not changed, because a real
  * notification can carry -1.
  */
 function clampElectionEpoch(event: TraceEvent): TraceEvent {
@@ -52,8 +52,8 @@ export class Replay {
   readonly #context: ReplayContext;
   readonly #inferred: InferredServers;
   /**
-   * The replayed election state of each server, by sid. If several processes log the same sid, the later ones have the
-   * key "sid n".
+   * The replayed state of each server process, keyed by sid. If a second process logs the same sid, its key is a string
+   * such as "3 1".
    */
   readonly #replicas = new Map<number | string, Replica>();
   readonly #logged: ReadonlySet<number>;
@@ -135,7 +135,10 @@ export class Replay {
     this.#flushEvents();
   }
 
-  /** Returns a record's time, adjusted so that it precedes neither the server's previous record nor its own cause. */
+  /**
+   * Returns the time at which to replay a log record. The time is never before the server's previous record. For a
+   * received vote, it is never before the sender cast the vote.
+   */
   #timeOf({ record: { sid, entry }, ms }: TimedRecord, replica: Replica): number {
     const last = Math.max(ms, this.#floor, this.#last.get(replica) ?? ms);
     if (entry.kind !== "notification" || entry.from === sid) return last;
@@ -169,8 +172,8 @@ export class Replay {
   }
 
   /**
-   * Returns a leader other than `sid`: the last server that logged LEADING up to one second after `ms`, or else one
-   * that is already leading.
+   * Finds a leader other than server `sid`. Prefers the last server that logged LEADING no later than one second after
+   * `ms`. Otherwise returns a server that is currently LEADING.
    */
   #leaderBesides(sid: number, ms: number): number | undefined {
     const said = this.#leads.findLast(({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs);
@@ -238,8 +241,8 @@ export class Replay {
   }
 
   /**
-   * Picks the server whose log record is replayed next: the earliest record that does not depend on one still to be
-   * replayed. If all depend on one, picks the earliest.
+   * Picks the server whose log record is replayed next, normally the one with the earliest record. A record of a
+   * received vote waits until the sender has cast that vote, unless all servers are waiting.
    */
   #next<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
@@ -259,11 +262,13 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
-      // An observer can also receive a vote that the sender decided on earlier (FastLeaderElection.WorkerReceiver.run).
+      // A reply to an observer carries the sender's last decided vote, even if the sender is LOOKING again
+      // (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }
-    // A decided vote can be replayed once its sender has decided, even if the sender has started a new election since.
+    // A FOLLOWING or LEADING notification is ready once its sender has decided. The sender may be in a new election by
+    // now.
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 

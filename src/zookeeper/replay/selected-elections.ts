@@ -18,8 +18,8 @@ import type { Divergence } from "./server/divergence.ts";
 export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
 
 /**
- * Maximum number of elections kept for the default output: the last that chose a leader, and the later ones in which
- * servers joined that leader.
+ * The maximum number of elections in the default output. That output shows the last election of a leader, and any later
+ * joins.
  */
 const maxSegments = 50;
 
@@ -36,8 +36,8 @@ interface Segment {
 }
 
 /**
- * Collects the selected elections and writes them as one trace. By default, it selects the last election that chose a
- * leader, the later ones in which servers joined that leader, and any unfinished election.
+ * Collects the selected elections and writes them as one trace. The default selection is the last election that chose a
+ * leader, and everything after it.
  */
 export class SelectedElections implements ElectionListener {
   /** The number of elections found in the logs so far. */
@@ -45,7 +45,7 @@ export class SelectedElections implements ElectionListener {
   readonly #wanted: ElectionFilter;
   readonly #diverged: (divergence: Divergence) => void;
   #kept: Segment[] = [];
-  /** The events of the last stretch of the logs. They are shown if no election is selected. */
+  /** The most recent segment of the logs. Its events are shown if no election is selected. */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;
   #events: SourcedEvent[] = [];
@@ -94,9 +94,9 @@ export class SelectedElections implements ElectionListener {
   }
 
   /**
-   * Returns the events of the elections selected so far, including those of the latest one, which has not ended yet.
+   * Returns the events of the elections selected so far, including the current, unfinished election.
    *
-   * @param summary the summary of that unfinished election
+   * @param summary the summary of the unfinished election
    */
   soFar(summary: ElectionSummary | undefined): { readonly before: Snapshot; readonly events: readonly SourcedEvent[] } {
     const kept = summary?.outcome.kind === "elected" ? [] : this.#kept;

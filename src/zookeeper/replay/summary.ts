@@ -27,7 +27,7 @@ export class ElectionSummarizer {
     this.#before = before;
   }
 
-  /** Adds a trace event, whose `t` is in ms since 1970, and the log record it comes from to the election's summary. */
+  /** Adds a trace event and its log record to the election's summary. `event.t` is in ms since 1970. */
   add(event: TraceEvent, { at, file, line }: LogRecord): void {
     const { type } = event;
     if (type === "vote") this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
@@ -95,8 +95,8 @@ export class ElectionSummarizer {
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
     if (elected && elected.sid !== elected.leader && elected.leader === this.#before) {
-      // Report this as joining, not as a new election: a late server reached a quorum with votes left over from the
-      // existing leader's election.
+      // A late server can reach a quorum with leftover votes from the existing leader's election. Report that as
+      // joining the leader, not as a new election.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }

@@ -21,8 +21,8 @@ import { rangeOf, toValidRanges, ZxidSet } from "./zxid-set.ts";
 /** A server's last zxid and its two epochs at some point in a trace. */
 export interface LogPosition {
   /**
-   * The server's last zxid. For a newly serving leader, or a server that got its snapshot, it is the new epoch with
-   * counter 0.
+   * The server's last zxid. Right after an election it can be the new epoch with counter 0, on the leader and on
+   * servers that received its snapshot.
    */
   readonly lastZxid: bigint;
   readonly acceptedEpoch: number;
@@ -30,16 +30,13 @@ export interface LogPosition {
 }
 
 /**
- * Committed transactions that are lost because a new leader lacks them when it begins to serve. Either disks were
- * wiped, or the transactions predate the trace and the leader won through a higher epoch.
+ * Committed transactions that are lost because a new leader starts serving without them. This happens if disks were
+ * wiped, or if a server with a higher epoch but fewer transactions wins.
  */
 export interface CommittedLoss {
   readonly event: PhaseEvent;
   readonly range: ZxidRange;
-  /**
-   * The sids of the servers that had the lost transactions until their disks were wiped. Empty if the transactions were
-   * lost because a server without them won through a higher epoch.
-   */
+  /** The sids of the servers whose wiped disks held the lost transactions. Empty if the loss has another cause. */
   readonly wiped: readonly number[];
 }
 
@@ -158,8 +155,8 @@ export class HistoryTracker {
   /** Cancels a server's pending synchronization when it crashes or starts a new election. */
   #cancelSync({ sid, to, zxid }: StateEvent): void {
     if (to !== "LOOKING" && to !== "DOWN") return;
-    // A state event has a zxid if the server stopped during synchronization. Its disk has the leader's data only up to
-    // there.
+    // The event has a zxid only if the server stopped in the middle of synchronization. The server's disk then holds
+    // the leader's data up to that zxid.
     if (zxid !== undefined) {
       this.#completeSync(sid);
       this.#disks.set(sid, this.#disk(sid).upTo(zxid));
@@ -251,7 +248,7 @@ export class HistoryTracker {
     }
   }
 
-  /** Records that a server begins to serve. If it is the leader, this commits every transaction that it has. */
+  /** Records that a server starts serving. A leader that starts serving commits every transaction in its log. */
   #serves(event: PhaseEvent): void {
     const { sid, detail } = event;
     const { acceptedEpoch = 0, currentEpoch = 0 } = this.#standings.get(sid) ?? {};
@@ -279,8 +276,8 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // Without a wiped disk, record the loss only for transactions that predate the trace. `Batches` tracks later
-      // ones.
+      // No disk was wiped. Record the loss here only if the transactions predate the trace, because `Batches` records
+      // the loss of newer ones.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;
@@ -293,7 +290,8 @@ export class HistoryTracker {
     this.#disk(event.sid).add(range);
     this.#note(event.sid, { lastZxid: event.zxid });
     const epoch = epochOf(event.zxid);
-    // A replaced leader may keep proposing until it notices. Mark proposals from such an old epoch as lost at once.
+    // An old leader may keep proposing writes until it notices that it was replaced. Mark such proposals as lost at
+    // once.
     const lost = epoch < (this.#latest?.detail.epoch ?? 0) ? this.#latest : undefined;
     this.#batches.propose(range, event, lost);
   }

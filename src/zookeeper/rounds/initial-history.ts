@@ -4,8 +4,8 @@ import { compareZxids, firstOfEpoch } from "../../zxid.ts";
 import { ZxidSet } from "./zxid-set.ts";
 
 /**
- * Returns the zxids on each server's disk when the trace begins. A server without a `log` has everything up to its
- * zxid. A server with one has those entries and the snapshot before them.
+ * Returns the zxids on each server's disk when the trace begins. If a server has a `log` field, its disk holds those
+ * entries and the snapshot before them. Otherwise the disk holds everything up to the server's zxid.
  */
 export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSet> {
   return new Map(servers.map((server) => [server.sid, diskBefore(server)]));
@@ -46,8 +46,8 @@ function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[]
   const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
   const ends = [...new Set(ranges.flatMap(([first, last]) => [first - 1n, last]))].sort(compareZxids);
   return ends.slice(1).flatMap((last, at): ZxidRange[] => {
-    // Start the range no earlier than counter 1 of its epoch: counter 0 is not a transaction, and the previous epoch's
-    // length is unknown.
+    // Keep the range within one epoch, starting at counter 1 or later. Counter 0 is not a transaction, and the number
+    // of transactions in the previous epoch is unknown.
     const least = firstOfEpoch(last);
     const before = (ends[at] ?? 0n) + 1n;
     return before > last || least > last ? [] : [[before < least ? least : before, last]];
@@ -55,8 +55,8 @@ function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[]
 }
 
 /**
- * Returns the last zxid that is committed when the trace begins. Unless the scenario states it, this is the last zxid
- * on a quorum if there is an initial leader, or else the last one on all voters.
+ * Returns the last zxid that is committed when the trace begins. The scenario can state this zxid. Otherwise it is the
+ * last zxid that a quorum has or, if there is no initial leader, that all voters have.
  */
 export function findInitialCommitPoint(
   cluster: TraceCluster,
@@ -73,17 +73,18 @@ export function findInitialCommitPoint(
 }
 
 /**
- * The reason why a write that predates the trace may have been confirmed to a client, although it is not known to be
- * committed.
- * - `quorum`: a quorum had it
- * - `observer`: an observer had it, and observers receive only committed writes
- * - `members`: a quorum of the servers with any data had it; the empty servers may have been added later
+ * The reason why a write from before the trace may have been confirmed to a client, although no commit is known.
+ * - `quorum`: a quorum had the write
+ * - `observer`: an observer had the write, and observers receive only committed writes
+ * - `members`: the write had a quorum if empty servers are not counted; they may have been added later
  */
 export type PossibleConfirmation = "quorum" | "observer" | "members";
 
 /**
- * For a write that only the servers in `had` have at the start of the trace, returns why a client may have been told
- * that it succeeded. Returns undefined if that is impossible.
+ * Returns the reason why a write from before the trace may have been confirmed to a client, or undefined if that is
+ * impossible.
+ *
+ * @param had the servers that have the write when the trace begins
  */
 export function findPossibleConfirmation(
   cluster: TraceCluster,

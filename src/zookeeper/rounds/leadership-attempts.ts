@@ -25,8 +25,8 @@ export interface LeaderAttempt {
 }
 
 /**
- * Groups the Zab events of one scenario step or election (a `Section`) by each leader's attempt to establish its epoch,
- * in the order the attempts started.
+ * Groups the Zab events of one scenario step or election into attempts, in time order. An attempt is one leader's try
+ * at establishing a new epoch.
  */
 export function findLeaderAttempts({ phases, epochs, refusals }: Section): LeaderAttempt[] {
   const attempts: LeaderAttempt[] = [];
@@ -46,9 +46,9 @@ export function findLeaderAttempts({ phases, epochs, refusals }: Section): Leade
 }
 
 /**
- * Finds or creates the record of a server's Zab progress in the leader's latest attempt to establish its epoch.
+ * Returns the record of a server's Zab phases under this leader, creating the record if needed.
  *
- * @param begins true if the server is entering discovery; doing so twice under one leader starts a new attempt
+ * @param begins true if the server is entering discovery; a second discovery under the same leader starts a new attempt
  */
 function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins: boolean): AttemptMember {
   const known = attempts.findLast((attempt) => attempt.leader === leader && (begins || has(attempt, sid)));
@@ -58,7 +58,10 @@ function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins
   return addMember(latest && !member ? latest : addAttempt(attempts, leader), sid);
 }
 
-/** Returns the record of a server's Zab progress under this leader that was current at time `t`. */
+/**
+ * Returns the record of a server's Zab phases under this leader. If there are several, returns the one active at time
+ * `t`.
+ */
 function memberAt(attempts: LeaderAttempt[], leader: number, sid: number, t: number): AttemptMember {
   const members = attempts
     .filter((attempt) => attempt.leader === leader)

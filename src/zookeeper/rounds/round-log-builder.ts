@@ -17,18 +17,15 @@ import { groupIntoRounds } from "./rounds.ts";
 import { type OnDiscard, ServerProgress } from "./server-progress.ts";
 import type { Batch } from "./transaction-batch.ts";
 
-/**
- * The section of the output (one scenario step or election) that shows a server's Zab events, and its sequence number.
- */
+/** A section of the output (one scenario step or election), with its sequence number. */
 interface NumberedSection {
   readonly section: Section;
   readonly number: number;
 }
 
 /**
- * Groups the events of a trace into sections (one per scenario step or election) and rounds of votes, one event at a
- * time. For a large ensemble it keeps only what the tables show, so memory grows with the number of servers and not
- * with the length of the trace.
+ * Groups trace events into sections and voting rounds for the vote tables. A section is one scenario step or election.
+ * For a large ensemble, most events are dropped, so memory does not grow with the length of the trace.
  */
 export class RoundLogBuilder {
   readonly #header: Header;
@@ -40,9 +37,8 @@ export class RoundLogBuilder {
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
   /**
-   * For each server, the section of the output (one scenario step or election) that shows its Zab events. Normally it
-   * is the one in which the server entered discovery, even if a new election has begun since. If the server's leader
-   * entered discovery in another section, the leader's section is used.
+   * Maps each sid to the output section (one scenario step or election) that shows that server's Zab events. This is
+   * the section in which the server, or else its leader, entered discovery. A later election does not change it.
    */
   readonly #homes = new Map<number, NumberedSection>();
   /** The sids of the leaders that are serving. */
@@ -117,7 +113,7 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
-    // Update the transaction history last, so that an event which opens a new output section is counted in that
+    // Update the transaction history last. If this event opened a new output section, its changes belong to the new
     // section.
     this.#history.add(line);
   }
@@ -160,18 +156,15 @@ export class RoundLogBuilder {
   }
 
   /**
-   * Chooses the output section (one scenario step or election) for the Zab events of a server that enters discovery:
-   * the section of its leader's events, or the current one if the leader is already serving.
+   * Chooses the output section for the Zab events of a server that enters discovery. The events go with the leader's
+   * events, unless the leader is already serving. Then they go in the current section.
    */
   #begin(sid: number, leader: number): void {
     const there = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
     this.#homes.set(sid, there ?? { section: this.#section, number: this.#opened });
   }
 
-  /**
-   * If a server's leader entered discovery in a later output section than the server did, shows the server's further
-   * Zab events in that later section.
-   */
+  /** Moves a server's future Zab events to its leader's output section, if the leader's section is the later one. */
   #follow(sid: number, leader: number): void {
     const [own, there] = [this.#homes.get(sid), this.#homes.get(leader)];
     if (there && own && there.number > own.number) this.#homes.set(sid, there);
@@ -225,9 +218,7 @@ export class RoundLogBuilder {
     return this.#section.decisions.some((decision) => decision.sid === sid);
   }
 
-  /**
-   * Starts a new output section at a leader's crash. Servers that went down just before are shown as crashing with it.
-   */
+  /** Starts a new output section when a leader crashes. Crashes from just before are moved into the new section. */
   #openCrash(event: StateEvent): void {
     const { crashed, decisions } = this.#section;
     const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));
@@ -281,7 +272,7 @@ export class RoundLogBuilder {
   }
 
   #addReceive(event: ReceiveEvent): void {
-    // Skip the server's own vote, and notifications that arrived after it had decided. They had no effect.
+    // Skip notifications that had no effect, such as the server's own vote or a vote that arrived after its decision.
     if (event.from === event.sid || event.claimed || event.by === "decided") return;
     const server = this.#server(event.sid);
     if (server.state !== "LOOKING") return;

@@ -24,15 +24,15 @@ import type { Batch } from "./transaction-batch.ts";
 export interface ReceivedVote {
   readonly event: ReceiveEvent;
   /**
-   * The receiver's vote that the notification was compared with: its current vote or, if the notification had a newer
-   * electionEpoch, its initial vote.
+   * The vote that the receiver compared with the notification. This is normally the receiver's current vote. If the
+   * notification had a newer electionEpoch, it is the receiver's initial vote.
    */
   readonly against: Vote | null;
 }
 
 /**
- * What one server did in one round of an election: one row of a vote table. A server's rows are in time order, so a
- * delayed notification from an earlier round appears in the round that the receiver has reached.
+ * One row of a vote table: what one server did in one round of an election. A delayed notification appears in the round
+ * in which it arrived, not the round in which it was sent.
  */
 export interface Row {
   readonly sid: number;
@@ -46,8 +46,8 @@ export interface Row {
   /** The server's earlier votes in this round, in order. Empty for a large ensemble. */
   readonly castBefore: VoteEvent[];
   /**
-   * The notifications that the server received in this round, in the order it handled them. For a large ensemble, only
-   * the last one that made it change its vote or join a leader.
+   * The notifications that the server handled in this round, in order. A large ensemble keeps only the last
+   * notification that made the server change its vote or join a leader.
    */
   readonly heard: ReceivedVote[];
   /** The number of notifications from other servers that the server handled. */
@@ -94,7 +94,7 @@ export interface Section {
   /** The timestamp of the first log line of this election, as written in the log. Only in traces made from logs. */
   at: string | undefined;
   end: number;
-  /** Set if this scenario step never ends because the same events keep repeating: the length of one cycle, in ms. */
+  /** The length of one cycle, in ms, if the same events repeat forever in this scenario step. */
   repeats?: number;
   /** The events in which servers became LOOKING, in order. */
   readonly looking: StateEvent[];
@@ -106,8 +106,8 @@ export interface Section {
   readonly decisions: DecideEvent[];
   readonly phases: PhaseEvent[];
   /**
-   * The events in which a leader began to serve clients during this scenario step or election. Its earlier Zab phases
-   * may belong to a previous one.
+   * The events in which a leader started serving clients during this section of the trace. The leader's discovery and
+   * synchronization may be in an earlier section.
    */
   readonly serving: PhaseEvent[];
   readonly epochs: EpochEvent[];

@@ -2,8 +2,8 @@ import type { ReceiveEvent, ServerState, TallyEvent, Vote, VoteEvent } from "../
 import type { Proposal, Row } from "./round-log-types.ts";
 
 /**
- * A callback for a vote or notification that is left out of the vote tables. For a large ensemble, they keep only each
- * server's last one per round.
+ * A callback for each vote or notification that is dropped from the vote tables. Tables for a large ensemble keep only
+ * one of each per server and round.
  */
 export type OnDiscard = (event: VoteEvent | ReceiveEvent) => void;
 
@@ -19,9 +19,9 @@ export class ServerProgress {
   /** The last notification from each other server. */
   readonly #last = new Map<number, ReceiveEvent>();
   #rows: Row[] = [];
-  /** The election rounds in which the server has voted since its table rows were last taken with `takeRows`. */
+  /** The voting rounds in which the server has voted during the current scenario step or election. */
   readonly #castRounds = new Set<number>();
-  /** The election round in whose table the server's latest vote is shown. */
+  /** The voting round under which the server's latest vote is shown. */
   #castIn = 1;
 
   readonly #onDiscard: OnDiscard | undefined;
@@ -86,7 +86,10 @@ export class ServerProgress {
     if (reached) row.reached.push(event);
   }
 
-  /** Returns false for a repeated notification that had no effect. Servers resend their votes after a timeout. */
+  /**
+   * Checks whether a notification is worth showing. A resent copy of the sender's previous notification is not, unless
+   * it had an effect.
+   */
   isNews(event: ReceiveEvent): boolean {
     const before = this.#last.get(event.from);
     this.#last.set(event.from, event);
@@ -111,9 +114,10 @@ export class ServerProgress {
   }
 
   /**
-   * Returns the election round in whose table a received notification is shown, normally the round after the one in
-   * which its vote was cast. A vote from an earlier scenario step goes in round 2. A notification from a server that
-   * has decided goes in the round after the receiver's latest vote.
+   * Returns the voting round under which a received notification is shown:
+   * - normally, the round after the one in which the sender cast the vote;
+   * - round 2, if the vote was cast during an earlier scenario step;
+   * - the round after the receiver's latest vote, if the sender has already decided.
    */
   #roundOf(event: ReceiveEvent, ofThisSection: boolean): number {
     const casts = event.outcome === "adopted" || (event.by === "electionEpoch" && event.rule !== undefined);

@@ -79,8 +79,8 @@ export class Batches {
   }
 
   /**
-   * Handles a leader that begins to serve. Uncommitted transactions that it has become committed. Those of earlier
-   * epochs that it lacks are lost.
+   * Resolves uncommitted transactions when a leader starts serving. Transactions in the leader's log become committed.
+   * Transactions from earlier epochs that the leader lacks are lost.
    */
   settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (const entry of this.#open) {
@@ -91,8 +91,8 @@ export class Batches {
   }
 
   /**
-   * Marks committed transactions as lost if the new leader lacks them. It searches backwards and stops at the first
-   * batch that the leader has, since it then has all older ones.
+   * Marks committed transactions as lost if the new leader lacks them. The search runs from newest to oldest. It stops
+   * at the first batch that the leader has, because the leader then has all older batches too.
    */
   #undo(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (let at = this.#entries.length - 1; at >= 0; at--) {

@@ -11,8 +11,8 @@ export interface Batch {
   /** The sids of the servers that currently have the batch in their log, in ascending order. */
   readonly servers: readonly number[];
   /**
-   * The sids of the servers that have the batch only in their data tree: a TRUNC removed it from the log, but their
-   * snapshot contained it.
+   * The sids of the servers that have these transactions in their data tree but not in their log. This happens if a
+   * TRUNC removes transactions that a snapshot already contains.
    */
   readonly inTree: readonly number[];
   /** The synchronization events in which a server discarded the batch. */
@@ -20,8 +20,8 @@ export interface Batch {
   /** The event that committed the batch: a quorum logged it, or a leader that had it began to serve. */
   readonly committed: CommitEvent | PhaseEvent | undefined;
   /**
-   * The event in which a leader of a later epoch began to serve without the batch. This can also happen to a batch that
-   * was committed.
+   * The event in which these transactions were lost: a newer leader started serving without them. Even committed
+   * transactions can be lost this way.
    */
   readonly lost: PhaseEvent | undefined;
 }

@@ -36,7 +36,11 @@ export async function createDiagramPrinter(options: TableOptions, style: () => S
   );
 }
 
-/** @throws InputError if `--step` names a step that the trace does not have */
+/**
+ * Converts the command's options into options for the board, the default table of an election.
+ *
+ * @throws InputError if `--step` names a step that the trace does not have
+ */
 function toBoardOptions(view: ZooKeeperView, { format, full, step }: TableOptions, style: Style): BoardOptions {
   checkStep(step, view);
   const { language } = style.messages;

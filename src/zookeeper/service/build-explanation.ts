@@ -61,8 +61,8 @@ export function simulateAndExplain(cluster: Cluster): ExplainedRun {
 }
 
 /**
- * Returns the cluster of a scenario or of a simulated trace, so that it can be rerun. A trace from logs cannot be
- * rerun, so its explanation is returned instead.
+ * Returns the cluster to simulate again, taken from a scenario or a simulated trace. A trace from real logs cannot be
+ * simulated again, so for such a trace the function returns its explanation.
  */
 export async function clusterOf(
   source: Source,

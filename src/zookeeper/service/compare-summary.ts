@@ -15,7 +15,7 @@ export class ZooKeeperSummary {
   readonly #rounds = new RoundCounter();
   readonly #outages: OutageTracker;
   readonly #isServed: boolean;
-  /** Whether the header shows which writes from before the first event are committed. */
+  /** True if it is known which of the writes that predate the trace are committed. */
   readonly #knownBefore: boolean;
   #lostLeader = false;
 
@@ -38,7 +38,8 @@ export class ZooKeeperSummary {
 
   finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
-      // Only the actual leader was eligible: if every vote arrives, the best server by epoch, zxid and sid always wins.
+      // Report the actual leader as the only possible winner. If every vote arrives, ZooKeeper's choice is
+      // deterministic.
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },
@@ -58,7 +59,8 @@ export class ZooKeeperSummary {
   }
 
   #write(leader: number | null): Summary["write"] {
-    // If no leader was lost, writes that a joining server discards do not count as lost in a failover.
+    // Without a leader failure there was no failover, so report no outcome. A joining server may still have discarded
+    // writes.
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knownBefore);
@@ -86,12 +88,12 @@ interface Search {
 }
 
 /**
- * Counts the voting rounds of a whole run. Each election counts with the most rounds that any server needed, even if it
- * ends without a leader. A server that only joins an existing leader is not counted.
+ * Counts the voting rounds of a whole run. For each election, it adds the highest round that any server reached.
+ * Elections without a winner count too, but joining an existing leader does not.
  */
 class RoundCounter {
   readonly #searches = new Map<number, Search>();
-  /** The number of voting rounds that each election needed, keyed by the number of leaders elected before it. */
+  /** The number of voting rounds of each election. The key is the number of leaders elected before that election. */
   readonly #needed = new Map<number, number>();
   #elected = 0;
 

@@ -15,7 +15,8 @@ import { explainWithChanges } from "./what-if.ts";
 
 /** Runs `explain` for a ZooKeeper scenario or trace, and returns the text in the requested format. */
 export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
-  // Treat the "document" format, the JSON layout that all protocols share, as "json": ZooKeeper's JSON already has it.
+  // The "document" format is the JSON layout that all protocols share. ZooKeeper's "json" format already uses that
+  // layout.
   const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
   if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
   if (options.brief) return brief(source, options, tools);

@@ -6,8 +6,8 @@ const maxLateVoteMs = 1000;
 const maxResendIntervalMs = 65_000;
 
 /**
- * Classifies a LOOKING notification from a server whose log is missing: its first attempt to find the leader, or a
- * repeat.
+ * Says whether a LOOKING notification is a server's first attempt to find the existing leader, or a resend. Used for
+ * servers with missing logs.
  */
 export type InferredLooking = "first" | "again";
 
@@ -17,7 +17,10 @@ export type InferredLooking = "first" | "again";
  */
 export class InferredLookingTracker {
   readonly #logged: ReadonlySet<number>;
-  /** The time at which each server logged finding a leader, by sid. Infinity while it has none. */
+  /**
+   * Maps each sid to the time at which that server found a leader. The value is Infinity while the server has no
+   * leader.
+   */
   readonly #decided = new Map<number, number>();
   /** The time of each server's last attempt to find the existing leader, by sid. */
   readonly #looked = new Map<number, number>();
@@ -28,8 +31,8 @@ export class InferredLookingTracker {
   }
 
   /**
-   * Processes the next log record. Returns undefined unless it shows that a server whose own log is missing is looking
-   * for the existing leader.
+   * Processes the next log record. Returns "first" or "again" if the record shows a server with a missing log looking
+   * for the existing leader. Otherwise returns undefined.
    */
   take({ record: { sid, entry }, ms, claimant, died }: TimedRecord): InferredLooking | undefined {
     if (died) for (const gone of died) this.#looked.delete(gone);

@@ -5,11 +5,12 @@ import { type InferredLooking, InferredLookingTracker } from "./inferred-looking
 const maxIdleBatchSize = 1000;
 const maxElectionBatchSize = 50_000;
 
-/** Servers that lose the same leader notice it within this time of each other, in ms. */
+/** If two servers become LOOKING within this many ms, they are assumed to have lost the same leader. */
 const sameLeaderLossMs = 1000;
 
 /**
- * A log record. `heard` is set if it shows that a server whose own log is missing is looking for the existing leader.
+ * A log record with one annotation. `heard` is set if the record shows a server with a missing log looking for the
+ * existing leader.
  */
 export interface AnnotatedRecord extends TimedRecord {
   readonly heard?: InferredLooking;
@@ -19,7 +20,7 @@ export interface AnnotatedRecord extends TimedRecord {
 export interface SegmentSink {
   /** Receives the next batch of log records, in chronological order. A long election may arrive in several batches. */
   piece(records: readonly AnnotatedRecord[]): void;
-  /** Signals that the log records so far are complete, and that the next ones belong to a new election. */
+  /** Ends the current segment of log records. The next records belong to a new election. */
   cut(): void;
 }
 
@@ -35,8 +36,8 @@ export class Segmenter {
   readonly #known = new Set<number>();
   readonly #heard: InferredLookingTracker;
   /**
-   * The time at which the current election's records began, if the first was a LOOKING notification from a server whose
-   * own log is missing. Otherwise -Infinity.
+   * The time of the LOOKING notification that began the current segment, if it came from a server with a missing log.
+   * Otherwise -Infinity.
    */
   #heardMs = Number.NEGATIVE_INFINITY;
   #leader: number | undefined;
@@ -60,8 +61,8 @@ export class Segmenter {
         this.#sink.cut();
       }
       this.#heardMs = opens ? Number.NEGATIVE_INFINITY : timed.ms;
-      // Only a server with a log marks an election as in progress. One whose log is missing is assumed to find the
-      // leader.
+      // A LOOKING notification from a server with a missing log does not count as an election in progress. That server
+      // is assumed to join the existing leader.
       this.#isOpen = opens;
     }
     this.#trackLooking(timed);
@@ -85,8 +86,8 @@ export class Segmenter {
     if (entry.kind === "look" || entry.kind === "left") return true;
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#known.has(sid);
-    // The leader's death starts an election, unless a startup line revealed it. Then all servers were stopped, and the
-    // election begins when one starts LOOKING.
+    // The leader's death starts an election. The exception is a death inferred from a startup line: all servers were
+    // stopped, so the election begins only when a server becomes LOOKING.
     return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
   }
 

@@ -7,12 +7,12 @@ import type { Ballot } from "./replay-context.ts";
 type NotificationEntry = Extract<Entry, { kind: "notification" }>;
 
 const maxKept = 8;
-/** The maximum time between two consecutive log lines of a server that is not blocked, in ms. */
+/** The longest expected gap between two related log lines of one server, in ms. */
 const maxLogLineGapMs = 1000;
 
 /**
- * Remembers the votes that a server recently received while its log says that it was not LOOKING. It should only have
- * replied to them, but its next vote may show that it did count one.
+ * Remembers recent votes that a server logged while it was not LOOKING. A server normally does not count such votes. If
+ * an election starts at that moment, however, the server may still adopt one.
  */
 export class AnsweredVotes {
   #kept: readonly { readonly heard: NotificationEntry; readonly ms: number }[] = [];
@@ -22,8 +22,8 @@ export class AnsweredVotes {
   }
 
   /**
-   * Removes and returns a recently received vote that equals the server's own new vote. The server must have adopted
-   * it.
+   * Finds the recently received vote that the server must have adopted, because it equals the server's new vote.
+   * Removes that vote from the list and returns it.
    */
   take(own: Ballot, ms: number): NotificationEntry | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {

@@ -2,8 +2,8 @@ import { sameVote } from "../../election/vote.ts";
 import type { Ballot } from "./replay-context.ts";
 
 /**
- * The votes that a server should have sent but that have not appeared in its log yet. A server also sends each vote to
- * itself, and logs receiving it.
+ * The votes that the algorithm predicts for a server, but that its log has not shown yet. A server's own votes appear
+ * in its log because it sends each vote to itself.
  */
 export class ExpectedVotes {
   #due: { readonly ballot: Ballot; optional: boolean }[] = [];
@@ -19,8 +19,8 @@ export class ExpectedVotes {
   }
 
   /**
-   * Stops requiring the expected votes to appear in the log. Called when a new election begins, as they may never be
-   * logged.
+   * Marks all expected votes as optional. Called when a new election begins, because the old election's votes may never
+   * be logged.
    */
   loosen(): void {
     for (const each of this.#due) each.optional = true;
@@ -32,9 +32,9 @@ export class ExpectedVotes {
   }
 
   /**
-   * Matches a logged vote against the expected ones.
+   * Matches a logged vote against the expected votes.
    *
-   * @returns undefined if it matches; otherwise the vote that was expected, or null if none was
+   * @returns undefined on a match; on a mismatch, the expected vote, or null if no vote was expected
    */
   found(ballot: Ballot): Ballot | null | undefined {
     const at = this.#due.findIndex((each) => same(each.ballot, ballot));

@@ -21,10 +21,7 @@ export class Lookahead {
     this.#at++;
   }
 
-  /**
-   * Looks ahead in the server's log for its initial vote, for itself, in the election that starts at the current
-   * record.
-   */
+  /** Looks ahead in the server's log and returns its initial vote in the election that is starting. */
   initialVote(sid: number): Ballot | undefined {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -34,7 +31,7 @@ export class Lookahead {
     return undefined;
   }
 
-  /** Looks ahead in the server's log: checks whether it leaves LOOKING before it next votes for `leader`. */
+  /** Looks ahead in the server's log. Returns true if the server leaves LOOKING without first voting for `leader`. */
   decidesBefore(sid: number, leader: number | null): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -45,7 +42,7 @@ export class Lookahead {
     return false;
   }
 
-  /** Checks whether the next record that reveals the server's state shows it still LOOKING in the same election. */
+  /** Looks ahead in the server's log. Returns true if the server is still LOOKING in the same election. */
   looksStill(): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -56,9 +53,7 @@ export class Lookahead {
     return false;
   }
 
-  /**
-   * Looks ahead in the server's log: checks whether it starts an election before it enters a state other than LOOKING.
-   */
+  /** Looks ahead in the server's log. Returns true if the server's next state change is the start of an election. */
   looksNext(): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;

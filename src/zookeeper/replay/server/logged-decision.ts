@@ -8,8 +8,10 @@ import type { Ballot } from "./replay-context.ts";
 export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 
 /**
- * Reconstructs a logged decision that the replayed algorithm did not reach. It uses the server's own last vote. If the
- * server cannot be following that vote, it uses the last leader reported to it, or else the server that logged LEADING.
+ * Builds the decision that a server's log shows, when the replayed algorithm did not reach that decision.
+ *
+ * The leader is normally the server's last vote. A follower whose last vote was for itself gets the leader from `told`
+ * instead, or else from `leading`.
  *
  * @param told the last vote received from a FOLLOWING or LEADING server during the election
  * @param leading the server whose own log says that it leads, if any
@@ -42,7 +44,10 @@ export function inferLoggedDecision(
   };
 }
 
-/** Returns recvset with the server's own vote added. A server always counts it, even if that log line is missing. */
+/**
+ * Returns recvset with the server's own vote added. A server always counts its own vote, even if its log does not show
+ * that.
+ */
 function withOwn(sid: number, { self, recvset, logicalClock, round }: ServerState, vote: Vote): VoteSet {
   const [own, leader] = [self.verifier.indexOf(sid), self.verifier.indexOf(vote.leader ?? -1)];
   if (own === undefined || leader === undefined) return recvset;

@@ -9,7 +9,10 @@ import type { Divergence } from "./divergence.ts";
 export interface ReplayContext {
   /** The quorum verifier for the current membership. */
   verifier: QuorumVerifier;
-  /** Returns a server's view of the voters, and whether it votes. A past or future member considers itself a voter. */
+  /**
+   * Returns the quorum verifier that a server uses, and whether the server votes. A server outside the current member
+   * list is assumed to count itself as a voter.
+   */
   electorateOf(sid: number): Pick<ServerConfig, "verifier" | "votes">;
   readonly timing: ElectionTimeouts;
   /** The state of every server according to the trace so far. */
@@ -46,7 +49,7 @@ export interface Ballot {
 
 const maxKept = 64;
 
-/** A cast vote, with its exchange round and the time it was first cast, in ms since 1970. */
+/** A vote that a server cast, with its voting round and the time at which it was first cast, in ms since 1970. */
 interface Cast extends Ballot {
   readonly round: number;
   readonly t: number;
@@ -57,8 +60,8 @@ class Ballots {
   /** Each server's recent votes, oldest first, by sid. */
   readonly bySid = new Map<number, Cast[]>();
   /**
-   * If true, two votes are the same if their leader and electionEpoch match. This is needed for votes that a server has
-   * decided on, because it raises their peerEpoch later.
+   * If true, votes are matched only by leader and electionEpoch. Decided votes need this, because their peerEpoch rises
+   * later.
    */
   readonly #isByLeader: boolean;
 
@@ -116,7 +119,7 @@ export class CastVoteRegistry {
     return this.#cast.get(sid, ballot) !== undefined;
   }
 
-  /** Checks whether the server decided on this vote's leader in this vote's election (electionEpoch). */
+  /** Checks whether the server has made a decision with the same leader and electionEpoch as `ballot`. */
   hasDecided(sid: number, ballot: Ballot): boolean {
     return this.#decided.get(sid, ballot) !== undefined;
   }
@@ -127,16 +130,16 @@ export class CastVoteRegistry {
   }
 
   /**
-   * Returns the round of vote exchange in which `from` cast this vote. If its log does not show the vote, returns the
-   * lowest possible round.
+   * Returns the voting round in which server `from` cast this vote. If the logs do not show the vote being cast,
+   * returns the lowest possible round.
    */
   roundOf(from: number, ballot: Ballot): number {
     return this.#cast.get(from, ballot)?.round ?? this.#leastRound(from, ballot);
   }
 
   /**
-   * Returns the round of vote exchange in which `from` cast the vote that it decided on. If its log does not show the
-   * decision, returns the lowest possible round. The peerEpoch is ignored, as it is raised after a decision.
+   * Returns the voting round of the vote on which server `from` decided. If the logs do not show the decision, returns
+   * the lowest possible round.
    */
   roundOfDecision(from: number, ballot: Ballot): number {
     return this.#decided.get(from, ballot)?.round ?? this.#leastRound(from, ballot);

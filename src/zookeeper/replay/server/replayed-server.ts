@@ -31,7 +31,10 @@ export class Replica {
   self: ServerConfig;
   /** The FastLeaderElection state, or null while nothing is known about the process. */
   fle: ServerState | null = null;
-  /** The vote that the server last decided on, with the values it had at the decision. */
+  /**
+   * The vote on which the server last decided. Unlike `fle.current`, its peerEpoch is not raised when a new epoch
+   * begins.
+   */
   decided: Ballot | null = null;
   currentEpoch: number | undefined;
   /** The server's last logged zxid at the start of its latest election. */
@@ -55,7 +58,10 @@ export class Replica {
   #reportedLeader: Ballot | null = null;
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #early: TimedRecord[] = [];
-  /** A notification that ended finalizeWait and is back in the queue, with the number of others that precede it. */
+  /**
+   * A notification that interrupted finalizeWait and was put back in the receive queue. `behind` is the number of
+   * notifications to handle before it.
+   */
   #requeued: { readonly record: LogRecord; behind: number } | null = null;
   readonly #answered = new AnsweredVotes();
   /** The time at which the server last handled a notification in the replayed election, in ms since 1970. */
@@ -73,8 +79,8 @@ export class Replica {
   /** The ZooKeeper release, detected from the format of the logged notifications. */
   #release: LoggedNotification["release"] = "3.6.0";
   /**
-   * Whether each notification from a FOLLOWING or LEADING server in this election had a version field. The set holds
-   * both true and false if only some had one, as in a rolling upgrade.
+   * Records whether this election's FOLLOWING and LEADING notifications had a version field. The set holds both true
+   * and false during a rolling upgrade.
    */
   readonly #versioned = new Set<boolean>();
   #isMixed = false;
@@ -85,7 +91,10 @@ export class Replica {
    */
   #isSynchronized = false;
 
-  /** @param silent true if another process has already logged the same sid; then only `receive` events are emitted */
+  /**
+   * @param silent true if this process duplicates the sid of an earlier process; a duplicate emits only `receive`
+   * events
+   */
   constructor(sid: number, context: ReplayContext, silent: boolean) {
     this.sid = sid;
     this.#context = context;
@@ -213,8 +222,8 @@ export class Replica {
     this.#requeued = null;
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
-    // The election is caused by a process start if the log shows the process starting or exiting, or if it is the
-    // process's first election.
+    // Detect an election that was caused by a process start. The evidence is a logged start, an earlier shutdown, or an
+    // electionEpoch of 1.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaving ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaving = null;
@@ -241,8 +250,8 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.looksStill()) {
-        // The server is in an election, but this line says it was not. The notification arrived just before the
-        // election began and was logged late, so the server only replied to it.
+        // This line says that the server was not LOOKING, although an election has begun. The notification arrived just
+        // before the election and was logged late. The server only replied to it.
         this.#answered.add(entry, timed);
         this.#answer(timed.ms, entry);
         return;
@@ -269,7 +278,10 @@ export class Replica {
     else this.#feed({ ...timed, record }, record.entry as LoggedNotification);
   }
 
-  /** Holds a notification back if the log shows that the server handled later ones first. Returns whether it did. */
+  /**
+   * Postpones a notification if the log shows that the server handled later notifications first. Returns true if it was
+   * postponed.
+   */
   #requeue({ record }: TimedRecord, entry: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || !endsFinalizeWait(this.fle, entry.vote)) return false;
     const later = ahead.notificationsWhileLooking().map((each) => this.#notificationOf(each));
@@ -281,8 +293,8 @@ export class Replica {
   }
 
   /**
-   * Checks whether a notification came too late to change the server's vote: it is better, but the log shows that the
-   * server decided without adopting it, because finalizeWait had ended.
+   * Checks whether a better vote arrived just after finalizeWait ended. The log shows this if the server decides
+   * without adopting the vote.
    */
   #hasDecided({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || state !== "LOOKING") return false;
@@ -290,9 +302,11 @@ export class Replica {
   }
 
   /**
-   * Detects the ZooKeeper release from a logged notification's format, and selects that release's rules for counting
-   * votes. If notifications with and without a version field are mixed, votes count together if they name the same
-   * leader (Vote.equals). That lets a server join during a rolling upgrade.
+   * Detects the ZooKeeper release from a notification's log format, and selects that release's rules for counting
+   * votes.
+   *
+   * During a rolling upgrade, only some notifications have a version field. Votes then match if they name the same
+   * leader (Vote.equals).
    */
   #learnRules({ release, state, unversioned }: LoggedNotification): void {
     if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
@@ -325,7 +339,7 @@ export class Replica {
   }
 
   /**
-   * Emits the `receive` event for a server that is not LOOKING: it replies to a LOOKING sender and ignores the rest.
+   * Emits the `receive` event for a server that is not LOOKING. Such a server replies only if the sender is LOOKING.
    */
   #answer(ms: number, entry: LoggedNotification): void {
     const replied = entry.state === "LOOKING";
@@ -348,8 +362,8 @@ export class Replica {
       const proposal = proposalNotification(this.fle);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.votes && !sameVote(before.proposal, proposal.vote)) {
-        // The server may reply to itself with its old proposal and the new clock, because lookForLeader updates the
-        // clock before the proposal (WorkerReceiver.run).
+        // Allow one extra vote in the log: the old proposal with the new logical clock. lookForLeader updates the clock
+        // before the proposal, and WorkerReceiver.run may send a reply in between.
         this.#votes.add({ vote: before.proposal, electionEpoch: proposal.electionEpoch }, true);
       }
       if (!this.#reporter.silent) this.#context.casts.cast(this.sid, proposal, proposal.round, ms);
@@ -358,8 +372,8 @@ export class Replica {
   }
 
   /**
-   * Counts a vote that was logged while the server was not LOOKING, if the server's own vote shows that it was counted.
-   * The election can begin between the log line and the next state check (FastLeaderElection.WorkerReceiver.run).
+   * Counts a received vote that was logged just before the election began, if the server then adopted that vote. This
+   * is a race in FastLeaderElection.WorkerReceiver.run, which logs a notification before it checks the server's state.
    */
   #countLateVote(own: Ballot, ms: number): void {
     const before = this.fle;
@@ -410,8 +424,8 @@ export class Replica {
 
   #timeOut(next: number, ms: number): void {
     if (!this.fle || !this.#looking || this.#joined) return;
-    // A timeout logged just after the server got a quorum is no error. It fired before the server read those votes, but
-    // another thread logged them first. On a busy machine, an overdue timeout can be logged much later.
+    // Detect a timeout that was logged late, after the server reached a quorum. This is not a mismatch: the timeout
+    // fired first, but another thread logged the votes sooner. On a busy machine, the delay can be long.
     const isLate = this.fle.finalizing && (this.#isTimeoutOverdue || ms - this.#heardMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
@@ -445,8 +459,8 @@ export class Replica {
   }
 
   /**
-   * Handles a new LEADING or FOLLOWING state without an election. This happens when a reconfiguration removes the
-   * leader, which then names its successor (QuorumPeer.updateServerState).
+   * Handles a change to LEADING or FOLLOWING that happens without an election. A leader that a reconfiguration removes
+   * names its successor directly (QuorumPeer.updateServerState).
    */
   #handOver(ms: number, state: PeerState): void {
     const before = this.fle;
@@ -463,7 +477,9 @@ export class Replica {
     if (state === "LEADING" && this.#reporter.at) this.#context.handedOver(this.sid, ms, this.#reporter.at);
   }
 
-  /** Points a follower's vote at the new leader after a change of leader without an election. */
+  /**
+   * Updates a follower's vote to name the new leader, after a reconfiguration changed the leader without an election.
+   */
   follow(leader: number): void {
     if (!this.decided || this.#looking || this.#reporter.state === "LEADING" || !this.fle) return;
     const vote = { ...this.decided.vote, leader };
@@ -477,7 +493,7 @@ export class Replica {
   }
 
   /**
-   * Reports as ignored the notifications that were waiting for the server's next election, whose start is not in the
+   * Reports the notifications queued for the next election as ignored. Called when that election does not appear in the
    * log.
    */
   #flushEarly(): void {
@@ -543,7 +559,10 @@ export class Replica {
     this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
   }
 
-  /** Handles a DIFF, TRUNC or SNAP line. The server is assumed to serve as soon as its leader is established. */
+  /**
+   * Handles a DIFF, TRUNC or SNAP line from a release that does not log Zab phases. If the leader already has a quorum,
+   * the server is assumed to start serving at once.
+   */
   #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
     this.#isSynchronized = true;
     this.#enterPhase("synchronization", mode ?? null, ms);
@@ -552,8 +571,8 @@ export class Replica {
   }
 
   /**
-   * Called when `leader` logs that it has a quorum. If this server has synchronized with it and its release does not
-   * log Zab phases, it is assumed to start serving now.
+   * Infers that this server starts serving when its leader logs that it has a quorum. Applies only to a synchronized
+   * server whose release does not log Zab phases.
    */
   established(leader: number, ms: number, record: LogRecord): void {
     const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;
@@ -562,7 +581,7 @@ export class Replica {
     this.#enterPhase("broadcast", null, ms);
   }
 
-  /** Enters a Zab phase. Only broadcast affects later elections, because it raises the vote's peerEpoch. */
+  /** Records that the server entered a Zab phase. Entering broadcast also raises the peerEpoch of the server's vote. */
   #enterPhase(phase: PhaseEvent["phase"], mode: PhaseEvent["detail"]["mode"] | null, ms: number): void {
     const leader = this.fle?.current.vote.leader;
     if (!this.fle || leader == null || this.#looking) return;
@@ -576,9 +595,7 @@ export class Replica {
   }
 }
 
-/**
- * Describes a vote as a logged or expected action (`Act`), for reporting a mismatch between a log and the algorithm.
- */
+/** Converts a vote to the form used in reports of mismatches between a log and the election algorithm. */
 function voteAct({ vote, electionEpoch }: Ballot): Extract<Act, { kind: "vote" }> {
   return { kind: "vote", vote, electionEpoch };
 }

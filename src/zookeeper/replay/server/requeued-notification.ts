@@ -1,7 +1,9 @@
 /**
- * A better vote that ends finalizeWait goes back to the end of the queue (`recvqueue.put` in lookForLeader). If the
- * election thread lags behind the receiver thread, the server therefore handles later notifications first. The log does
- * not show the length of the queue, but the server's next votes do.
+ * Infers the order in which a server handled its notifications, where that differs from the order in its log.
+ *
+ * If a better vote interrupts finalizeWait, ZooKeeper puts it back at the end of the receive queue (`recvqueue.put` in
+ * lookForLeader). Notifications already in the queue are then handled first. Their number is not logged, so it is
+ * inferred from the server's next votes.
  */
 import { stepElection } from "../../election/fast-leader-election.ts";
 import type { Notification } from "../../election/notification.ts";
@@ -16,8 +18,8 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
 }
 
 /**
- * Returns how many notifications the server handled before the one that it put back: the smallest number that explains
- * its logged votes, or 0 if no number does.
+ * Returns how many notifications the server handled before a requeued notification. The result is the smallest number
+ * that explains the server's logged votes, or 0 if no number does.
  *
  * @param later the notifications that the server logged afterwards in the same election, including its own votes
  */
@@ -38,7 +40,10 @@ export function countOvertaking(server: ServerState, requeued: Notification, lat
   return 0;
 }
 
-/** Returns whether these inputs make the server cast the logged votes in order, each before it appears in the log. */
+/**
+ * Checks whether handling `inputs` in this order makes the server cast exactly the `logged` votes. Each vote must be
+ * cast before its own log line is reached.
+ */
 function castsVotes(server: ServerState, inputs: readonly Notification[], logged: readonly Notification[]): boolean {
   let state = server;
   let cast = 0;
