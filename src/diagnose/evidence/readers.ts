@@ -1,4 +1,7 @@
-/** The registry of readers. Each reader turns a pasted text into a list of observations, and judges nothing. */
+/**
+ * The list of all readers. A reader extracts observations from pasted text. It does not decide whether they indicate a
+ * fault.
+ */
 import { readConnectStrings } from "./clients/connect-strings.ts";
 import { findCrlfFolders } from "./config/crlf.ts";
 import { readLoadedConfigPaths } from "./config/loaded-config-paths.ts";
@@ -31,7 +34,10 @@ interface Reader<T = unknown> {
    * every input.
    */
   readonly read: (document: Document) => readonly T[];
-  /** Whether the reader also sees the lines that servers logged. By default they are blank. */
+  /**
+   * Whether the reader needs ZooKeeper's log lines. By default, those lines are replaced by empty lines before the
+   * reader runs.
+   */
   readonly seesLogLines?: true;
 }
 
@@ -39,7 +45,8 @@ type Readers = Readonly<Record<string, Reader>>;
 type Results<R extends Readers> = { readonly [Name in keyof R]: Readonly<ReturnType<R[Name]["read"]>> };
 
 /**
- * The readers for processes, containers and clients. A rule finds the results of each in `facts`, under the same name.
+ * The readers for processes, containers and clients. Each reader's results appear in `facts` under the reader's key,
+ * such as `facts.kills`.
  */
 const readers = {
   /** Processes that Kubernetes, Docker, systemd or the kernel ended or could not start. */
@@ -70,7 +77,7 @@ const readers = {
   replicas: { read: readReplicaCounts },
   /** Containers whose start script was written for another image. */
   unfitImages: { read: readImageMismatches },
-  /** Start commands that started nothing. */
+  /** Failed attempts to run a script such as zkServer.sh. */
   failedStarts: { read: readFailedStartCommands },
   /** Rolling updates that stopped a server before the previous one was back. */
   hastyUpdates: { read: readUnsafeRollingUpdates },
@@ -123,7 +130,7 @@ export function mergeObservations(all: readonly Observations[]): Observations {
   };
 }
 
-/** Builds an object with the same keys as a table of readers, and the result of `listOf` for each. */
+/** Calls `listOf` for each reader in a table, and returns the results under the same keys. */
 function collect<R extends Readers>(
   table: R,
   listOf: (reader: Reader, name: keyof R) => readonly unknown[],
@@ -138,7 +145,7 @@ function isEmpty(results: Readonly<Record<string, readonly unknown[]>>): boolean
 /** Matches the host in a path such as `jps-zk2.txt` or `node3/df.txt`. */
 const hostInPath = /(?:^|[/\\_.-])((?:zookeeper|zoo|zk|node|server|hadoop|slave|master)-?\d{1,3})(?!\d|\.\d)/i;
 
-/** Wraps a reader so that observations without a host get the host in the path of the file. */
+/** Wraps a reader to fill in missing host names from the input file's path, such as "zk2" from `jps-zk2.txt`. */
 function withHostFromFileName<T extends { readonly host: string }>(read: Reader<T>["read"]): Reader<T>["read"] {
   return (document) => {
     const host = hostInPath.exec(document.file)?.[1] ?? "";
@@ -159,7 +166,8 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
 }
 
 /**
- * Returns whether the host output consists only of correct service units, which do not show the state of any server.
+ * Returns whether the only host observations are correctly configured service units. Such units say nothing about the
+ * state of a server.
  */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
   return isEmpty(others) && units.every(({ returns }) => !returns);

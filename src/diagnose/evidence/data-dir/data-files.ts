@@ -22,8 +22,7 @@ export function isDataFileName(file: string): boolean {
 export function parseDataFileName(file: string, isEmpty: boolean): DataFile | undefined {
   const [, which, digits] = name.exec(file) ?? [];
   if (!which || !digits) return undefined;
-  // Parse the zxid as a signed number, as Util.getZxidFromName does. An empty database that may not vote has the zxid
-  // -1.
+  // Parse the zxid as a signed number, as Util.getZxidFromName does, because an empty database can have the zxid -1.
   const zxid = BigInt.asIntN(64, BigInt(`0x${digits}`));
   const evidence = { file, line: 1, at: null, ms: null, text: isEmpty ? "(empty)" : "" };
   const baseName = file.replace(/^.*[/\\]/, "");
@@ -31,8 +30,8 @@ export function parseDataFileName(file: string, isEmpty: boolean): DataFile | un
 }
 
 /**
- * Returns "log" or "snapshot" if a text is a dump of such a file by LogFormatter, zkTxnLogToolkit.sh or
- * SnapshotFormatter.
+ * Detects the text output of LogFormatter, zkTxnLogToolkit.sh or SnapshotFormatter. Returns the kind of file that was
+ * dumped: "log" or "snapshot".
  */
 export function detectDataDump(text: string): DataFile["which"] | undefined {
   if (/^ZooKeeper Transactional Log File with dbid /m.test(text)) return "log";

@@ -1,4 +1,7 @@
-/** Finds empty transaction logs in directory listings. A full disk leaves them, and the server does not log which one it is. */
+/**
+ * Finds empty transaction logs in directory listings. A full disk can leave such a file behind, and the server's error
+ * does not name the file.
+ */
 
 import type { Document } from "../document/document.ts";
 import type { DataFile } from "./data-files.ts";

@@ -15,14 +15,17 @@ export interface CommandTarget {
 /** Captures the host in `echo srvr | nc zk1 2181`, `FourLetterWordMain zk1 2181 srvr` and `curl http://zk1:8080/…`. */
 const networkCommand =
   /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*(\S+) \d+|\bFourLetterWordMain +(\S+) +\d+|\bcurl\b.*?https?:\/\/(?:[^@/\s]*@)?([^:/\s]+)/;
-/** Captures the tool and the numbered host in `kubectl exec zk-0 -- …`, `docker exec zoo1 …` and `ssh zk2 …`. */
+/**
+ * Captures the tool and the host name in `kubectl exec zk-0 -- …`, `docker exec zoo1 …` and `ssh zk2 …`. The host name
+ * must end with a number.
+ */
 const remoteCommand = /\b(kubectl|oc|docker|podman|ssh)\b[^|]*? ((?:[a-z][\w.-]*-)?[a-z]*\d+)(?= |$)/i;
 /** Captures the pod in `kubectl exec -n NAMESPACE POD -c CONTAINER -- …`, even if its name has no number. */
 const kubectlExec =
   /\b(?:kubectl|oc)\b(?: -n \S+)? exec(?: (?:-[nc]|--namespace|--container) \S+| -\S+)* ([a-z][\w.-]*)(?= .*-- )/;
 /**
- * Captures the host in a heading such as `--- zk1 ---`. A name without a digit, dot or dash must follow marks, as in
- * `== alpha`. A port number does not match.
+ * Captures the host name in a heading such as `--- zk1 ---`. A name that consists only of letters needs a prefix such
+ * as `==`, as in `== alpha`. A port number is not taken as a name.
  */
 const heading = /^(?:\W*(?=[a-z]*[\d.-])|[=#*-]{2,} *)((?=[a-z\d])(?!\d{4,}(?![\w.-]))[\w.-]+)(?::\d+)?\W*$/i;
 /** Matches a heading with several words, such as `---------- zookeeper hadoop102 状态 ----------`. */
@@ -30,12 +33,14 @@ const framedHeading = /^\s*([=#*~-]{3,})(?=[^=#*~-])(.+?)[=#*~-]{3,}\s*$/;
 const hostWord = /(?<![\w.-])(?:[a-z][\w.-]*\d|\d{1,3}(?:\.\d{1,3}){3})(?![\w.-])/gi;
 /** Matches `zk1 | CHANGED | rc=0 >>`, which Ansible prints above the output of a host. */
 const ansibleHeading = /^(\S+) \| (?:CHANGED|SUCCESS|FAILED|UNREACHABLE)\b/;
-/** Matches `ZK: zookeeper-0`, which a loop may echo before each response. */
+/** Matches a heading such as `ZK: zookeeper-0`, which a shell loop may print before each server's response. */
 const echoedHeading = /^[A-Za-z]+: +((?=[a-z])[\w.-]*[a-z][-_.]?\d{1,3})$/;
 /** Matches the port in a command, or in an error message of nc. */
 const portPattern = /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*\S+ (\d+)|\bport (?:found: )?(\d+)|^\S+ \[[\d.]+\] (\d+)/;
 
-/** Matches what a prompt shows for a machine without a name: "localhost", or the first number of its address. */
+/**
+ * Matches the host name in the shell prompt of an unnamed machine: "localhost", or the first number of its IP address.
+ */
 const genericHostName = /^(?:localhost(?:\.localdomain)?|\d{1,3})$/;
 
 /** Returns the host that a line refers to, or undefined if it refers to none. */

@@ -29,7 +29,7 @@ export class Document {
     return this.#lines;
   }
 
-  /** This document with the lines that servers logged left blank. The other lines keep their numbers. */
+  /** A copy of this document in which ZooKeeper's log lines are replaced by empty lines. Line numbers stay the same. */
   get withoutLogLines(): Document {
     if (!this.#withoutLogLines) {
       const blanked = blankOutLogLines(this.text);
@@ -45,7 +45,10 @@ export class Document {
     return evidenceAt(this.file, index, quoted);
   }
 
-  /** Returns the host that this line itself names in a prompt, a heading or a command such as `ssh`. */
+  /**
+   * Returns the host named on the line at `index`, in a prompt, a heading or a command such as `ssh`. Earlier lines are
+   * not considered.
+   */
   targetAt(index: number): CommandTarget | undefined {
     this.#targets ??= this.lines.map(commandTarget);
     return this.#targets[index];
@@ -61,7 +64,9 @@ export class Document {
     return this.#hosts[index] ?? "";
   }
 
-  /** Returns the file whose content a line shows, and the host of that file. */
+  /**
+   * Returns which file and host the line at `index` comes from, for example after `cat zoo.cfg` in a terminal session.
+   */
   contextAt(index: number): LineContext | undefined {
     this.#contexts ??= buildLineContexts(this.lines);
     return this.#contexts[index];
@@ -75,7 +80,9 @@ export interface LineContext {
   readonly isPod: boolean;
   /** The file that a command or a heading names, or "" if there is none. */
   readonly path: string;
-  /** The index of the line that names the file. All lines of one file have the same value. */
+  /**
+   * The index of the command or heading that introduces the file. This value identifies the file within the document.
+   */
   readonly from: number;
 }
 
@@ -143,14 +150,12 @@ function parseShownHost(line: string): CommandTarget | undefined {
 /** Strings that occur in ZooKeeper's log lines and in Java stack frames. */
 const logLineMarkers = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", "\tat "];
 /**
- * Matches a log line that begins a server list. It is kept, because the following lines would otherwise look like a
- * zoo.cfg.
+ * Matches the start of a server list in a log line. Such a line is not blanked out, because the rest of the list would
+ * then look like a zoo.cfg.
  */
 const memberList = /\bserver\.\d+=/;
 
-/**
- * Replaces each line that a server logged with an empty line, so that the readers of other output can skip it quickly.
- */
+/** Replaces ZooKeeper's log lines with empty lines. This speeds up the readers that only look for command output. */
 export function blankOutLogLines(text: string): string {
   let result = "";
   let copiedUpTo = 0;

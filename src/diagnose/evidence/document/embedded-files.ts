@@ -9,7 +9,9 @@ export interface EmbeddedFile {
   readonly kind: "config" | "compose" | "manifest" | "myid";
   /** The number of the file's first line in the surrounding text, starting at 1. */
   readonly line: number;
-  /** The content, preceded by empty lines so that its lines keep their numbers. */
+  /**
+   * The content of the file, padded at the top with empty lines so that its line numbers match the surrounding text.
+   */
   readonly text: string;
   /** For a configuration, the path and the host that the surrounding text names. */
   readonly shown?: LineContext;
@@ -17,11 +19,11 @@ export interface EmbeddedFile {
   readonly host?: string;
 }
 
-/** Matches the code markup of issue trackers. */
+/** Matches the start or end of a code block in Markdown, Jira or HTML. */
 const codeMarkup = /^[ \t>]*(?:```|~~~|\{(?:code|noformat)\b|<pre\b)/m;
 const logLine = /\[myid[:=]\d*\]|^[ \t[]*\d{4}-\d\d-\d\d .{0,200}\b(?:INFO|WARN|ERROR)\b/m;
 
-/** Returns whether a text contains markup, log lines or commands, and so is more than one plain file. */
+/** Returns whether the input is more than a single plain file, because it contains markup, log lines or commands. */
 export function hasSurroundingText(text: string): boolean {
   return looksPasted(text) || splitLines(text).some(showsFile);
 }
@@ -47,7 +49,7 @@ export function findEmbeddedFiles(document: Document): EmbeddedFile[] {
   const lines = stripLinePrefixes(document.lines);
   const compose = findYamlBlocks(lines, /^(\s*)services\s*:\s*$/, "compose");
   const manifests = findYamlBlocks(lines, /^(\s*)apiVersion\s*:/, "manifest");
-  // Pass the document with its line prefixes, because ids such as 1, 2, 3 would be stripped as line numbers.
+  // Use the original lines here. `stripLinePrefixes` would mistake the ids 1, 2, 3 for line numbers and remove them.
   const myids = readPrintedMyids(document).map((one): EmbeddedFile => ({ kind: "myid", ...one }));
   return [...findConfigs(lines), ...compose, ...manifests, ...myids];
 }
@@ -75,10 +77,13 @@ const loggedMember = /^(?:server\.\d+=\S+:(?:participant|observer)(?:;\S+)?|vers
 
 const nearLines = 3;
 
-/** Matches the file names of configurations. Under such a name, a single setting counts as a configuration. */
+/**
+ * Matches configuration file names such as zoo.cfg. If such a name introduces some text, one setting is enough to
+ * recognize a configuration.
+ */
 const configName = /\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?)$/;
 
-/** Finds runs of zoo.cfg settings. Comments and empty lines may be between them. */
+/** Finds blocks of consecutive zoo.cfg settings. A block may include comments and empty lines. */
 function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   const configs: EmbeddedFile[] = [];
   const shown = buildLineContexts(lines);
@@ -86,7 +91,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   let from = 0;
   const end = (to: number) => {
     const own = shown[from];
-    // If the settings fill a code block below a host name, one setting fewer is enough.
+    // Fewer settings are required if they fill a whole code block that follows a host name.
     const isWhole =
       own !== undefined &&
       own.host !== "" &&
@@ -108,8 +113,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
     }
     if (uniqueKey.test(key) && keys.includes(key)) end(at);
     if (keys.length === 0) from = at;
-    // Count every `server.N` on the line, so that a list that was wrongly written on one line still counts as a
-    // configuration.
+    // Count every `server.N` on the line. A user may have written all servers on one line by mistake.
     keys.push(...(key.startsWith("server.") ? (line.match(/\bserver\.\d+(?=\s*=)/g) ?? [key]) : [key]));
   }
   end(lines.length);
@@ -117,13 +121,13 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
 }
 
 /**
- * Returns whether these lines are the rest of a server list that a log message began, and so are not a zoo.cfg. In a
- * reversed log, that message is below them.
+ * Returns whether the lines `from` to `to` continue a log message that lists the servers. Such lines only look like a
+ * zoo.cfg. In a reversed log, the message comes after these lines.
  */
 function belongsToMemberList(lines: readonly string[], from: number, to: number): boolean {
   // Look a few lines up, because empty lines or the rest of a wrapped line may follow the log message.
   const above = lines.slice(0, from).filter((line) => /\S/.test(line));
-  // The lines also belong to a log message if the text begins with them and a log line follows.
+  // The input may also start in the middle of a logged server list. A log line then follows the list.
   if (
     above.length === 0 &&
     logLine.test(lines[to] ?? "") &&

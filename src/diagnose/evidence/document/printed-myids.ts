@@ -1,4 +1,4 @@
-/** Reads myid files that were printed at a terminal, for one host or for several hosts by one command. */
+/** Finds the contents of myid files in terminal output, such as that of `cat myid` on one or several hosts. */
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
 import { commandTarget } from "./command-target.ts";
@@ -63,8 +63,8 @@ function parseId(line = ""): string | undefined {
 }
 
 /**
- * Returns the content of a printed myid file that is not a number. It must be a single line, and not a prompt or an
- * error of the shell.
+ * Returns the content of a printed myid file, for the case that the content is not a number. Accepts only a single line
+ * that is neither a shell prompt nor a shell error.
  */
 function parseNonNumericContent(lines: readonly string[], at: number): string | undefined {
   const content = lines[at]?.trim() ?? "";
@@ -82,7 +82,10 @@ const one = /^(?:sudo )?(?:cat|more|head) (?:-\S+ )*\S*myid$/;
 /** Matches messages of the shell or a tool, such as `cat: …`, `-bash: …`, `Error from server …` and `Password:`. */
 const shellMessage = /^[\w./-]+: |^(?:error|cannot|sudo|permission|password)\b/i;
 
-/** Reads the output of a loop: the first id below each heading, or the ids in order if there is one per iteration. */
+/**
+ * Reads server ids from the output of a shell loop. If the loop prints headings, takes the first id below each heading.
+ * Otherwise expects exactly one id per iteration.
+ */
 function readLoopOutput(lines: readonly string[], { turns, printed, all }: ShellLoop): PrintedMyid[] {
   const idAt = (at: number) => parseId(lines[at]) ?? /^[^=]*[:\s](\d{1,15})$/.exec(lines[at]?.trim() ?? "")?.[1];
   const answers = all.filter((at) => idAt(at) !== undefined);

@@ -15,7 +15,10 @@ export interface ShellLoop {
   readonly all: readonly number[];
 }
 
-/** Parses the loop in a line. Returns undefined if there is none, or if only the shell could expand its items. */
+/**
+ * Parses the shell `for` loop on line `at`. Returns undefined if there is no loop, or if its items cannot be determined
+ * without running a shell.
+ */
 export function parseShellLoop(lines: readonly string[], at: number): ShellLoop | undefined {
   const line = lines[at] ?? "";
   const [, name = "", list = "", body = ""] = (line.includes("for ") && loop.exec(line)) || [];
@@ -31,7 +34,7 @@ export function parseShellLoop(lines: readonly string[], at: number): ShellLoop 
 
 const echo = /\becho +(?!-)(?:"([^"]*)"|'([^']*)'|([^;|&"']*))(?! *[|>])/;
 
-/** Splits the output at the heading that each iteration echoes first. */
+/** Splits the output of a loop into iterations, using the heading that each iteration prints with `echo`. */
 function splitOutput(
   lines: readonly string[],
   all: readonly number[],
@@ -55,8 +58,8 @@ function splitOutput(
 }
 
 /**
- * Maps the line index of each response to its host, for shell loops that do not print the host. Skips a loop unless it
- * has exactly one response per iteration.
+ * Determines which host sent each response in a shell loop that does not print host names. Returns a map from line
+ * index to host. A loop is skipped unless it has exactly one response per iteration.
  *
  * @param isAnswer returns whether a line is a response
  */

@@ -26,7 +26,10 @@ export const podRowPrefix = /^\s*(?:[a-z\d][\w-]* +)?(?=(?:pod\/)?[\w.-]+ +\d+\/
 const podReference = /^(?:pod\/)?(\S+) +\d+\/\d+ +\S+ +(\d+)|\bpod\/([\w.-]+)/;
 /** Captures the container in "zoo1 exited with code 137". */
 const containerExit = /^([\w.-]+) exited with code/;
-/** Matches a row of `docker ps -a`, which ends with the name, or of `docker compose ps`, which starts with it. */
+/**
+ * Matches a stopped or restarting container in `docker ps -a` or `docker compose ps`. The container name is the last
+ * column in the former and the first column in the latter.
+ */
 const containerRow = /^(\S+) .*\b(?:Exited|Restarting) \(\d+\) .*?(\S+)\s*$|^(\S+) .* Exit \d+\s*$/;
 /** Matches "data-zk-1  Pending". The volume claim of a StatefulSet ends with the name of the pod. */
 const volumeClaimRow =
@@ -72,11 +75,14 @@ export function workloadNamedInLine(line: string, isFromZero: boolean): Workload
   if (oldComposeName !== undefined) return containerOf(oldComposeName);
   if (first === undefined || last === undefined) return undefined;
   const named = [last, first].map(containerOf).find(({ sid }) => sid !== undefined);
-  // If no name contains an id, a row that mentions ZooKeeper still counts, as an unnamed server.
+  // If the row has no server id but mentions ZooKeeper, treat it as a server without a name.
   return named ?? (/\bzookeeper\b/.test(line) ? noWorkload : containerOf(last));
 }
 
-/** Returns the pod or container that the following lines describe, from `kubectl describe pod` or from a command. */
+/**
+ * Parses a line that introduces output about one pod or container, such as the "Name:" line of `kubectl describe pod`
+ * or a `docker inspect` command.
+ */
 export function parseWorkloadHeading(line: string, isFromZero: boolean): WorkloadName | undefined {
   const [, indent, described] = /^(\s*)Name: +(\S+)/.exec(line) ?? [];
   const pod = described === undefined ? undefined : podOf(described, isFromZero);
@@ -88,7 +94,7 @@ export function parseWorkloadHeading(line: string, isFromZero: boolean): Workloa
   return target?.isPod ? podOf(target.host, isFromZero) : undefined;
 }
 
-/** Parses the name in the JSON of `docker inspect`, which starts with a slash. */
+/** Parses the container name from the JSON output of `docker inspect`, such as `"Name": "/zoo1"`. */
 export function parseDockerInspectName(line: string): WorkloadName | undefined {
   const name = /"Name": ?"\/([\w.-]+)"/.exec(line)?.[1];
   return name === undefined ? undefined : containerOf(name);

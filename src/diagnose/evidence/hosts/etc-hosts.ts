@@ -11,9 +11,9 @@ interface HostsLine {
 const hostsLine = /^\s*(\d{1,3}(?:\.\d{1,3}){3})\s+([a-z][^#]*)/i;
 
 /**
- * Parses an IPv4 line of /etc/hosts. The names end at a comment.
+ * Parses an IPv4 line of /etc/hosts, ignoring a trailing comment.
  *
- * @param isStrict whether they also end at the first character that a host name cannot contain
+ * @param isStrict whether to stop at the first character that is invalid in a host name
  */
 export function parseHostsLine(line: string, isStrict = false): HostsLine | undefined {
   const [, address, rest = ""] = hostsLine.exec(line) ?? [];

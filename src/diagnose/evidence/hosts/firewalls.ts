@@ -12,7 +12,7 @@ export interface Firewall {
   readonly isOn: boolean;
   /** Whether the firewall was switched off at some point. It may have blocked connections until then. */
   readonly isStopped: boolean;
-  /** Present if the only evidence is a command that stops the firewall. The firewall may have been off already. */
+  /** Set if the firewall is only assumed to have been on, because the input shows a command that stops it. */
   readonly isGuessed?: true;
   /** Returns whether other hosts may connect to a port, or undefined if the text does not show this. */
   readonly admits: (port: number) => boolean | undefined;
@@ -55,11 +55,14 @@ export function readFirewalls(document: Document): Firewall[] {
   return keepLatest(found);
 }
 
-/** Drops each state that a later one replaces. A later state without rules does not replace one with rules. */
+/**
+ * Keeps only the latest state of each firewall on each host. A state that lists rules is not replaced by a later "on"
+ * state without rules.
+ */
 function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
-    // Drop the "off" state of a firewall that was on earlier in the text, because it may have blocked connections then.
+    // If the user switched a firewall off, keep its earlier "on" state instead. The firewall may have caused the fault.
     if (!one.isOn && one.isStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
     return !later.some(({ isOn, isStopped, admits: laterAdmits }) =>
       isOn ? laterAdmits !== unknown || one.admits === unknown : !isStopped,

@@ -1,4 +1,4 @@
-/** Reads full disks from `df`, long pauses from garbage collection logs, and the results of `ping`. */
+/** Parses `df` output for full disks, garbage collection logs for long pauses, and `ping` output for packet loss. */
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 

@@ -10,7 +10,10 @@ export interface HostAddress {
   readonly address: string;
   /** The host that the address belongs to: `host` for an interface, or the name in /etc/hosts. */
   readonly name: string;
-  /** Whether the address is on the loopback interface, like that of a Swarm service. Other hosts cannot reach it there. */
+  /**
+   * Whether the address is on the loopback interface, where other hosts cannot reach it. Docker Swarm puts service
+   * addresses there.
+   */
   readonly isInner: boolean;
   readonly evidence: Evidence;
 }

@@ -33,8 +33,8 @@ const commonOptions =
   /\/\*.*?\*\/|\b(?:tcp )?dpts?:\S+|\bmultiport dports \S+|\b(?:ct)?state \S*NEW\S*|\breject-with \S+|\[goto\]|(?:^| )(?:-p|-m|-j|-g|--dports?|--(?:ct)?state|--reject-with|--comment) (?:"[^"]*"|\S+)/g;
 
 /**
- * Parses a line of `iptables -L` or `-S`. Returns undefined if it is not a rule. `rule` is null if it cannot affect a
- * new TCP connection from another host.
+ * Parses a line of `iptables -L` or `iptables -S`. Returns undefined if the line is not a rule. The result's `rule` is
+ * null if the rule cannot affect a new TCP connection from another host.
  */
 export function parseIptablesRule(
   line: string,
@@ -87,8 +87,8 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
   if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
   for (const [at, { target, ports, isPartial }] of chain.rules.entries()) {
     if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // Skip an unconditional ACCEPT that is followed by other rules. It is meant for the loopback interface, which only
-    // `iptables -v` shows.
+    // Skip an unconditional ACCEPT that is followed by other rules. Such a rule is normally limited to the loopback
+    // interface, but iptables shows that limit only with `-v`.
     if (target === "ACCEPT" && !ports && at + 1 < chain.rules.length && !isPartial) continue;
     const isEnd = /^(?:ACCEPT|DROP|REJECT)$/.test(target);
     if (isPartial && target !== "ACCEPT" && isEnd) continue;

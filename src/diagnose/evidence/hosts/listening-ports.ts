@@ -18,7 +18,7 @@ export interface PortListing {
   /** The host on which the command ran, or "" if it is not named. */
   readonly host: string;
   readonly listeners: readonly Listener[];
-  /** Returns whether the listing would show this port if a process listened on it. */
+  /** Returns whether the command covers this port. If it does, a missing row means that nothing listens on the port. */
   readonly shows: (port: number) => boolean;
   /** The command, or the first row if the command is not shown. */
   readonly evidence: Evidence;
@@ -40,7 +40,7 @@ const command = /(?:^|[#$>|] *|\bsudo )((?:netstat|ss|lsof)\b.*)$/;
 
 /** Matches commands that list listening sockets: lsof, and netstat or ss with an option such as -l or -a. */
 const includesListeners = /^lsof\b|^\w+(?:\.exe)?(?: [^|]*?)? (?:-[a-z46]*[al]|--all\b|--listening\b|\/a)/i;
-/** Matches pipelines that keep only connections, or that count, cut or truncate the rows. */
+/** Matches shell pipelines that may hide listening sockets, for example `| grep ESTABLISHED`, `| wc` or `| head`. */
 const filtersRows =
   /\b(?:ESTAB(?:LISHED)?|(?:TIME|CLOSE|FIN)[-_]\w+|SYN[-_]\w+)\b|\| *(?:sudo )?(?:awk|cut|uniq|wc|head|tail)\b|\bgrep\b[^|]* (?:-[a-zA-Z]*[co]|--count\b)|\bgrep\b[^|]* -[a-zA-Z]*v[^|]*LISTEN/i;
 
@@ -52,7 +52,7 @@ export function readPortListings(document: Document): PortListing[] {
   let listeners: Listener[] | undefined;
   let top: Evidence | undefined;
   const endListing = (isWhole: boolean) => {
-    // Ignore a command without rows unless a prompt follows it, because its output may not have been copied.
+    // A command without output counts only if a prompt follows. Otherwise the user may just not have copied the output.
     if (top && listeners && (isWhole || listeners.length > 0))
       found.push({ host, listeners, shows: coveredPorts(filter, listeners), evidence: top });
     [filter, listeners, top] = [undefined, undefined, undefined];
@@ -86,8 +86,8 @@ function parseListener(line: string, evidence: Evidence): Listener | undefined {
 }
 
 /**
- * Returns a function that tells whether the command would have shown a listener on a port, given its filter, such as
- * `-i:2181` or `grep java`.
+ * Returns a predicate for the ports that a command covers. A filter such as `-i:2181` or `grep java` limits which
+ * listeners the command can show.
  */
 function coveredPorts(filter: string | undefined, listeners: readonly Listener[]): PortListing["shows"] {
   const words =

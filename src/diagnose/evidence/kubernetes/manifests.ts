@@ -10,7 +10,7 @@ export interface ManifestFile extends KubernetesWorkloads {
 /** Matches the lines of a manifest: top-level keys other than `status`, separators, comments and indented lines. */
 const manifestLine = /^(?:(?:apiVersion|kind|metadata|spec|data|stringData|type|items)\s*:|---|#|- |\s|$)/;
 
-/** Returns whether a text has only Kubernetes objects as they were written, with no command output around or in them. */
+/** Returns whether the input is a plain Kubernetes manifest, without command output or `status` sections. */
 export function isPlainManifest(text: string): boolean {
   return (
     /^apiVersion\s*:/m.test(text) &&

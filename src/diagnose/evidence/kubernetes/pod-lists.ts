@@ -9,7 +9,10 @@ import { parsePodRow } from "./pod-rows.ts";
 export interface ListedPod {
   readonly namespace: string;
   readonly name: string;
-  /** How many pods of this pod's ensemble are ready. Null if the list has no other such pod, or may be incomplete. */
+  /**
+   * The number of ready pods in this pod's ensemble. Null if the list shows only one pod of the ensemble, or may be
+   * incomplete.
+   */
   readonly ensemble: PodEnsemble | null;
 }
 
@@ -25,8 +28,8 @@ const filteredCommand = /\b(?:kubectl|oc)\b.*\| *(?:grep|awk)\b(?!.*(?:zoo|zk))/
 const maxRowsPerPod = 20;
 
 /**
- * Returns the indexes of the rows that no longer apply. `kubectl get pods -w` prints a row for each change. A failure
- * applies until the pod is replaced, which resets its restart count.
+ * Returns the indexes of outdated rows in `kubectl get pods -w`, which prints a new row for each change. A row that
+ * shows a failure stays current until the pod is replaced. A lower restart count reveals the replacement.
  */
 export function findOutdatedRows(document: Document): Set<number> {
   const outdated = new Set<number>();

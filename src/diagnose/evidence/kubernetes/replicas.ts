@@ -20,7 +20,10 @@ const kubectl = /\b(?:kubectl|oc)\b/;
 const scaleCommand =
   /\bscale\b.* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+).* --replicas[ =](\d+)|\bscale\b.* --replicas[ =](\d+).* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+)/;
 
-/** Returns the replica count of each StatefulSet in a text. If it is shown several times, the last count applies. */
+/**
+ * Returns the replica count of each StatefulSet in a document. If a StatefulSet appears several times, its last count
+ * is used.
+ */
 export function readReplicaCounts(document: Document): ReplicaCount[] {
   const found = new Map<string, ReplicaCount>();
   let namespace = "";

@@ -17,7 +17,7 @@ export interface UnsafeRollingUpdate {
   readonly evidence: Evidence;
 }
 
-/** The age, in seconds, up to which a ready pod is assumed not to have joined the ensemble yet. */
+/** A pod that is at most this many seconds old is assumed not to have joined the ensemble yet, even if it is ready. */
 const maxUncheckedAge = 20;
 
 export function readUnsafeRollingUpdates(document: Document): UnsafeRollingUpdate[] {

@@ -1,6 +1,6 @@
 /**
- * Detects Istio sidecars. Before 1.10, Istio forwards connections to 127.0.0.1, but by default a server listens for its peers only
- * on its own address.
+ * Detects Istio sidecars, which can block elections. Istio before 1.10 forwards incoming connections to 127.0.0.1. By
+ * default, a ZooKeeper server does not listen for peers on that address.
  */
 
 import type { Evidence } from "../../model/finding.ts";

@@ -1,6 +1,6 @@
 /**
- * Reads syntax errors in the files that a start script includes with `source`. Bash continues, and starts the server
- * without their settings.
+ * Finds shell errors in environment files that a start script loads with `source`. After such an error, Bash still
+ * starts the server, but the file's settings are missing.
  */
 
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";

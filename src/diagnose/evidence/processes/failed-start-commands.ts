@@ -1,4 +1,7 @@
-/** Reads commands that were meant to start a server or a client, but started nothing. */
+/**
+ * Finds failed attempts to run a script such as zkServer.sh or zkCli.sh, for example with a wrong path or missing
+ * arguments.
+ */
 
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import type { Evidence } from "../../model/finding.ts";

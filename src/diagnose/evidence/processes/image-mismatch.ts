@@ -14,8 +14,8 @@ const mainClassMissing =
 const mentionsContainer =
   /\b(?:kubectl|oc|docker|podman|nerdctl|crictl) (?:\S+ )*(?:logs|run|compose|get|describe|exec|start)\b|\bdocker-compose\b|^[\w.-]+ +\| |CrashLoopBackOff|\bkind: (?:StatefulSet|Deployment|Pod)\b|docker-entrypoint/m;
 /**
- * Matches the name of ZooKeeper's source package, in which Java cannot find the main class either. A binary package
- * ends with -bin.
+ * Matches the name of ZooKeeper's source package, which lacks the "-bin" suffix. Running that package also causes a
+ * "main class not found" error.
  */
 const sourceRelease = /apache-zookeeper-\d+(?:\.\d+)+(?:-\w+)?(?<!-bin)(?:\.tar\.gz|\/)/;
 

@@ -1,4 +1,4 @@
-/** Reads servers that a user killed at a terminal, for example to free a port, and did not start again. */
+/** Finds servers that a user killed in a terminal session and did not restart, for example to free a port. */
 
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -21,7 +21,7 @@ const namesZooKeeper = /zookeeper|QuorumPeer/i;
 const killsAllJava = /\b(?:pkill|killall)\b.*\bjava\b|taskkill.*\bjava(?:\.exe)?\b/i;
 const portLookup = /\b(?:lsof|netstat|ss|findstr|fuser)\b.*?(?::|\s|=|")(\d{2,5})(?:\/tcp)?(?![\w.])/;
 const serverClass = /^(?:QuorumPeerMain|ZooKeeperServerMain)$/;
-/** The default ports of the AdminServer (since 3.5) and for clients. */
+/** ZooKeeper's default ports: 8080 for the AdminServer (since 3.5) and 2181 for clients. */
 const serverPorts: ReadonlySet<number> = new Set([8080, 2181]);
 
 const noResponse = /Error contacting service|ConnectionLoss|Connection refused|\(CONNECTING\)|not currently serving/i;
@@ -33,7 +33,10 @@ const maxKills = 20;
 /** Maximum length of a line that is checked for a kill command. */
 const maxCommandLength = 400;
 
-/** Returns the kills after which the same host shows that the server does not respond, and shows no new start. */
+/**
+ * Finds commands that killed a server. A command counts only if later output on the same host shows no response from
+ * the server, and no restart.
+ */
 export function readManualKills(document: Document): ManualKill[] {
   if (!/kill|fuser/i.test(document.text)) return [];
   const servers = new Set(readProcessList(document).flatMap(({ pid, name }) => (serverClass.test(name) ? [pid] : [])));
@@ -51,7 +54,7 @@ export function readManualKills(document: Document): ManualKill[] {
     const named = numbersIn(line).find((one) => servers.has(one));
     const isByPort = portLookup.test(line);
     const pid = named ?? (isByPort ? holders.find((one) => servers.has(one)) : undefined);
-    // If the owner of a server port is not shown, assume that it is the server that was seen running.
+    // If the user killed an unnamed process on a default ZooKeeper port, assume that the process was the server.
     const isOwn = killsAllJava.test(line) || (isByPort && holders.length === 0 && serverPorts.has(port ?? 0));
     if (pid === undefined && !namesZooKeeper.test(line) && !(isOwn && above.some((one) => serverStarted.test(one))))
       return [];

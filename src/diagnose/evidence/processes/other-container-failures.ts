@@ -1,6 +1,6 @@
 /**
- * Reads failures of other containers in output that mixes several containers. A JVM or a shell prints the same errors
- * for any program, so only the prefix of a line shows which container failed.
+ * Finds failures of containers other than ZooKeeper in combined output, such as that of Docker Compose. JVM and shell
+ * errors look the same for any program, so the line prefix is used to identify the container.
  */
 
 import { exitErrorPatterns } from "../../../logs/messages/exit-errors.ts";
@@ -19,7 +19,10 @@ export interface NeighbourFailure {
 /** The line prefixes of Docker Compose and `kubectl logs --prefix`. */
 const prefix = /^(?:([\w.@-]+) +\| ?|\[pod\/([\w.-]+)\/[\w.-]+\] ?)(?=\S)/;
 const zooKeeperName = /zoo|zk/i;
-/** Failures that arise in the container itself. Other exceptions may be caused by a ZooKeeper that does not respond. */
+/**
+ * The types of failure whose cause lies inside the failing container. Any other exception may be a result of ZooKeeper
+ * not responding.
+ */
 const localFailures: ReadonlySet<string> = new Set([
   ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
 ]);
@@ -31,7 +34,7 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
     return name === undefined ? [] : [{ name, at, said: line.slice(matched.length).replace(/^# /, "").trim() }];
   });
   const names = new Set(lines.map(({ name }) => name));
-  // If no container is named after ZooKeeper, any of them may be a server.
+  // If no container has "zoo" or "zk" in its name, any container may be a server, so report nothing.
   if (names.size < 2 || ![...names].some((name) => zooKeeperName.test(name))) return [];
   return [...names].flatMap((name): NeighbourFailure[] => {
     if (zooKeeperName.test(name)) return [];
@@ -45,8 +48,7 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
       if (entry?.kind !== "failure" || !localFailures.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
       const evidence = document.evidenceAt(at, message);
-      // An error that mentions ZooKeeper, such as that of `cub zk-ready`, is caused by ZooKeeper and not by this
-      // container.
+      // If the error mentions ZooKeeper, as `cub zk-ready` does, blame ZooKeeper rather than this container.
       return [{ name, isEnd: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
     });
   });

@@ -20,8 +20,8 @@ const serverClass = /QuorumPeer(?:Main)?$|ZooKeeperServerMain|ZooKeeperServerEmb
 const jpsCommand = /(?:^|[#$>/;&] *|\b)jps(?: +-[lmvV]+)*\s*"?'?\s*$/;
 
 /**
- * Running servers in `docker ps` and in old and new versions of `docker compose ps`. system-kills.ts reads the stopped
- * ones.
+ * Patterns for a running ZooKeeper container in the output of `docker ps` and `docker compose ps`. See system-kills.ts
+ * for stopped containers.
  */
 const containerRows: readonly RegExp[] = [
   /^[\da-f]{4,64}\s.*zookeeper.*\bUp (?:\d|About|Less).*?(\S+)\s*$/i,
@@ -44,8 +44,8 @@ function readRunningContainers(document: Document): HostProcesses[] {
 }
 
 /**
- * Returns "QuorumPeerMain" for a server in the output of `ps`. Returns "Jps" for the row of the `grep` command, which
- * shows that the listing is complete.
+ * Converts a row of `ps | grep` to the name that `jps` would print. A server becomes "QuorumPeerMain". The `grep`
+ * process becomes "Jps", because either one shows that the listing is complete.
  */
 function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];
@@ -55,7 +55,8 @@ function parsePsProgram(line: string): string | undefined {
 }
 
 /**
- * Returns whether a server runs on each host, from the host's last process listing, and then the running containers.
+ * Returns whether a server is running on each host, according to the host's last process listing. Running containers
+ * are appended to the result.
  */
 export function readHostProcesses(document: Document): HostProcesses[] {
   const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(document.text) ? readRunningContainers(document) : [];
@@ -66,7 +67,8 @@ export function readHostProcesses(document: Document): HostProcesses[] {
   const endListing = () => {
     const own = rows.find(({ name }) => serverClass.test(name));
     const last = rows.at(-1);
-    // The listing is complete only if it includes jps itself, and has no nameless process, which jps could not inspect.
+    // A complete listing includes jps itself. A row without a name means that jps could not inspect a process, so the
+    // listing is incomplete.
     const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== "");
     if (own) found.set(host, { host, isRunning: true, evidence: own.evidence });
     else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });

@@ -8,7 +8,7 @@ import type { Document } from "../document/document.ts";
 
 export interface ServiceUnit {
   readonly by: "systemd" | "supervisor";
-  /** Whether the command returns at once, so that the unit cannot keep a server running. */
+  /** Whether the start command exits immediately, which makes the service manager treat the server as stopped. */
   readonly returns: boolean;
   /** The line that limits the number of open files, if there is one. */
   readonly limit: Evidence | undefined;

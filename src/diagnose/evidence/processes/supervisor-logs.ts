@@ -10,7 +10,7 @@ type Event = "stops" | "serves" | "down" | "list" | "other";
 export interface SupervisorReport {
   readonly by: Supervisor;
   readonly event: Event;
-  /** Identifies the log, if the text contains several. */
+  /** The file and host that this log line belongs to. Used to tell several logs in one input apart. */
   readonly log: LineContext;
   /** The new server list of a "list" event, otherwise "". */
   readonly list: string;

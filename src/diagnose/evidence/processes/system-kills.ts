@@ -71,7 +71,7 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
   ],
   // Kubernetes sends SIGTERM to a container of a running pod only if a probe fails.
   ["probe", /^\s*Exit Code: +143\b/],
-  // The message with the reason comes before the pod state that results from it, because earlier patterns win.
+  // Earlier patterns take precedence. So the message that gives the reason is listed before the resulting pod state.
   [
     "image",
     /Failed to pull image|trying and failing to pull image|manifest (?:for \S+ not found|unknown)|pull access denied/,
@@ -90,15 +90,14 @@ const killers: readonly (readonly [Killer, RegExp])[] = [
   ],
   // Matches a pending pod, unless it is less than 20 seconds old.
   ["pending", /^(?:pod\/)?\S+ +0\/\d+ +Pending\b(?! +\d+ +1?\ds\b)/],
-  // Matches the warning of Docker or Podman about an image for another CPU, with or without the container name before
-  // it.
+  // Matches Docker's or Podman's warning that an image was built for a different CPU architecture.
   [
     "emulated",
     /^(?:\W*\S*(?:zoo|zk)\S* |\W*WARNING:? )?\W*(?:The requested )?image(?:'s)? platform \(\S+\) does not match the (?:detected host|expected) platform/i,
   ],
   ["uncalled", new RegExp(endedWith("126|127"))],
   ["stopped", /exited with code (?:130|143)\b/],
-  // The process ended by itself. Only its own log shows why.
+  // The process exited without being killed. The reason can only be found in the process's own log.
   ["itself", /^(?:pod\/)?\S+ +(\d+)\/(?!\1 )\d+ +(?:(?:Init:)?(?:CrashLoopBackOff|Error)|Running +(?:[5-9]|\d{2,}))\b/],
   // Exclude the exit codes 0, 130 and 143, which a container has when a user stops it.
   ["itself", /\bExited \((?!0\)|130\)|143\))\d+\) .*(?:second|minute|hour)s? ago/],
@@ -124,8 +123,8 @@ const serverLogLine = / - (?:INFO|WARN|DEBUG|TRACE) +\[/;
 const maxLineLength = 4000;
 
 /**
- * The restart count from which the last exit code of a container is reported. With fewer restarts, the exit may be
- * months old.
+ * A container's last exit code is reported only if the container has restarted at least this often. With fewer
+ * restarts, the exit may be months old.
  */
 const manyRestarts = 5;
 
@@ -138,8 +137,8 @@ interface Line {
 }
 
 /**
- * Yields the lines of a text. An "Exit Code" line of `kubectl describe` is yielded only with a high restart count, or
- * if no count follows it.
+ * Yields the lines of a document. Drops an "Exit Code" line of `kubectl describe` if the restart count after it is low,
+ * because that exit may be old.
  */
 function* linesWithRestartCounts(document: Document): Generator<Line> {
   let exit: Line | undefined;
@@ -150,7 +149,7 @@ function* linesWithRestartCounts(document: Document): Generator<Line> {
     else yield exit && Number(started) >= manyRestarts ? { ...exit, started } : { at, line, started };
     if (started) exit = undefined;
   }
-  // Yield an exit code that no restart count follows, because the text may be an excerpt.
+  // If the input ends before the "Restart Count" line, keep the exit code. The input may be an excerpt.
   if (exit) yield exit;
 }
 
@@ -162,8 +161,8 @@ function parseExitCode(line: string): ExitCode | undefined {
 }
 
 /**
- * Returns the most informative report for each process, from kubectl describe, get and events, docker, journalctl and
- * dmesg.
+ * Finds why processes ended, in the output of kubectl, docker, journalctl and dmesg. Returns the most informative
+ * reason for each process.
  */
 export function readSystemKills(document: Document): SystemKill[] {
   const kills = new Map<string, SystemKill & { readonly rank: number }>();
@@ -196,7 +195,7 @@ export function readSystemKills(document: Document): SystemKill[] {
     const inspected = parseDockerInspectName(line);
     const before = inspected && kills.get("");
     if (before) {
-      // docker inspect prints how a container ended before it prints the name.
+      // `docker inspect` prints the exit status before the container's name, so assign the status to the name now.
       kills.delete("");
       if (inspected.sid !== undefined) kills.set(inspected.name, { ...before, ...inspected });
     }
@@ -209,7 +208,7 @@ export function readSystemKills(document: Document): SystemKill[] {
     if (code !== undefined) codes.set(place, code);
     const rank = killers.findIndex(([, pattern]) => pattern.test(line));
     const by = killers[rank]?.[0];
-    // Emulation does not end a container, so it is reported in addition to an exit.
+    // Running under CPU emulation does not stop a container, so record emulation separately from an exit.
     const key = by === "emulated" ? `${place} ${by}` : place;
     if (!by || rank >= (kills.get(key)?.rank ?? killers.length)) continue;
     // Skip workloads that are not ZooKeeper servers.

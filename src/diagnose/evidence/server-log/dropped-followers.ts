@@ -19,7 +19,10 @@ interface DroppedFollower extends Occurrence {
 
 export class DroppedFollowers {
   readonly #hosts = new Map<string, DroppedFollower>();
-  /** The last error about a follower's connection, until a later line gives the follower's address. */
+  /**
+   * The most recent error about a follower's connection. It is held here until a later log line gives the follower's
+   * address.
+   */
   #open: { readonly record: LogRecord; readonly isSilent: boolean } | undefined;
 
   note(record: LogRecord): void {

@@ -9,7 +9,7 @@ import { countOccurrence, type Occurrence } from "../../model/repeated-log-messa
 export interface FailureCount extends Occurrence {
   readonly signature: string;
   readonly sid: number;
-  /** The number of the log that contains the messages. */
+  /** The number that identifies the server log in which the messages occur. */
   readonly stream: number;
   /** The variable parts of the first message, by name. */
   readonly args: Readonly<Record<string, string>>;
@@ -19,7 +19,7 @@ export interface FailureCount extends Occurrence {
 /** Maximum number of distinct messages that are counted, which limits the memory used for a damaged log. */
 const maxEntries = 2000;
 
-/** Counts failure messages that need no context from other lines. */
+/** Counts failure messages that can be interpreted without looking at other log lines. */
 export class FailureCounts {
   readonly #all = new Map<string, FailureCount>();
 

@@ -23,11 +23,14 @@ const maxErrors = 200;
 export interface LastError {
   readonly said: Evidence;
   readonly reason: string | null;
-  /** Whether ZooKeeper logged it, and not another program that shares the log. */
+  /** Whether the error comes from ZooKeeper rather than from another program that writes to the same log. */
   readonly isOurs: boolean;
 }
 
-/** Matches ZooKeeper's packages, its class names before a line number, and the myid in its log layouts. */
+/**
+ * Matches signs that ZooKeeper wrote a log line: a ZooKeeper package name, a ZooKeeper class with a line number, or
+ * `[myid:`.
+ */
 const zooKeeperMarker =
   /org\.apache\.zookeeper|\bo\.a\.z\.|\[myid[:=]|\b(?:Quorum|Leader|Learner|Follower|Observer|File|ZooKeeper|ZK)\w*[@:]\d/;
 
@@ -38,9 +41,9 @@ export function isZooKeeperLine(line: string): boolean {
 export interface TailSummary {
   /** The time of the last line, in ms since 1970. */
   readonly ms: number;
-  /** Whether there are lines below level WARN. */
+  /** Whether the log contains INFO, DEBUG or TRACE lines. */
   readonly isFull: boolean;
-  /** Whether the last line is one of the environment lines of a starting server. */
+  /** Whether the log ends with a "Server environment:" line, which a server prints while starting. */
   readonly isStarting: boolean;
   /** When the server last started, judged by "Reading configuration from", in ms since 1970. */
   readonly beganMs: number;
@@ -52,11 +55,11 @@ export interface TailSummary {
   readonly name: string | undefined;
   /** The number of lines, or undefined if the log is long. */
   readonly length: number | undefined;
-  /** Whether the output of a start script or an image precedes the log. */
+  /** Whether the log is preceded by the startup banner of zkServer.sh or a Docker image. */
   readonly begins: boolean;
   /** When the server last established a client session, in ms since 1970. */
   readonly servedMs: number;
-  /** Whether all messages share a word, as in the output of grep. */
+  /** Whether the log looks like grep output, because all of its messages contain the same word. */
   readonly isGrepOutput: boolean;
 }
 
@@ -96,8 +99,8 @@ export class TailBuffer {
   }
 
   /**
-   * The number of lines that each container has in the log, if it is the same for all. Null if it differs, and
-   * undefined if the log is long.
+   * The number of log lines per container, if all containers have the same number. Null if the numbers differ.
+   * Undefined if the log is too long to fit in the buffer.
    */
   get linesOfEach(): number | null | undefined {
     if (!this.isWhole) return undefined;
@@ -187,7 +190,8 @@ export async function summarizeTail<K extends KnownLog>(
     if (own.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
-    // Compute how far this server's clock is ahead of the corrected times that its recognized records have.
+    // Timestamps may have been corrected for clock skew. Get the correction by comparing one line's raw and corrected
+    // times.
     const known = own.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const aheadMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = own.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - aheadMs;
@@ -218,7 +222,7 @@ export async function summarizeTail<K extends KnownLog>(
   });
 }
 
-/** Returns the last error, and the errors that precede it without a pause. */
+/** Returns the final burst of errors: the last error and the errors leading up to it, at most `burstGapMs` apart. */
 function lastBurst(errors: readonly TailLine[]): readonly TailLine[] {
   const isBegin = ({ ms }: TailLine, at: number) => at === 0 || ms - (errors[at - 1]?.ms ?? ms) > burstGapMs;
   const begin = errors.findLastIndex(isBegin);
@@ -264,7 +268,7 @@ function lengthOf(servers: number, lines: readonly string[], own: readonly TailL
   return servers === 1 ? lines.filter((line) => line !== "").length : own.length;
 }
 
-/** Returns the part of a line before its message, which contains the level. */
+/** Returns the prefix of a log line, up to the message text. The prefix includes the log level. */
 function headOf({ line, text }: TailLine, lines: readonly string[]): string {
   const whole = lines[line - 1] ?? "";
   const at = text === "" ? -1 : whole.indexOf(text);

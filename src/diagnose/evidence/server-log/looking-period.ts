@@ -9,20 +9,20 @@ export interface LookingPeriod {
   until: number;
   /** When the first vote of each peer arrived, in ms since 1970. */
   readonly heard: Map<number, number>;
-  /** When each peer last sent a vote, or a connection to it last failed, in ms since 1970. */
+  /** For each peer, the time of the last vote received or the last failed connection, in ms since 1970. */
   readonly latest: Map<number, number>;
-  /** For each peer, the longest time span without a message from it that was followed by a vote. */
+  /** For each peer, the longest silence that ended with a vote from that peer. */
   readonly silent: Map<number, TimeSpan>;
   /**
-   * The connections that the server opened and then dropped, by peer. It does so when the peer has a higher id and must
-   * connect back.
+   * For each peer, the connections that this server opened and then closed. A server closes its connection to a peer
+   * with a higher id, and waits for that peer to connect back.
    */
   readonly dropped: Map<number, Occurrence>;
   /** Peers whose connection broke. */
   readonly lost: Map<number, Occurrence>;
   longestWaitMs: number;
   timeouts: Occurrence | undefined;
-  /** Whether a notification arrived whose sender is cut off in the log. */
+  /** Whether a vote arrived from an unknown sender, because the log line is truncated. */
   hearsUnknown: boolean;
   /** The peers whose last vote says that they follow or lead, with the leader and the round of that vote. */
   readonly found: Map<number, { readonly leader: number | null; readonly round: number }>;
@@ -35,7 +35,9 @@ export interface LookingPeriod {
   longestGapMs: number;
 }
 
-/** Returns the longest time span in a LOOKING period without a vote from a peer or a failed connection to it. */
+/**
+ * Returns the longest span of a LOOKING period in which no vote arrived from `peer` and no connection to `peer` failed.
+ */
 export function longestSilence(looking: LookingPeriod, peer: number, until = looking.until): TimeSpan {
   const { since, latest, silent } = looking;
   const now = { from: latest.get(peer) ?? since.ms ?? until, to: until };

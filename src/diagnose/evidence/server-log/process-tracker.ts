@@ -1,4 +1,4 @@
-/** Tracks how the successive processes of one server ended. */
+/** Tracks the starts and exits of one server's process across restarts. */
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
@@ -34,7 +34,7 @@ const relatedErrorMs = 30_000;
 
 const maxOverlappingStarts = 10;
 
-/** The threads of one process may log this far out of order, in ms. */
+/** The log timestamps of different threads in one process may be out of order by up to this many ms. */
 const overlapMs = 1000;
 
 /** Signatures of the messages after which a process, or one of its threads, ends. */
@@ -65,7 +65,10 @@ interface PendingError {
   reason: string | null;
   /** Later repetitions of the error, which show that the process was still running. */
   again?: Occurrence;
-  /** Whether the process has begun to lead or follow since. A new role has new request processor threads. */
+  /**
+   * Whether the server has become a leader or follower since the error. A change of role replaces the request processor
+   * threads.
+   */
   hasNewRole?: boolean;
 }
 
@@ -78,11 +81,11 @@ export class ProcessTracker {
   /** Whether the last process has logged its exit. */
   isOver = false;
   /**
-   * The starts of processes that overlap in time. They show that the logs of several servers with one id were joined
-   * into one file.
+   * The start lines of processes that ran at the same time. An overlap means that one file combines the logs of several
+   * servers with the same id.
    */
   twins: readonly Evidence[] = [];
-  /** The shortest time for which two processes in this log ran at once, in ms. */
+  /** The length of the shortest overlap between two processes in this log, in ms. */
   twinMs = 0;
   #start: Evidence | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
@@ -94,7 +97,7 @@ export class ProcessTracker {
   /** A warning that is not fatal itself, but explains a later "Invalid config". */
   #hint: PendingError | undefined;
   #hasRun = false;
-  /** Whether the log has "Starting quorum peer", which a log at level WARN lacks. */
+  /** Whether the log contains "Starting quorum peer". That message is missing if the log level is WARN. */
   #saysStarts = false;
   #series: readonly ProcessStart[] = [];
   #leads = false;
@@ -139,7 +142,9 @@ export class ProcessTracker {
     this.#latestMs = Math.max(this.#latestMs, record.ms);
   }
 
-  /** Counts a pending error at the end of the log as the end of its process. */
+  /**
+   * Handles the end of the log. If the last process logged a fatal error but no exit, records that error as its exit.
+   */
   finish(): void {
     if (this.#pending) this.#recordEnd(null, this.#pending.said);
   }
@@ -151,12 +156,12 @@ export class ProcessTracker {
   }
 
   /**
-   * Records that the server leads or follows with a quorum. If one of its threads died in an earlier role, marks that
-   * failure as survived.
+   * Records that the server leads or follows with a quorum. If a thread died before the server took this role, records
+   * that the process survived the failure.
    */
   #recordServing(): void {
     const pending = this.#pending;
-    // A full disk or a lack of memory does not count as survived, because it remains after the thread is replaced.
+    // Disk errors and memory errors persist after the thread is replaced, so do not mark them as survived.
     const isLasting = classifyDiskError(pending?.reason ?? "") || /OutOfMemoryError/.test(pending?.reason ?? "");
     if (pending?.signature === "cannot-go-on" && pending.hasNewRole && !isLasting) {
       const end = this.#recordEnd(null, pending.said);
@@ -191,7 +196,8 @@ export class ProcessTracker {
   }
 
   #recordExit(code: number | null, evidence: Evidence): void {
-    // A normal exit has code 0 or no code. A failed process may log the same, but it logs its error first.
+    // Exit code 0 or no code usually means a normal exit. Treat it as a failure only if the process logged a fatal
+    // error first.
     if (code !== null && code !== 0) this.#recordEnd(code, evidence);
     else if (this.#pending) this.#recordEnd(null, evidence);
     else if (!this.isOver) this.#isExplained = false;
@@ -235,12 +241,12 @@ export class ProcessTracker {
       const shown = (hint ?? (isNamed ? before : undefined))?.said ?? evidenceOf(record);
       // An OutOfMemoryError below an error that is already recorded is the reason for that error.
       if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
-      // Keep the script's disk error. Later errors are about the file that it could not write.
+      // Keep the start script's disk error. Later errors only result from the file that the script could not write.
       else if (this.#pending?.signature === "script-failed" && classifyDiskError(this.#pending.reason ?? "")) return;
       // Keep a specific error of the JVM or the start script if only a generic one follows it.
       else if (beforeStart.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
-      // Record a new error, but not a repeat: several threads may log the same error, and the first is closest to the
-      // cause.
+      // Record the error only if it differs from the pending one. Several threads may log the same error, and the first
+      // line is closest to the cause.
       else if (
         !this.#pending ||
         (reason === null ? signature !== this.#pending.signature : reason !== this.#pending.reason)
@@ -299,8 +305,8 @@ function informativeReason(reason: string | null): string | null {
 const selfExplanatory: ReadonlySet<string> = new Set(["out-of-memory", "no-jvm", "jvm-crashed", "script-failed"]);
 
 /**
- * Returns the exception inside a message. The message may be an exception, or one may follow it if line breaks were
- * lost.
+ * Extracts the exception from a log message. The exception may be the whole message, or may follow the message text if
+ * line breaks were lost.
  */
 function parseException(text: string, signature: string): string | null {
   if (selfExplanatory.has(signature))
