@@ -12,8 +12,8 @@ interface Link {
 }
 
 /**
- * Looks up which network links between servers are slow, lossy or cut. Immutable. A simulation has one only if its
- * scenario configures an individual link.
+ * Looks up which network links between servers are slow, lossy or cut. Instances are immutable. A simulation uses this
+ * class only if its scenario configures individual links.
  */
 export class Links {
   readonly #network: Network;

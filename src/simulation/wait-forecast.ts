@@ -5,8 +5,8 @@ const minSample = 20_000;
  */
 const safetyFactor = 1.05;
 /**
- * If a cluster never stops changing, its event rate is measured only after this multiple of the protocol's `quietMs`
- * has passed, and over a span that is at least as long.
+ * The warm-up time before measuring the event rate of a cluster that never becomes quiet, as a multiple of the
+ * protocol's `quietMs`. The measurement must then last at least as long again.
  */
 const quietPeriodsBeforeSampling = 50;
 
@@ -35,7 +35,10 @@ export class WaitForecast {
    */
   #sinceWarmUp: Sample | undefined;
 
-  /** @param quietMs the time without new events after which the protocol only repeats itself */
+  /**
+   * @param quietMs how long the cluster must stay unchanged, in ms, before it is assumed to produce only routine events
+   * such as heartbeats
+   */
   constructor(startMs: number, endMs: number, quietMs: number, limit: number) {
     this.#endMs = endMs;
     this.#quietMs = quietMs;
@@ -44,9 +47,11 @@ export class WaitForecast {
   }
 
   /**
-   * Records the count at a virtual time, and returns whether it will exceed the limit.
+   * Records the event count at virtual time `nowMs`. Returns whether the count is predicted to exceed the limit before
+   * the wait ends.
    *
-   * @param lastNewsMs when something last happened that was not a repetition
+   * @param lastNewsMs the time of the last real change in the cluster, as opposed to a routine event such as a
+   * heartbeat
    */
   exceedsLimit(nowMs: number, count: number, lastNewsMs: number): boolean {
     if (!this.#sinceNews || this.#sinceNews.startMs < lastNewsMs)
@@ -63,8 +68,8 @@ export class WaitForecast {
     const spanMs = nowMs - sample.startMs;
     const counted = count - sample.startCount;
     if (spanMs < minSpanMs || counted < minSample) return false;
-    // Underestimate the event rate by adding `quietMs` to the measured span, because the span may end just after a
-    // burst.
+    // Events come in bursts, so a sample that ends just after a burst overstates the rate. Add `quietMs` to the
+    // sample's duration to keep the estimate low.
     const rate = counted / (spanMs + this.#quietMs);
     return count + rate * (this.#endMs - nowMs) > safetyFactor * this.#limit;
   }

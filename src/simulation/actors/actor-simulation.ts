@@ -28,9 +28,9 @@ export const maxInputs = 5_000_000;
 export const maxKeptWaitLines = 500_000;
 
 /**
- * The delay in ms before a resumed server handles the events that it missed. All its threads resume at once, in no
- * fixed order. A former leader may therefore answer clients before another thread learns that it was replaced
- * (Curator's Tech Note 10). This is the clock's smallest unit; a busy machine takes longer.
+ * The delay in ms before a server that resumes from a pause handles the events that it missed. In a real process, all
+ * threads resume at once, in no fixed order. A replaced leader may therefore answer clients before it learns that it
+ * was replaced (Curator's Tech Note 10). 1 ms is the smallest possible delay here; a busy machine takes longer.
  */
 const catchUpMs = 1;
 
@@ -103,11 +103,12 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Performs a scenario step's action, and lets the servers send the messages that the previous step told them to hold
-   * back. A fault is applied first, so that it can drop those messages.
+   * Performs a scenario step's action, such as a crash or a write. Also lets the servers send any messages that the
+   * previous step made them withhold. A fault is applied before those messages are sent, so that the fault can drop
+   * them.
    */
   #begin(action: Action): void {
-    // A server that was holding messages back sends them before it pauses. The replies wait until it resumes.
+    // Let a server send its withheld messages before it is paused. It handles the replies only after it resumes.
     if (action.kind === "pause") {
       for (const sid of action.sids) if (this.#presence.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
@@ -175,7 +176,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #start(sid: number, reason: "start" | "restart"): void {
-    // A server that shut itself down, or ignored a command to stop, is still marked as up. Crash it before the start.
+    // A server that shut itself down, or ignored a command to stop, is still marked as up. Crash the server first, so
+    // that it can be started again.
     if (this.#presence.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -207,8 +209,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Tells every process connected to the crashed server `gone` that the connection broke. Paused ones are told on
-   * resuming.
+   * Notifies every process connected to the crashed server `gone` that the connection broke. A paused process is
+   * notified when it resumes.
    */
   #disconnect(gone: number): void {
     for (const address of this.#states.keys()) {
@@ -322,7 +324,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Simulates until `ms` after `begin`, the virtual time at which scenario step number `index` (0-based) started.
+   * Runs the simulation until the virtual time `begin + ms`. `begin` is the start time of the current scenario step,
+   * and `index` is that step's 0-based number.
    *
    * @throws InputError as soon as it is clear that the wait would produce too many events or trace lines
    */
@@ -335,8 +338,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const linesBefore = this.#report.lines;
       this.#now = next;
       this.#runDueEvents();
-      // Count trace lines against the limit for waiting only after the election that the step caused is over. With
-      // 1,001 servers, that election alone has millions of lines.
+      // The limit on trace lines applies only to idle waiting, so skip the first `quietMs`, in which the step may cause
+      // an election. With 1,001 servers, one election alone has millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastNews)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);

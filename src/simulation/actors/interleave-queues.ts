@@ -1,8 +1,8 @@
 /**
- * Merges queues into one list in a random order that keeps each queue's own order. Each draw picks one of the queues that
- * still have items, counted from the first. A Fenwick tree finds that queue, so n items take O(n log n) time.
+ * Merges queues into one list in random order, keeping the order within each queue. Each item is taken from a randomly
+ * chosen non-empty queue. A Fenwick tree finds that queue, so n items take O(n log n) time.
  *
- * @param queues none of them empty
+ * @param queues the queues to merge, which must not be empty
  * @param random returns a number in [0, 1); called once per item
  */
 export function interleave<T>(queues: readonly (readonly T[])[], random: () => number): T[] {

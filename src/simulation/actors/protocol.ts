@@ -63,8 +63,9 @@ export type Effect<M, E> =
     }
   /**
    * Sets a named timer, replacing any running timer of that name. If `ms` is a range, the delay is chosen at random.
-   * `awaited` marks a timer whose expiry may change something: the scenario step does not end before it fires, provided
-   * that it was set within `quietMs` of the last change.
+   *
+   * Set `awaited` if the timer's expiry may change the cluster's state. The scenario step then does not end before the
+   * timer fires. This applies only to timers set within `quietMs` of the last change.
    */
   | {
       readonly kind: "timer";
@@ -72,8 +73,8 @@ export type Effect<M, E> =
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
       /**
-       * A group name for timers that are already running when the simulation starts. Timers in one group share a random
-       * number, so their delays lie at the same relative position in their [min, max] ranges.
+       * A group name for timers that are already running when the simulation starts. All timers in a group use the same
+       * random number. For example, if one timer gets the middle of its [min, max] range, so do the others.
        */
       readonly together?: string;
     }
@@ -151,8 +152,10 @@ export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   quietMs(ensemble: Ensemble<O>): number;
   /**
    * Returns a lower bound on the number of inputs (messages and timer expiries) in one election among `servers`
-   * servers. Assume that all reach each other and have just started or seen their leader crash. A run is refused in
-   * advance if the bound exceeds the simulation's limit, so it must never be too high.
+   * servers. Assume that the network is intact, and that the servers have just started or have just seen their leader
+   * crash.
+   *
+   * The bound must never be too high: a run is refused in advance if the bound exceeds the simulation's limit.
    */
   minElectionInputs?(servers: number): number;
   outcome(view: ClusterView<S>, ensemble: Ensemble<O>): Outcome;

@@ -5,7 +5,7 @@ interface Timer {
   readonly name: string;
   readonly due: number;
   /**
-   * The virtual time at which the timer was set. Undefined if the scenario step may end without waiting for the timer.
+   * If the scenario step must wait for this timer, the virtual time at which the timer was set. Otherwise undefined.
    */
   readonly awaitedSince: number | undefined;
   /** A sequence number. Timers that are due at the same time fire in the order they were set. */

@@ -2,7 +2,10 @@ import type { MembersEvent, TraceCluster, TraceServer } from "../format/events.t
 
 type Lists = Pick<MembersEvent, "voters" | "observers">;
 
-/** Applies a membership change to a list of servers. A server on neither list becomes a non-voting non-member. */
+/**
+ * Updates the servers' roles after a membership change. A server that is in neither `voters` nor `observers` gets the
+ * role "observer" and is marked as a non-member.
+ */
 export function applyMembership<Server extends Pick<TraceServer, "sid" | "role" | "member">>(
   servers: readonly Server[],
   { voters, observers = [] }: Lists,

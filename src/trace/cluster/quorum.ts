@@ -1,6 +1,6 @@
 import type { TraceCluster } from "../format/events.ts";
 
-/** How close a set of supporters is to a quorum. */
+/** The number of votes in favour of a server, compared with the number that a quorum needs. */
 export interface Support {
   /** Whether the quorum is counted in individual votes or, for a hierarchical quorum, in groups of servers. */
   readonly unit: "votes" | "groups";
@@ -50,7 +50,7 @@ export function majorityOf(total: number): number {
   return Math.floor(total / 2) + 1;
 }
 
-/** Checks whether the support reaches the quorum size, which may itself be a guess. */
+/** Checks whether there are enough votes for a quorum. For a trace from logs, the required number may be a guess. */
 export function isQuorum({ have, need }: Support): boolean {
   return have >= need;
 }

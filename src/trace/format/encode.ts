@@ -6,8 +6,8 @@ import type { AnyLine } from "./protocol-events.ts";
 /** Encodes a trace line of any protocol as NDJSON, including the line break. */
 export function encodeLine(line: TraceLine | AnyLine): string {
   const json = JSON.stringify(toJson(line));
-  // Escape terminal control characters, but only in the header and in events from real logs: only they have untrusted
-  // text.
+  // Only the header and events from real logs can contain untrusted text. Escape terminal control characters in those
+  // lines.
   return `${line.type === "trace" || "log" in line ? escapeJsonForTerminal(json) : json}\n`;
 }
 

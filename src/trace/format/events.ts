@@ -57,13 +57,19 @@ export type StateReason =
   | "quorum-never"
   /** The server did not finish synchronizing with its leader in time. */
   | "sync-timeout"
-  /** The leader rejected the server for having newer data, or proposed an epoch below its acceptedEpoch. */
+  /**
+   * The leader is behind this server. Either the leader rejected the server for having newer data, or the leader
+   * proposed an epoch below the server's acceptedEpoch.
+   */
   | "leader-behind"
   /** The server exited at startup because its currentEpoch is older than its last zxid. */
   | "epoch-behind"
   /** The leader used up the zxid counter and needs a new epoch. */
   | "zxid-rollover"
-  /** `elected`: the server decided with a quorum of votes. `joined`: it joined an established leader. */
+  /**
+   * `elected`: the server chose its leader after counting a quorum of votes. `joined`: the server joined a leader that
+   * was already established.
+   */
   | "elected"
   | "joined"
   /** Logs only: the server stopped following or leading, and the log gives no reason. */
@@ -73,8 +79,8 @@ export type StateReason =
   /** Logs only: the process logged its exit. */
   | "exited"
   /**
-   * Logs only: no state change was logged. This is the state that the server had when its log starts or, if it has no
-   * log, the state that other servers saw in its notifications.
+   * Logs only: the server's state is known, but no state change was logged. If the server has a log, this is its state
+   * at the start of that log. Otherwise it is the state that other servers saw in its notifications.
    */
   | "heard";
 
@@ -123,12 +129,14 @@ export interface Header {
   readonly protocol: string;
   readonly cluster: TraceCluster;
   /**
-   * Set in a counterexample of `zk-elect check`. The check chose the delays from step number `step` on, so simulating
-   * `cluster` gives a different run. The property is violated at this `line`, where the header is line 1.
+   * Set if the trace is a counterexample found by `zk-elect check`. `property` is the violated property, and `line` is
+   * the trace line of the violation (the header is line 1). From scenario step `step` onwards, the checker chose the
+   * delays, so simulating `cluster` gives a different run.
    */
   readonly check?: { readonly property: string; readonly step: number; readonly line: number };
   /**
-   * Logs only: the files that were read, and how many ms each server's clock was ahead of the first server's, by sid.
+   * Logs only: `files` lists the log files that were read. `skew` says, by sid, how many ms each server's clock was
+   * ahead of the first server's clock.
    */
   readonly logs?: { readonly files: readonly string[]; readonly skew?: Readonly<Record<string, number>> };
 }
@@ -202,11 +210,14 @@ export interface ReceiveEvent extends OfServer {
   readonly outcome: "adopted" | "kept" | "ignored" | "replied" | "joined";
   readonly by: Reason;
   /**
-   * Set if the notification came from a newer election (`by` is "electionEpoch"), which makes the receiver vote afresh:
-   * the rule that decided between the sender's vote and the receiver's initial vote.
+   * Set if the notification came from a newer election (`by` is "electionEpoch"). The receiver then votes again, by
+   * comparing the sender's vote with its own initial vote. This field is the rule that decided that comparison.
    */
   readonly rule?: Rule;
-  /** Set if two processes logged the same sid at the same time, and the second of them received this notification. */
+  /**
+   * Set if the receiver's sid is a duplicate: two processes logged the same sid at the same time, and the second
+   * process received this notification.
+   */
   readonly claimed?: true;
 }
 
@@ -235,8 +246,8 @@ export interface DecideEvent extends OfServer {
   readonly vote: Vote;
   readonly round: number;
   /**
-   * The servers whose votes the deciding server had counted when it chose the leader. More may have voted the same way
-   * later.
+   * The servers whose votes this server had counted when it chose the leader. Other servers may have voted for the same
+   * leader later.
    */
   readonly supporters: readonly number[];
 }
@@ -282,8 +293,8 @@ export interface PhaseEvent extends OfServer {
     /** The zxid ranges of the transactions that the learner drops while synchronizing with the leader, in order. */
     readonly discarded?: readonly ZxidRange[];
     /**
-     * Transactions that a TRUNC removes from the log but that stay in the data tree, because the reloaded snapshot
-     * contains them (ZOOKEEPER-1549). In a trace from logs, they appear in the `broadcast` event.
+     * Transactions that a TRUNC removed from the transaction log but not from the data tree. They survive because the
+     * reloaded snapshot contains them (ZOOKEEPER-1549). In a trace from logs, this field is on the `broadcast` event.
      */
     readonly inTree?: readonly ZxidRange[];
     readonly received?: readonly ZxidRange[];
@@ -298,8 +309,8 @@ export interface EpochEvent extends OfServer {
   readonly epoch: number;
   readonly was: number;
   /**
-   * Set when a leader chooses a new epoch: the acceptedEpoch of the leader and of each server connected to it. The new
-   * epoch is the highest of them plus one.
+   * Set when a leader chooses a new epoch. Lists the acceptedEpoch of the leader and of each server connected to it.
+   * The new epoch is the highest of these values plus one.
    */
   readonly heard?: readonly { readonly sid: number; readonly epoch: number }[];
 }

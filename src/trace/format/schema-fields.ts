@@ -1,4 +1,4 @@
-/** The schema for a non-negative integer. */
+/** Schemas for the fields that many trace events share, such as sids, times and zxids. */
 import * as v from "valibot";
 
 export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));

@@ -8,8 +8,8 @@ import type { LineSchema } from "../format/schema.ts";
 import { zxidTransform } from "../format/schema-fields.ts";
 
 /**
- * Validates and transforms a parsed JSON value, or returns undefined to leave it to valibot. It may modify the value in
- * either case.
+ * Validates and converts a parsed JSON value. Returns undefined if the value needs the full, slower validation by the
+ * valibot library. The value may be modified in place, even if undefined is returned.
  */
 export type FastValidator = (value: unknown) => unknown;
 
@@ -58,7 +58,8 @@ function checkOf(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // Validators modify objects and arrays in place, so two of them cannot be tried on one value. Use valibot instead.
+  // A failed check may already have modified an object or array, so a second alternative cannot be tried on the same
+  // value. Leave such unions to the valibot library.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(checkOf);
   return (value) => {

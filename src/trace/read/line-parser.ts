@@ -46,7 +46,10 @@ export class LineParser {
   }
 }
 
-/** Masks the log text that an event quotes. Earlier versions wrote it into traces with its secrets. */
+/**
+ * Masks secrets in an event's `detail` field, which quotes a server's log. Traces written by earlier versions of
+ * zk-elect may contain unmasked secrets there.
+ */
 function maskDetail(line: TraceLine): TraceLine {
   return line.type === "state" && typeof line.detail === "string"
     ? { ...line, detail: maskSecrets(line.detail) }

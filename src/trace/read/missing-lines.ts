@@ -9,7 +9,10 @@ interface ServerGap {
   readonly place: number;
 }
 
-/** Missing `receive` events: the trace has `votes` of them, but its result counts `of`. */
+/**
+ * Describes `receive` events that are missing from a trace. `votes` is the number found, and `of` is the number that
+ * the trace's result line reports.
+ */
 interface VoteGap {
   readonly votes: number;
   readonly of: number;
@@ -45,7 +48,8 @@ export class GapFinder {
       this.#states = initialServerStates(line.cluster);
       this.#isSimulation = line.source === "simulation";
       this.#votes = line.protocol === "zookeeper";
-      // Some protocols treat an observer like any other server, so its initial state is unknown.
+      // Do not check an observer's initial state in protocols other than ZooKeeper's. Some of them treat an observer
+      // like any other server, so the header does not determine that state.
       for (const { sid, role } of line.cluster.servers)
         if (!this.#votes && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {

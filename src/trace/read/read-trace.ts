@@ -132,8 +132,8 @@ class LineReader {
   }
 
   /**
-   * Checks whether a piece of JSON could be the cut-off last line of a truncated trace. That excludes the header, and
-   * text after the result line.
+   * Checks whether a piece of JSON could be the incomplete last line of a truncated trace. Returns false for the header
+   * line, and for text after the result line.
    */
   #endsBy({ text, open }: JsonFragment): boolean {
     return open && this.#previous !== undefined && (this.#previous !== "result" || text === "");
@@ -156,7 +156,7 @@ function withoutHeader({ text, line }: JsonFragment): TraceError {
     if (typeof t === "number") return new TraceError(line, "", ["headless", header]);
     if (typeof type === "string") return new TraceError(line, "", ["otherDocument", quote(type)]);
   } catch {
-    // The input is not JSON.
+    // The input is not JSON, so use the general error below.
   }
   return notATrace(line);
 }
@@ -188,7 +188,10 @@ async function* pieces(chunks: AsyncIterable<string> | Iterable<string>): AsyncG
 
 /** If a pasted trace is preceded by other text, it must begin within this many UTF-16 units of the input's start. */
 const maxPreambleLength = 4096;
-/** At most this many UTF-16 units of a trace's first line are buffered before the input's layout is decided. */
+/**
+ * Maximum length of a trace's first line, in UTF-16 units, that is buffered to detect whether the input has one JSON
+ * object per line.
+ */
 const longLine = 1 << 16;
 
 function stripByteOrderMark(begin: string): string {
@@ -202,7 +205,8 @@ function splitterOf(begin: string): Splitter {
 }
 
 function plainSplitterOf(begin: string): Splitter {
-  // Reject input that does not start like JSON at once, because it may be endless or have no line breaks.
+  // Fail early if the input does not start like JSON. Reading on is unsafe, because the input may be endless or have no
+  // line breaks.
   if (!/^\s*[{[]/.test(begin)) throw notATrace(1);
   if (begin.trimStart().startsWith("[")) return arraySplitter();
   return isCompleteJson(begin.trimStart().split("\n", 1)[0] ?? "") ? new LineSplitter() : objectSplitter();

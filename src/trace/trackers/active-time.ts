@@ -11,7 +11,10 @@ export class ActiveTimeClock {
   #now = 0;
   /** The trace timestamp, in ms, up to which elapsed time has been processed. */
   #counted = 0;
-  /** The trace timestamp at which the current scenario step's `wait` ends. Idle time before it counts as elapsed. */
+  /**
+   * The trace timestamp at which the current `wait` step ends. Until then, idle time is counted too, because the
+   * scenario asked for it.
+   */
   #waitUntil = 0;
 
   /** The elapsed time so far in ms, without the idle period at the end of each scenario step. */

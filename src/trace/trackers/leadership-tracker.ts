@@ -30,7 +30,10 @@ export class LeadershipTracker {
     return [...this.#leaders].sort((a, b) => a - b);
   }
 
-  /** True if there is no leader although one is expected, because there was one before or a server has started. */
+  /**
+   * True if there is currently no leader. It stays false at the beginning of a trace, until a server has started or
+   * there has been a leader.
+   */
   get isVacant(): boolean {
     return this.#expected && this.#leaders.size === 0;
   }

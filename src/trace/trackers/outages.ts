@@ -37,22 +37,24 @@ export interface Outage {
    */
   readonly endedBy: number | null;
   /**
-   * Set if a scenario step, such as a restart, ended the outage: its action, and the time from it to the end of the
-   * outage. The outage's full length is then unknown, because the scenario does not say when the step happened. Absent
-   * if a `wait` step does specify that.
+   * Set if the outage ended only because of a scenario step, such as a restart. Holds the step's action, and the time
+   * from that step to the end of the outage.
+   *
+   * The outage's full length is then unknown, because the scenario does not say when the step happened. If a `wait`
+   * step does specify the timing, this field is absent.
    */
   readonly revival?: Revival;
   /** The first phase of the outage: the ms until some server noticed the failure and started an election. */
   readonly noticedMs: number;
-  /** Why the first server to notice the outage started an election. */
+  /** The reason for the first change to LOOKING in this outage, such as "leader-lost". */
   readonly reason: StateEvent["reason"] | undefined;
   /** How long the outage was prolonged, in ms, because too few servers for a quorum were running and connected. */
   readonly tooFewMs: number;
   /** How long the outage was prolonged, in ms, by leaders that were elected but never served clients. */
   readonly vainMs: number;
   /**
-   * How long the new leader needed to collect a quorum of votes, in ms. `waitMs` is the time from then until it
-   * decided, and `servingMs` the time from its decision until it served clients.
+   * The time in ms that the new leader needed to collect a quorum of votes. The next phase, `waitMs`, lasts until the
+   * leader's decision. The last phase, `servingMs`, lasts until the leader serves clients.
    */
   readonly votesMs: number;
   readonly waitMs: number;
@@ -96,7 +98,10 @@ export class OutageTracker {
   #served: number | undefined;
   /** When the current outage began: `at` is the time on the `ActiveTimeClock`, and `t` is the trace timestamp. */
   #lost: { readonly at: number; readonly t: number } | undefined;
-  /** The time of the current events. All events with the same time are evaluated together. */
+  /**
+   * The timestamp of the latest trace event. The tracker checks for an outage only after it has seen all events with
+   * the same timestamp.
+   */
   #t = Number.NEGATIVE_INFINITY;
   /** The current scenario step, with its 1-based number and its start time. */
   #step: { readonly number: number; readonly action: StepAction; readonly at: number } | undefined;
@@ -174,13 +179,13 @@ export class OutageTracker {
     }
   }
 
-  /** Marks a server as unreachable from the last event until its next state change. */
+  /** Marks a server as unreachable, from now until its next state change. */
   silence(sid: number): void {
     this.#reachability.silence(sid);
     this.#reachChanged = true;
   }
 
-  /** Evaluates the last events at the end of the trace. */
+  /** Call this at the end of the trace. It checks whether the last events started or ended an outage. */
   finish(): void {
     this.#review();
   }
@@ -191,15 +196,16 @@ export class OutageTracker {
     this.#following.delete(sid);
     this.#serving.delete(sid);
     this.#candidacies.delete(sid);
-    // A leader that never got a quorum did not serve clients, even if it is the initial leader of a log excerpt.
+    // A leader that timed out waiting for a quorum never served clients. Correct the earlier assumption that it did,
+    // which can arise for the initial leader of a log excerpt.
     if (reason === "quorum-never" && sid === this.#served) this.#served = undefined;
     const { now } = this.#clock;
     if (to === "LOOKING") this.#noticed ??= { at: now, reason };
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    // Record one failure per elected leader, but also record the leader's own timeout: it may wait for followers long
-    // after the first of them has given up.
+    // Several servers may give up on the same elected leader; record only the first as a failure. The leader's own
+    // timeout ("quorum-never") is always recorded, because it can come much later.
     if (this.#failed.has(choice) && reason !== "quorum-never") return;
     this.#failed.add(choice);
     this.#failures.push(now);
@@ -210,7 +216,8 @@ export class OutageTracker {
   }
 
   #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
-    // An additional follower cannot start an outage, so re-evaluate only if no leader is serving.
+    // Gaining a follower can end an outage but cannot start one. A new check is therefore needed only if no leader is
+    // serving.
     if (this.#served === undefined) this.#changed = true;
     this.#following.set(sid, leader);
     if (via !== "quorum") return;
@@ -267,7 +274,8 @@ export class OutageTracker {
     ];
     const step = this.#isStuck ? this.#step : undefined;
     const revived = this.#isTimed ? undefined : step;
-    // Turn these times into the lengths of the outage's consecutive phases. A phase that did not occur has length 0.
+    // Convert the timestamps in `moments` into the durations of the outage's phases. A phase that did not occur has
+    // length 0.
     let { at } = revived ?? lost;
     const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = moments.map((moment = at) => {
       const begun = at;

@@ -53,8 +53,8 @@ export function trackServerStatuses(
   const silences = findSilentServers(header, events, states, end);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
-      // Mark a replaced leader as silent: a log excerpt may begin when there is a new leader and the old one has not
-      // noticed.
+      // A log excerpt may begin with two leaders: the new one, and an old one that has not noticed that it was
+      // replaced. Mark the old leader as unheard (frozen or cut off).
       const isOld = header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
       const presence = state === "DOWN" ? "off" : "up";
       return [sid, { presence, state, ...reachAtFirst(sid), ...(isOld && { isUnheard: true }) }];
@@ -129,8 +129,8 @@ function presenceAfter({ presence }: ServerStatus, to: ServerState, reason: stri
 }
 
 /**
- * Returns a function that tells which servers share a server's side of the network partition, and whether it can reach
- * too few for a quorum.
+ * Returns a lookup function for a server's connectivity. For a sid, it gives the servers on the same side of the
+ * network partition, and whether the server is cut off from a quorum.
  */
 function reachIn(
   split: NetworkSplit,

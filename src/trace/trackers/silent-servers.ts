@@ -6,7 +6,8 @@ import type { DecideEvent, Header, PhaseEvent, ServerState, TraceCluster } from 
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 
 /**
- * A period in real logs during which other servers receive nothing from a server. It lasts until its next state change.
+ * A period in real logs during which the other servers receive nothing from server `sid`. The period ends at that
+ * server's next state change.
  */
 export interface Silence {
   readonly sid: number;
@@ -108,8 +109,10 @@ class FollowedLeaders {
   }
 
   /**
-   * Returns the servers that have not noticed a failure: the followers of a leader that has stepped down, and a leader
-   * that has lost its quorum together with its remaining followers.
+   * Returns the servers that have not noticed a failure. These are:
+   *
+   * - followers whose leader has stepped down;
+   * - a leader that has lost its quorum, and its remaining followers.
    */
   left(): number[] {
     const deserted = [...this.#followed].flatMap((leader) => {

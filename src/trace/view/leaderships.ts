@@ -13,8 +13,8 @@ export interface Span {
 }
 
 /**
- * A period in which one server leads. A pause ends it, and a new one begins if the server still considers itself the
- * leader after resuming. In that case, `ended` and `began` are `step` events.
+ * A period in which one server leads. Pausing the server ends the period. A new period begins if the server still
+ * considers itself the leader after resuming. For a pause or a resume, `ended` or `began` is the `step` event.
  */
 export interface Leadership extends Span {
   readonly sid: number;

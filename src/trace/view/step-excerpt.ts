@@ -3,7 +3,10 @@ import { sidsOf } from "../cluster/sids.ts";
 import type { AnyEvent, AnyResult } from "../format/protocol-events.ts";
 import { TraceView } from "./trace-view.ts";
 
-/** A trace cut off at the start and at the end of one scenario step. Comparing the two shows what the step caused. */
+/**
+ * Two views of a trace: one ends just before a scenario step, and the other ends just after it. Comparing the two shows
+ * what the step caused.
+ */
 export interface Excerpt<E extends AnyEvent = AnyEvent> {
   /** The trace from its beginning to the end of the chosen scenario step. */
   readonly view: TraceView<E>;

@@ -9,8 +9,8 @@ const maxShutdownAttempts = 3;
 const retryMs = 5000;
 
 /**
- * Starts a broker's controlled shutdown by asking the controller to move the partitions that it leads to other brokers.
- * Waits and retries if there is no controller.
+ * Starts a broker's controlled shutdown. The broker asks the controller to choose new leaders for the partitions that
+ * the broker leads. If there is no controller, the broker waits and retries.
  */
 export function requestControlledShutdown(draft: Draft): void {
   draft.leaving = { failed: 0, remaining: [], ...draft.leaving, waits: false };
@@ -30,7 +30,7 @@ export function onShutdownReply(draft: Draft, remaining: readonly string[]): voi
   else waitToLeave(draft, remaining);
 }
 
-/** Returns the partitions that this broker leads and that have other replicas. */
+/** Returns the partitions that this broker leads, except those with only one replica. */
 function ledWithOthers({ replicas }: Draft): string[] {
   return [...replicas].flatMap(([name, { led }]) => (led !== null && led.replicas.length > 1 ? [name] : []));
 }

@@ -1,9 +1,10 @@
 /**
- * The controller, which handles one task at a time (ControllerEventManager). For each task it reads from ZooKeeper,
- * decides on new partition states, writes them with a version check, and notifies the brokers.
+ * Kafka's controller, which handles one task at a time (ControllerEventManager). For each task, the controller reads
+ * from ZooKeeper, decides on new partition states, writes them with a version check, and notifies the brokers.
  *
- * It writes only in the session that owns /controller, so ZooKeeper rejects its writes once that session has expired.
- * Real Kafka continues in a new session, and therefore checks /controller_epoch with every write (2.1 and later).
+ * The simulated controller writes only in the session that owns /controller. ZooKeeper therefore rejects its writes
+ * once that session has expired. Real Kafka continues in a new session, so it checks /controller_epoch with every write
+ * (2.1 and later).
  */
 import type { Reply, Znode } from "../../znodes/rules/messages.ts";
 import { ShardedMap } from "../../znodes/rules/sharded-map.ts";
@@ -101,8 +102,8 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
     readPartitions(draft, work.task);
     return;
   }
-  // Queue tasks for the brokers that have gone and for the new ones. A broker that has registered again counts first as
-  // gone and then as new (Kafka 2.2 and later).
+  // Queue one task for the brokers that left and one for the brokers that joined. A broker that has registered again is
+  // treated as leaving and then joining (Kafka 2.2 and later).
   const live = new Map([...before].filter(([broker]) => !gone.includes(broker)));
   const tasks: Task[] = [];
   if (gone.length > 0) tasks.push({ kind: "gone", brokers: gone });

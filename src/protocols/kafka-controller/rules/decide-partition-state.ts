@@ -88,8 +88,9 @@ function decideOnline(
 }
 
 /**
- * Advances a reassignment. The old and new replicas coexist until all new ones are in sync. Then a new replica leads
- * and the old ones are removed (KafkaController.onPartitionReassignment).
+ * Decides the next state of a partition that is being reassigned to the brokers in `target`. The old replicas stay
+ * until all new replicas are in sync. Then one of the new replicas leads, and the old replicas are removed
+ * (KafkaController.onPartitionReassignment).
  */
 function decideReassignment(
   controller: Controller,
@@ -112,7 +113,10 @@ function decideReassignment(
   return { next, selector: stays ? "no-op" : "reassigned", reason: "reassigned" };
 }
 
-/** Removes a broker that is shutting down from the leadership and the ISR (KafkaController.doControlledShutdown). */
+/**
+ * Decides a partition's new state when `broker` is shutting down. If that broker leads the partition, another leader is
+ * chosen. The broker is also removed from the in-sync replicas (KafkaController.doControlledShutdown).
+ */
 function decideShutdown(
   controller: Controller,
   stored: StoredPartition,

@@ -15,7 +15,10 @@ function fetchRequestFor(partition: string, { log, epoch }: Replica): PartitionF
   return { partition, epoch, offset: log.end, last: lastEpoch(log) };
 }
 
-/** Sends fetch requests for the partitions that are waiting for a reply: those in `names`, or all if it is null. */
+/**
+ * Sends a follower's fetch requests to the partition leaders. Only partitions whose replica is marked as `waiting` are
+ * fetched. If `names` is not null, it further limits the partitions.
+ */
 export function sendFetches(draft: Draft, names: ReadonlySet<string> | null): void {
   draft.effects.push(...buildFetches(draft, names, false));
 }
@@ -91,7 +94,10 @@ function applyFetchResponse(
   return { ...replica, log: grown, highWatermark: known, waiting: fits };
 }
 
-/** Marks the partitions led by `sid` for fetching again, because pending requests were lost with the connection. */
+/**
+ * Handles a broken connection to broker `sid`. Pending fetch requests to that broker are lost, so the partitions that
+ * it leads are marked to be fetched again.
+ */
 export function onLeaderDisconnected(draft: Draft, sid: number): void {
   const replicas = [...draft.replicas].map(
     ([name, replica]) => [name, replica.leader === sid ? { ...replica, waiting: true } : replica] as const,

@@ -29,7 +29,8 @@ export function persistentPaths({ partitions }: Options): string[] {
 /**
  * Returns a partition's initial state in ZooKeeper.
  *
- * @param up the running brokers, or null for the state left over from before the whole cluster stopped
+ * @param up the running brokers. If null, the whole cluster is down, and ZooKeeper still holds the partition's state
+ * from before the shutdown.
  */
 export function initialStoredPartition(
   { replicas, isr, leader }: Partition,
@@ -45,8 +46,8 @@ export function initialStoredPartition(
 }
 
 /**
- * Returns the number of records that each broker starts with, by sid. It is the counter of the zxid that the scenario
- * gives the broker.
+ * Returns the number of records that each broker starts with, by sid. The number comes from the broker's zxid in the
+ * scenario: it is the zxid's counter.
  */
 export function initialRecordCounts(servers: Ensemble<Options>["servers"]): Map<number, number> {
   return new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));

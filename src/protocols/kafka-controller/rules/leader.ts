@@ -33,8 +33,8 @@ export function lagTimer({ options }: Pick<Broker, "options">, sid: number): Kaf
 }
 
 /**
- * Advances a partition's high watermark to the offset that all in-sync replicas have reached. While a change of the
- * in-sync replicas is pending, the replicas in both the old and the new list count.
+ * Advances a partition's high watermark to the offset that all in-sync replicas have reached. While the list of in-sync
+ * replicas is being changed, every replica on either the old or the new list must have reached the offset.
  */
 function advanceHighWatermark(draft: Draft, partition: string, replica: Replica): Replica {
   const { led, log, epoch } = replica;

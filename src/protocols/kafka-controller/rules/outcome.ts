@@ -5,9 +5,9 @@ import { controllerPath, decodePartitionState, statePath } from "./model/znodes.
 import type { Service } from "./zookeeper-service.ts";
 
 /**
- * Determines the result of a Kafka run. Every running broker that can reach ZooKeeper could be the controller
- * (`eligible`), even if it has no session yet. The controller is the one among them that owns /controller and knows it.
- * Partition states are read from ZooKeeper.
+ * Determines the result of a Kafka run. `eligible` lists every running broker that can reach ZooKeeper, even without a
+ * session. The controller is the eligible broker that owns /controller and considers itself the controller. Partition
+ * states are read from ZooKeeper.
  */
 export function outcome(
   { states, running, reachable }: ClusterView<Broker | Service>,

@@ -70,8 +70,8 @@ function buildRun(trace: RaftTrace): RaftRun {
   const steps = view.segments.map(({ from, to, start, events }): Step => {
     const before = new Map(members);
     const placed = events.map((_, at) => view.occurrence(from + at));
-    // Collect the candidacies separately for each scenario step, because votes that arrive in a later step are reported
-    // in that later step.
+    // Start a new list of candidacies for each scenario step. A vote that arrives in a later step must be reported in
+    // that step, not with the original candidacy.
     const candidacies: Candidacy[] = [];
     for (const one of placed) {
       recordCandidacyEvent(one, candidacies);
@@ -121,8 +121,8 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
 }
 
 /**
- * Returns the term of the initial leader. This is normally `term`, but zk-elect 0.1 allowed term 0, which only later
- * events of the trace reveal.
+ * Returns the Raft term of the initial leader, which is normally `term`. A trace written by zk-elect 0.1 may start in
+ * term 0 instead. That case is detected from the terms in the trace's events.
  */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {

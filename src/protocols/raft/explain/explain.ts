@@ -86,8 +86,8 @@ function answerOf({ header, events, result }: RaftTrace, story: RaftRun): RaftSt
 
 function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): RaftStatement {
   const { event, end, won, line, ballots } = candidacy;
-  // Find the candidacy that the winner's election timeout started. With pre-vote, this is the earlier pre-vote and not
-  // the candidacy that won.
+  // Find the event at which the winner's election timeout expired. With pre-vote enabled, that event is the pre-vote
+  // request, which comes before the real vote request.
   const asked = step.candidacies.findLast(
     (one) => one.event.sid === event.sid && one.event.cause === "timeout" && one.line <= line,
   );
@@ -117,8 +117,8 @@ function leadsFact(candidacy: Candidacy, step: Step, story: RaftRun): RaftStatem
 }
 
 /**
- * Returns the explanation's main answer for a leader that requested its votes in an earlier scenario step than the one
- * in which it won.
+ * Returns the explanation's main answer (who leads and why) for a delayed election. The leader requested its votes in
+ * one scenario step, but won only in a later step.
  */
 function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: Step, story: RaftRun): RaftStatement {
   const { sid: leader, term, votes } = event;
@@ -179,8 +179,8 @@ function leaderLossFacts(step: Step, { voters }: RaftRun): RaftStatement[] {
 }
 
 /**
- * Returns an explanation entry for each paused leader that resumed and kept leading alongside its successor until it
- * saw the higher term.
+ * Returns an explanation entry for each paused leader that resumed after it had been replaced. Such a server keeps
+ * acting as leader until it sees the new leader's higher term.
  */
 function resumedLeaderFacts({ from, to, before }: Step, { overlaps }: RaftRun): RaftStatement[] {
   return overlaps.flatMap(({ leaderships, began, ended }): RaftStatement[] => {

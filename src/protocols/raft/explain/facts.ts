@@ -74,8 +74,8 @@ export type RaftFact =
       readonly of: number;
     }
   /**
-   * No leader emerged. `won` counts the terms that were won but then superseded. `slow` is set if an election timeout
-   * can expire within one round trip.
+   * The election produced no lasting leader. `won` counts the terms whose winner was replaced by a later term. `slow`
+   * is set if the network is so slow that an election timeout can expire within one round trip.
    */
   | {
       readonly kind: "no-winner";
@@ -139,7 +139,10 @@ export type RaftFact =
       readonly pre: boolean;
       readonly first: number;
       readonly last: number;
-      /** The voters that granted the last of the candidate's delayed vote requests. `no` lists the refusals. */
+      /**
+       * The voters that granted their vote when the candidate's delayed requests arrived. Only the candidate's latest
+       * request is considered. `no` lists the refusals.
+       */
       readonly yes: readonly number[];
       readonly no: readonly Answer[];
     }
@@ -190,7 +193,10 @@ export type RaftFact =
       readonly sids: readonly number[];
       readonly entries: Entries;
       readonly leader: number;
-      /** The servers whose disks were wiped earlier. If present, the discarded entries may have been committed. */
+      /**
+       * The servers whose disks were wiped earlier in the scenario. If there are any, even committed log entries may
+       * have been discarded.
+       */
       readonly wiped?: readonly number[];
     }
   | { readonly kind: "quiet"; readonly leader: number | undefined; readonly term: number }
@@ -201,7 +207,10 @@ export type RaftFact =
       readonly leader: number;
       readonly term: number;
     }
-  /** A paused leader resumed and led alongside the servers in `beside` for `ms`, until it saw the higher term. */
+  /**
+   * Leader `sid` resumed after a pause, but had been replaced by the servers in `beside`. It kept acting as leader for
+   * `ms` milliseconds, until it saw the higher term.
+   */
   | {
       readonly kind: "led-on";
       readonly sid: number;

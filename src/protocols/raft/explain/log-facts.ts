@@ -129,8 +129,8 @@ function wipedBefore(step: Step, { steps }: RaftRun): number[] {
 }
 
 /**
- * Returns a sentence of the explanation about the servers that caught up, in this scenario step, on log entries that
- * the leader had before the step.
+ * Returns an explanation entry about the lagging servers that caught up in this scenario step. A server is lagging if
+ * it lacked log entries that the leader already had before the step.
  */
 function catchUpFacts(step: Step, { voters, learners }: RaftRun): RaftStatement[] {
   const [leader] = step.leaders;

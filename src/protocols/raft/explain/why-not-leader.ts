@@ -33,7 +33,8 @@ function explainLoss(
   if (!step) return told({ kind: "follows", leader });
   const then = step.after.get(sid);
   if (then?.state === "LEADING") {
-    // This server learned of a higher term in a later step. Report the first such term.
+    // This server still considered itself leader after the election, and stepped down in a later scenario step. Find
+    // the first higher term that it learned of.
     const [heard] = story.steps.flatMap((one) =>
       eventsOfType(one, "term").filter(({ event }) => event.sid === sid && event.was === then.term),
     );

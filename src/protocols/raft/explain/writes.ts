@@ -21,7 +21,10 @@ interface UncommittedEntries {
   readonly term: number;
 }
 
-/** The longest log that every later leader is known to contain, and the term in which this became known. */
+/**
+ * The longest Raft log that is known to be committed, so every later leader must contain it. `term` is the term in
+ * which this became known.
+ */
 interface CommittedLog {
   readonly log: Log;
   readonly term: number;
@@ -29,8 +32,8 @@ interface CommittedLog {
 
 /**
  * Determines what happened to the log entries that were uncommitted when their leader was lost. A later leader either
- * commits or overwrites them (Raft paper §5.4). Entries that the servers start with count only if the scenario has an
- * initial leader.
+ * commits or overwrites them (Raft paper §5.4). Entries in the servers' initial logs are considered only if the
+ * scenario has an initial leader.
  */
 export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   const begun = initialEntries(trace);
@@ -69,7 +72,8 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   }
   const { leader } = trace.result ?? {};
   const last = typeof leader === "number" ? members.get(leader) : undefined;
-  // The final leader's log will replace all others, even if the run ends before that happens.
+  // Treat the final leader's log as committed. It will replace all other logs, even if the run ends before that
+  // happens.
   if (last) decided = last;
   judge();
   if (kept && lost) return "split";
@@ -106,9 +110,9 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
 }
 
 /**
- * Determines whether uncommitted log entries were kept or lost, by comparing them with the log that is known to be
- * committed (`decided`). They count as kept or lost only if a later leader committed that log. `rest` holds the entries
- * whose outcome is still open.
+ * Determines whether uncommitted log entries were kept or lost, by comparing them with the committed log `decided`.
+ * Entries count as kept or lost only if `decided` was committed in a later term. The returned `rest` holds the entries
+ * that are still undecided.
  */
 function classifyPending(
   { log, first, term }: UncommittedEntries,

@@ -61,7 +61,10 @@ function stepBlocks(context: Context): Block[] {
   return [...legend, ...told.flatMap(({ blocks }) => blocks), ...replicationBlocks(context), ...endBlocks(context)];
 }
 
-/** Output blocks with the trace line that determines their position. */
+/**
+ * Blocks of output, such as tables, about one event. `line` is the event's trace line, used to sort the output
+ * chronologically.
+ */
 interface PositionedBlocks {
   readonly line: number;
   readonly blocks: readonly Block[];
@@ -83,8 +86,8 @@ function roundBlocks(round: Round, context: Context): Block[] {
 }
 
 /**
- * Returns the note next to the heading of a round of voting: whose election timeout expired and when, or whose pre-vote
- * succeeded.
+ * Returns the note printed next to the heading of a round of voting. The note says what started the round: a server's
+ * election timeout (with its time) or a successful pre-vote.
  */
 function noteOf({ candidacies }: Round, { step, texts }: Context): string {
   const [first] = candidacies;

@@ -95,7 +95,8 @@ function emitBallot(collector: EffectCollector, candidate: number, request: Vote
 /** Handles a voter's answer. Answers to an earlier candidacy are ignored. */
 export function onVoteResult(collector: EffectCollector, from: number, result: VoteResult): void {
   const pre = result.kind === "PreVoteResult";
-  // A server that grants a pre-vote may already be in the requested term with its vote unused, so do not step down.
+  // Do not adopt the term of a granted pre-vote. The voter may already be in the requested term without having voted,
+  // which is no reason for the candidate to step down.
   if (!(pre && result.voteGranted)) learnTerm(collector, from, result);
   const { server } = collector;
   const { role, currentTerm, config } = server;

@@ -7,8 +7,8 @@ import { type Config, createDownServer, type Disk, type RaftOptions, type Server
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
   const common = commonCounters(servers);
   const logs = new Map(servers.map((server) => [server.sid, logOf(server, common)]));
-  // Find the term of the newest log entry; every server starts in at least this term. A majority elected the leader
-  // that created the entry, so no server can win that term or an earlier one.
+  // Every server starts in at least the term of the newest log entry on any server. That entry shows that a leader was
+  // already elected in its term, so neither that term nor an earlier one can be won again.
   const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
   const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
     term: Math.max(epoch, newest),
@@ -37,7 +37,10 @@ function commonCounters(servers: readonly ConfiguredServer[]): ReadonlyMap<numbe
   return new Map([...counters].sort(([a], [b]) => a - b));
 }
 
-/** Returns the servers' shared history up to `zxid` as a Raft log. */
+/**
+ * Builds a Raft log from the transactions up to `zxid`. Each epoch becomes a term, and `counters` gives the number of
+ * transactions in each epoch.
+ */
 function historyUpTo(counters: ReadonlyMap<number, number>, zxid: bigint): Log {
   let log: Log = emptyLog;
   for (const [term, counter] of counters) {
@@ -61,8 +64,8 @@ function beforeLog([first = 1n]: readonly bigint[]): bigint {
 }
 
 /**
- * Returns the initial leader's commit index. A log entry is committed if a majority has it and no server that could be
- * elected lacks it (Raft paper §5.4.2).
+ * Returns the initial leader's commit index. A log entry counts as committed if a majority has it, and every server
+ * that could win an election has it too (Raft paper §5.4.2).
  */
 export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
@@ -77,8 +80,9 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
 /**
  * Returns the initial leader's term, which is normally the highest term of the running servers.
  *
- * A leader has all log entries of its term, so the next term is used if another server has more of them. The result is
- * at least 1, because a candidate always increments its term (Raft paper §5.2).
+ * If another server has log entries of that term that the leader lacks, returns the next term. This is because a leader
+ * always has all entries of its own term. The result is at least 1, because a candidate always increments its term
+ * (Raft paper §5.2).
  */
 export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
   const own = disks.get(leader)?.log ?? emptyLog;

@@ -10,9 +10,9 @@ export function status(server: Server) {
 }
 
 /**
- * Determines the result of a Raft run. The leader is followed by a majority that it can reach; if several qualify, the
- * highest term wins. A server could be leader (`eligible`) if it would get a majority of the votes, were its timeout
- * the next to expire.
+ * Determines the result of a Raft run. To count as the leader, a server must be followed by a majority that it can
+ * reach. If several servers qualify, the highest term wins. `eligible` lists the servers that would get a majority of
+ * the votes if they started an election now.
  */
 export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Outcome {
   const all = [...view.states.values()];

@@ -41,8 +41,9 @@ export function appendClientEntries(
 }
 
 /**
- * Sends all servers the log entries that a scenario's `write` step had limited to some of them. Their replies are
- * counted only when a timer fires, so that a paused leader commits nothing.
+ * Sends the leader's withheld log entries to all servers. Entries are withheld if a scenario's `write` step limits them
+ * to some servers. The commit check is deferred to a timer, so that a leader that is about to be paused commits
+ * nothing.
  */
 export function releaseHeldEntries(collector: EffectCollector): void {
   if (collector.server.role !== "leader" || collector.server.hold === null) return;
@@ -52,8 +53,8 @@ export function releaseHeldEntries(collector: EffectCollector): void {
 }
 
 /**
- * Advances the leader's commit index using the replies that arrived while a scenario's `write` step limited new entries
- * to some servers.
+ * Advances the leader's commit index after withheld log entries have been released. This counts the replies that
+ * arrived while a scenario's `write` step limited the entries to some servers.
  */
 export function countAnswers(collector: EffectCollector): void {
   if (collector.server.role === "leader") advanceCommit(collector);
@@ -106,8 +107,9 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (collector.server.role !== "leader" || result.term < collector.server.currentTerm) return;
   const { match, next, probing } = progressOf(collector, from);
   if (!result.success) {
-    // Ignore a rejection that answers an outdated request. While the leader is still probing for where the logs match,
-    // a rejection counts even below the match index, because the follower may have returned with an empty disk.
+    // Ignore a rejection that answers an outdated request. Normally, a rejection at or below the match index is
+    // outdated. That rule does not apply while the leader is probing for where the logs match, because the follower may
+    // have restarted with an empty disk.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));
@@ -127,7 +129,10 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (reached > match) advanceCommit(collector);
 }
 
-/** Restarts replication to a crashed server from its match index, because entries in transit were lost. */
+/**
+ * Handles a leader's broken connection to a crashed follower. Entries in transit were lost, so replication restarts
+ * after the last entry that the follower confirmed.
+ */
 export function onPeerDisconnected(collector: EffectCollector, from: number): void {
   if (collector.server.role !== "leader") return;
   const { match } = progressOf(collector, from);

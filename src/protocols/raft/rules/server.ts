@@ -35,7 +35,10 @@ export interface Progress {
   readonly probing: boolean;
 }
 
-/** New log entries from a scenario's `write` step that, until the next step, only the servers in `reach` receive. */
+/**
+ * Log entries that the leader withholds from some servers. A scenario's `write` step can send new entries only to the
+ * servers in `reach`. The other servers get them in the next step.
+ */
 export interface HeldEntries {
   /** Index of the last log entry that all servers may receive. Later entries go only to the servers in `reach`. */
   readonly index: number;
@@ -65,8 +68,8 @@ export interface Server {
   readonly votes: readonly number[];
   readonly answered: readonly number[];
   /**
-   * Number of elections that this server has started in the current scenario step. `unanswered` counts the consecutive
-   * ones without replies from a majority.
+   * Number of elections that this server has started in the current scenario step. `unanswered` is the number of
+   * consecutive elections in which no majority replied.
    */
   readonly tries: number;
   readonly unanswered: number;
@@ -75,8 +78,8 @@ export interface Server {
 }
 
 /**
- * After more election attempts than `maxTries`, or more consecutive unanswered ones than `maxUnanswered`, the
- * simulation no longer waits for a server's further attempts.
+ * The simulation stops waiting for a server that has started more than this many elections in one scenario step.
+ * `maxUnanswered` is a similar limit for consecutive elections in which no majority replied.
  */
 const maxTries = 10;
 const maxUnanswered = 2;

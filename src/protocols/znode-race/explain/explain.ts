@@ -83,8 +83,8 @@ function raceFacts(tally: Tally): Statement<RaceFact>[] {
 }
 
 /**
- * Returns an explanation entry for each server that became leader of partition 1 by finding its own znode from an
- * earlier session.
+ * Returns an explanation entry for each server that became leader of partition 1 without creating the leader znode. The
+ * server found that the znode from its own earlier session still existed.
  */
 function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {

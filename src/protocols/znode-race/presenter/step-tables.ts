@@ -10,7 +10,7 @@ import { messagesOf } from "./messages.ts";
 
 interface Line {
   readonly t: number;
-  /** The servers that the row is about. Empty if it is about ZooKeeper itself. */
+  /** The servers that this table row is about. Empty if the row is about ZooKeeper itself. */
   readonly sids: number[];
   readonly row: Row;
 }
@@ -83,7 +83,10 @@ function linesOf(events: readonly TracedRaceEvent[]): Line[] {
   return lines;
 }
 
-/** Converts an event to a table row, or returns null to skip it. A null `sid` means ZooKeeper itself. */
+/**
+ * Converts a trace event to a table row, or returns null if the event is not shown. The returned `sid` is the server
+ * that the row is about, or null for a row about ZooKeeper itself.
+ */
 function lineOf(event: TracedRaceEvent, events: readonly TracedRaceEvent[]): { sid: number | null; row: Row } | null {
   switch (event.type) {
     case "state":

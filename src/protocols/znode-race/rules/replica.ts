@@ -24,7 +24,10 @@ interface ReplicaStep {
 
 type Role = RaceRoleEvent["to"];
 
-/** Returns the replica's role for the first partition, which is reported as the state of the whole server. */
+/**
+ * Returns the server's role in partition 1. The trace reports this role as the server's state, and ignores its roles in
+ * other partitions.
+ */
 export function roleOf({ up, sid, leaders }: Replica): Role | "DOWN" {
   if (!up) return "DOWN";
   const [first = null] = leaders;
@@ -82,8 +85,8 @@ function onReply(draft: Draft, reply: Reply): void {
       sendRequest(draft, readRequest(draft, partition));
       break;
     case "failed":
-      // If creating the leader znode failed, read it to learn who won. If reading it failed, it has been deleted again,
-      // so try to create it.
+      // If the create request failed, read the leader znode to learn which server won. If a read request failed, the
+      // znode has been deleted again, so try to create it.
       sendRequest(draft, reply.request === "create" ? readRequest(draft, partition) : createRequest(draft, partition));
       break;
     case "znode":

@@ -46,12 +46,12 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     return { state: roleOf(state), leader: state.leaders[0] ?? null, leads };
   },
   quietMs({ options: { sessionTimeout } }: Ensemble<RaceOptions>) {
-    // Wait long enough for an idle session to expire, which happens within its timeout, and for a returning client to
-    // learn of the expiry at its next ping.
+    // Wait for one session timeout, so that an idle session can expire. Add two ping intervals, so that a reconnecting
+    // client can learn of the expiry.
     return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Tests whether nothing can change any more. That is so once the sessions are stable, because replicas wait only for
+  // Tests whether the cluster is idle for good. Stable sessions are enough for that, because replicas only wait for
   // replies and watches.
   atRest(view, _, latencyMs) {
     const { states } = view;

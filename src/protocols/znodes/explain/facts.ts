@@ -14,8 +14,8 @@ export type Timed<E> = E & { readonly t: number };
 export type SessionFact =
   | { readonly kind: "step"; readonly number: number; readonly of: number; readonly action: StepAction }
   /**
-   * The session of server `sid` expired. `since` is the time in ms since the server crashed or, if it did not, since
-   * the scenario step began.
+   * The session of server `sid` expired. If the server crashed, `since` is the time from the crash to the expiry, in
+   * ms. Otherwise `since` is measured from the start of the scenario step.
    */
   | {
       readonly kind: "expired";
@@ -29,9 +29,11 @@ export type SessionFact =
   /** Server `sid` learned that its session had expired, `since` ms after the scenario step began. */
   | { readonly kind: "learned"; readonly sid: number; readonly since: number; readonly led: boolean }
   /**
-   * Two servers were leader at once for `ms` milliseconds, which is null if this lasts to the end of the trace. `cut`
-   * is true if the trace is truncated. `until` is the number of the later scenario step in which the overlap ended, or
-   * null.
+   * Two servers were leader at the same time.
+   *
+   * - `ms`: the length of the overlap, or null if it lasts to the end of the trace.
+   * - `cut`: true if the trace is truncated.
+   * - `until`: if the overlap ended in a later scenario step, that step's number. Otherwise null.
    */
   | {
       readonly kind: "two";
@@ -71,8 +73,8 @@ export function sessionExpiryFacts<E extends OwnEvent>(
 }
 
 /**
- * Returns the index of the trace event in which the session's server crashed, possibly in an earlier scenario step, or
- * -1 if it did not crash.
+ * Returns the index of the trace event in which server `sid` crashed after opening `session`. Returns -1 if the server
+ * did not crash. The crash may be in an earlier scenario step.
  */
 function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: number, session: number): number {
   const opened = events.findLastIndex(
@@ -96,8 +98,8 @@ function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[],
 }
 
 /**
- * Returns an explanation entry for each server that learned in this scenario step that its session had expired. Such a
- * server is recognized by opening a new session without having just started.
+ * Returns an explanation entry for each server that learned in this scenario step that its session had expired. The
+ * trace shows this as a server opening a new session although it was not just started.
  */
 export function expiryNoticeFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,

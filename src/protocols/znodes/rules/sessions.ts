@@ -4,8 +4,8 @@ import { deleteZnode } from "./tree.ts";
 import { dropWatches } from "./watches.ts";
 
 /**
- * Returns the interval between an idle client's pings (ClientCnxn.SendThread.run). It is a third of the session
- * timeout, reduced by up to one second but not to below one second, and at most ten seconds.
+ * Returns the interval in ms between an idle client's pings (ClientCnxn.SendThread.run). It is a third of the session
+ * timeout minus one second, limited to the range of 1 to 10 seconds. It never exceeds a third of the session timeout.
  */
 export function pingIntervalMs(timeoutMs: number): number {
   const third = Math.floor(timeoutMs / 3);
@@ -18,8 +18,9 @@ export function readTimeoutMs(timeoutMs: number): number {
 }
 
 /**
- * Returns the least and the most time that may remain, at the start of a scenario, on a timer started by a client's
- * last ping. That ping was at most one ping interval ago. Timers that share a `pingTimerKey` refer to the same ping.
+ * Returns the range of time, in ms, that may be left on a session timer when a scenario starts. The timer was started
+ * by the client's last ping, which was at most one ping interval earlier. Timers that share a `pingTimerKey` refer to
+ * the same ping.
  *
  * @param interval the timer's full duration in ms, which must be at least the ping interval
  */
@@ -27,7 +28,10 @@ export function remainingIntervalRange(interval: number, timeoutMs: number): rea
   return [interval - pingIntervalMs(timeoutMs) + 1, interval];
 }
 
-/** Returns the key that makes all timers started by a session's last ping share one random offset. */
+/**
+ * Returns a group name for the timers that a session's last ping started before the scenario began. All timers in a
+ * group get the same random offset, because they were started at the same moment.
+ */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;
 }

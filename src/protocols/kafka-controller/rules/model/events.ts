@@ -49,8 +49,9 @@ export type KafkaEvent =
       readonly type: "controller";
       readonly sid: number;
       /**
-       * What happened in the controller election. `attempt`: the broker tries to create /controller. `resigned`: it
-       * stops being the controller, or (with the reason `epoch-raised`) fails to become it.
+       * What happened in the controller election. `attempt`: the broker tries to create /controller. `resigned`: the
+       * broker stops being the controller. With the reason `epoch-raised`, `resigned` means that the broker failed to
+       * become the controller.
        */
       readonly change: "attempt" | "lost-race" | "elected" | "resigned";
       /** The broker's controller epoch, or null if it has none. */
@@ -113,7 +114,10 @@ export type KafkaEvent =
       readonly from: number;
       readonly rpc: "LeaderAndIsr" | "UpdateMetadata" | "StopReplica";
       readonly epoch: number;
-      /** Number of partitions that this RPC made the broker lead. `follows` counts those that it made it follow. */
+      /**
+       * Number of partitions for which the broker became leader through this RPC. `follows` is the number for which it
+       * became a follower.
+       */
       readonly leads: number;
       readonly follows: number;
     }

@@ -1,7 +1,7 @@
 /**
- * The five PartitionLeaderSelectors with which the controller of Kafka 0.8 to 1.0 picks a partition's leader. The rules
- * are those of 1.0; 0.8.1 follows the order of the ISR instead of the assigned replicas. Later versions have the same
- * rules in PartitionLeaderElectionAlgorithms.
+ * This file implements the five rules (PartitionLeaderSelectors) that Kafka's controller uses to pick a partition's
+ * leader in versions 0.8 to 1.0. The implementation follows 1.0. Version 0.8.1 differs: it tries replicas in ISR order
+ * instead of assignment order. Later versions have the same rules in PartitionLeaderElectionAlgorithms.
  */
 
 export interface PartitionState {
@@ -78,14 +78,18 @@ export function selectControlledShutdown(
   return leader === undefined ? { none: "no-other-in-sync" } : { leader, isr: left };
 }
 
-/** Keeps the current leader and ISR (NoOpLeaderSelector, a default in Kafka that no election uses). */
+/**
+ * Leaves a partition's leader and in-sync replicas unchanged. This is Kafka's NoOpLeaderSelector, a default that Kafka
+ * never uses for an election.
+ */
 export function selectNoOp({ leader, isr }: PartitionState): Choice<"offline"> {
   return leader === null ? { none: "offline" } : { leader, isr };
 }
 
 /**
- * Removes dead replicas from the ISR one by one, and clears the leader if it is dead. The last in-sync replica stays in
- * the list, so that only it may lead when it returns (ReplicaStateMachine.removeReplicasFromIsr, since 1.1).
+ * Removes the dead brokers `gone` from a partition's in-sync replicas, and clears the leader if it is among them. The
+ * last in-sync replica is never removed, so that it can lead again when it returns
+ * (ReplicaStateMachine.removeReplicasFromIsr, since 1.1).
  */
 export function withoutReplicas<P extends PartitionState>(partition: P, gone: readonly number[]): P {
   if (gone.length === 0) return partition;

@@ -70,8 +70,9 @@ export function appendBatch(log: ReplicaLog, batch: Batch): ReplicaLog {
 }
 
 /**
- * Checks whether a follower's log, which ends at `end` in `epoch`, diverges from the leader's. Returns null if it does
- * not, and otherwise the leader's closest epoch with its end offset.
+ * Checks whether a follower's log diverges from the leader's log. `end` is the follower's log end offset, and `epoch`
+ * is the leader epoch of its last record. Returns null if the logs agree. Otherwise returns the leader's newest epoch
+ * up to `epoch`, with that epoch's end offset.
  */
 export function findDivergence(leader: ReplicaLog, epoch: number, end: number): { epoch: number; end: number } | null {
   if (epoch < 0) return null;

@@ -48,7 +48,10 @@ export type Task =
   /** The children of /brokers/ids changed. */
   | { readonly kind: "brokers" }
   | { readonly kind: "gone"; readonly brokers: readonly number[] }
-  /** Brokers have registered. The map gives the czxid of each one's registration. */
+  /**
+   * New or restarted brokers have registered in ZooKeeper. `brokers` maps each sid to the czxid of its registration
+   * znode.
+   */
   | { readonly kind: "back"; readonly brokers: ReadonlyMap<number, number> }
   | { readonly kind: "preferred"; readonly partitions: readonly string[] | null }
   | { readonly kind: "reassign"; readonly targets: Readonly<Record<string, readonly number[]>> }
@@ -125,15 +128,15 @@ export interface Broker {
   readonly epoch: number;
   readonly replicas: ReadonlyMap<string, Replica>;
   /**
-   * If the scenario's `write` step limits which followers receive the new records, their sids. The limit ends at the
-   * next scenario step. Null means all followers.
+   * The sids of the only followers that may receive new records, or null for all followers. A scenario's `write` step
+   * can set this limit, which lasts until the next step.
    */
   readonly reach: readonly number[] | null;
   /** Followers that have not fetched for replicaLagMs. */
   readonly lagging: ReadonlySet<number>;
   /**
-   * For each znode path, the role (controller or partition leader) in which this broker sent each partition state write
-   * that is still unanswered, oldest first.
+   * This broker's unanswered writes of partition state, by znode path, oldest first. Each entry says whether the broker
+   * sent the write as controller or as partition leader.
    */
   readonly writers: ShardedMap<readonly Writer[]>;
   readonly controller: Controller | null;
@@ -205,8 +208,8 @@ export function requestStateWrite(
 }
 
 /**
- * Returns the role (controller or partition leader) in which the broker sent its oldest unanswered write to `path`, and
- * removes it from the pending writes. ZooKeeper's current reply answers that write.
+ * Called when ZooKeeper answers a write to `path`. Removes the oldest pending write to that path. Returns whether the
+ * broker sent that write as controller or as partition leader.
  */
 export function takeWriter(draft: Draft, path: string): Writer | undefined {
   const [first, ...rest] = draft.writers.get(path) ?? [];

@@ -12,8 +12,8 @@ interface Context {
 }
 
 /**
- * If the terms without a winner need more rows of the election table than this, all but the first are merged into one
- * row.
+ * Maximum number of rows in the election table for Raft terms without a winner. If there are more, the first row is
+ * kept and the others are merged into one row.
  */
 const maxFailedRows = 3;
 
@@ -68,8 +68,8 @@ function rowOf(rounds: readonly Round[], step: Step, { story, words, check }: Co
 }
 
 /**
- * Returns the trace line on which a candidate's election timeout expired. This is its `state` event, which precedes its
- * `candidate` event, or else the `candidate` event itself.
+ * Returns the number of the trace line at which a candidate's election timeout expired. That is the line of the
+ * candidate's state change, if one happened at the same time. Otherwise it is the line of the `candidate` event.
  */
 function timeoutLineOf({ event, line }: Candidacy, { events }: Step): number {
   const state = events.findLast((one) => one.line < line && one.event.type === "state" && one.event.sid === event.sid);
