@@ -1,4 +1,4 @@
-/** Compares the address on which a server listens with the one at which others look for it. */
+/** Compares the address on which a server listens with the address that its peers use for it. */
 
 import { isWildcard } from "../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
@@ -13,8 +13,8 @@ export function lastListenLine(sid: number, { tallies }: Pick<Facts, "tallies">)
 }
 
 /**
- * Returns the address on which a peer listens, if another server resolved the peer's host name to a different IP
- * address (`called`). Otherwise returns null.
+ * Detects an outdated IP address. `called` is the address that another server tried for `peer`. If the peer listens
+ * under the same host name but a different IP address, returns the peer's address; otherwise null.
  */
 export function findChangedAddress(peer: number, called: string, facts: Pick<Facts, "tallies">): string | null {
   const latest = lastListenLine(peer, facts)?.args["address"] ?? "";

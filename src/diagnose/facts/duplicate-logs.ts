@@ -4,7 +4,7 @@ import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { ServerLog } from "../evidence/server-log/server-log.ts";
 import { hasSubsecondPrecision } from "../parse/timestamp-precision.ts";
 
-/** Two logs of one server may overlap by this much if one continues the other, in ms. */
+/** Two consecutive logs of one server may overlap by this many ms without being reported as duplicates. */
 const overlapMs = 1000;
 
 /** Returns pairs of logs that claim the same server id at the same time. */
@@ -25,7 +25,7 @@ export function findDuplicateServerLogs(logs: readonly ServerLog[]): [ServerLog,
   return pairs.map(([one, other]) => [logs[one] as ServerLog, logs[other] as ServerLog]);
 }
 
-/** The number of identical lines, including their timestamps, that shows one log to be a copy of another. */
+/** A log counts as a copy of another if they share this many identical lines, including the timestamps. */
 const minSharedLines = 5;
 
 /** Finds logs that repeat another log of the same server. The shorter one counts as the copy. */
@@ -54,7 +54,8 @@ export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog
 function isCopy(one: ServerLog, other: ServerLog): boolean {
   if (one.sid !== other.sid) return false;
   if (areInterleaved(one, other)) return false;
-  // If timestamps have only whole seconds, two real servers can share some lines, so all lines must match.
+  // With whole-second timestamps, two different servers can log some identical lines. In that case, a copy must match
+  // in all lines.
   if (!hasSubsecondPrecision(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
   if (one.first.at === other.first.at && one.first.text === other.first.text) return true;
   let common = 0;

@@ -1,4 +1,4 @@
-/** Separates logs of several ensembles that were given together. One ensemble's logs prove nothing about another. */
+/** Separates the logs by ensemble if the input covers several ensembles, so that each can be diagnosed on its own. */
 import type { LogRecord } from "../../logs/model/record.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
@@ -11,16 +11,19 @@ import { rolledLogStem } from "./rolled-logs.ts";
 type GroupKey = (file: string) => string;
 
 /**
- * Returns the log files of each ensemble, or undefined if there is only one ensemble. Logs are from different ensembles
- * if several ids occur twice at the same time, if the same ids have other addresses, or if the servers never mention
- * each other. A single repeated id is treated as a wrong myid.
+ * Returns the log files of each ensemble, or undefined if there is only one ensemble. Any of these signs indicates
+ * several ensembles:
+ * - Several server ids are each used twice at the same time. (One repeated id is treated as a wrong myid.)
+ * - The same ids have different addresses.
+ * - Two groups of servers never mention each other.
  */
 export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | undefined {
   if (new Set(logs.map(({ sid }) => sid)).size === logs.length) return findUnconnectedGroups(logs);
   const pairs = findDuplicateServerLogs(logs);
   const splits = candidateGroupKeys(logs.map(({ first }) => first.file)).flatMap((way) => {
     const nameOf = ({ first }: ServerLog) => way(first.file);
-    // Find the groups of files that share more than one server id at the same time. One shared id may be a wrong myid.
+    // Find pairs of file groups that use several of the same server ids at the same time. A single shared id may just
+    // be a wrong myid.
     const clashes = groupBy(pairs, (pair) => JSON.stringify(pair.map(nameOf).sort())).filter(
       (group) => new Set(group.map(([{ sid }]) => sid)).size > 1,
     );
@@ -34,8 +37,8 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
 }
 
 /**
- * Splits logs into groups of servers that never mention each other. Returns undefined unless each group has its own
- * leader, which rules out a partition of one ensemble.
+ * Splits logs into groups of servers that never mention each other. Returns undefined unless every group has a leader,
+ * because the groups may otherwise be one partitioned ensemble.
  */
 function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefined {
   if (!logs.every(({ hasElectionStart }) => hasElectionStart)) return undefined;
@@ -105,7 +108,8 @@ interface Summary {
 
 function summarize(logs: readonly ServerLog[]): Summary {
   const sids = sortUnique([...new Set(logs.map(({ sid }) => sid))]);
-  // A server contacts all members when it begins an election, so its log then names them all.
+  // A server contacts every member when it starts an election. A log that includes such a start therefore names all
+  // members.
   const isKnown = sids.length > 1 && logs.some(({ hasElectionStart }) => hasElectionStart);
   return {
     sids,
@@ -136,7 +140,10 @@ function areDifferentEnsembles(one: Summary, other: Summary): boolean {
   return known.length > 1 && known.every(([sid, host]) => other.hosts.get(sid) !== host);
 }
 
-/** A server may log nothing for this long, in ms. */
+/**
+ * A running server may log nothing for this many ms. Logs are from separate periods only if the gap between them is
+ * longer.
+ */
 const quietMs = 600_000;
 
 /** Returns whether two groups of logs have different members and do not overlap in time. */

@@ -39,7 +39,7 @@ export interface Facts extends Observations {
   readonly data: ReadonlyMap<number, ZxidTracker>;
   /** Logs that repeat another one, with their originals. The copies are not in `logs`. */
   readonly copies: readonly { readonly copy: ServerLog; readonly of: ServerLog }[];
-  /** Server ids that were guessed from file names, and turned out to be the same for different servers. */
+  /** Server ids that were guessed from file names, where the guess gave the same id to different servers. */
   readonly misnamed: ReadonlySet<number>;
   /** Servers whose id was only guessed from the name of a file, host or container. */
   readonly assumed: readonly Assumed[];
@@ -77,8 +77,8 @@ export interface Facts extends Observations {
 }
 
 /**
- * Returns whether the input has no logs, status responses, configurations or data files, but at most output of host
- * commands.
+ * Returns whether the input lacks direct evidence about any server: no logs, status responses, configurations or data
+ * files. The input may still contain output of host commands.
  */
 export function hasNoServerEvidence({
   logs,
@@ -97,11 +97,11 @@ export function hasNoServerEvidence({
 }
 
 /**
- * Maximum time, in ms, between the moments at which the two sides of a partition notice it. It is a generous estimate
- * of `syncLimit` ticks.
+ * The two sides of a network partition detect it at most this many ms apart. The value is a generous estimate of the
+ * `syncLimit` timeout.
  */
 export const partitionWindowMs = 60_000;
-/** How long starting servers may take to find each other, in ms. Connection problems that last less long are normal. */
+/** The time that starting servers may need to find each other, in ms. Shorter connection problems are normal. */
 export const graceMs = 10_000;
 
 /** Maximum number of lines that a finding quotes. */

@@ -39,8 +39,8 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
 }
 
 /**
- * Returns the election ports in failed connections to these servers, or to any server if `sids` is empty. Returns an
- * empty list if the default port 3888 is among them.
+ * Returns the non-default election ports of the servers in `sids`, taken from failed connections in the logs. An empty
+ * `sids` means all servers. Returns an empty list if any connection used the default port 3888.
  */
 function calledPorts(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>

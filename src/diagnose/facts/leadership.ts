@@ -1,4 +1,4 @@
-/** Determines which server leads when the logs end, which servers follow, and what shows it. */
+/** Determines which server is the leader and which servers are followers when the logs end. */
 
 import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
@@ -16,7 +16,7 @@ import { findServerAbsence, wasLookingWhileUnreachable } from "./liveness.ts";
 /** How far the clocks of servers may differ, in ms. */
 const slackMs = 60_000;
 
-/** After this many failures to follow a leader, another attempt does not count as following. */
+/** A server that has failed to follow this many times counts as a follower only once it has synchronized. */
 const manyFailures = 2;
 
 /**
@@ -37,12 +37,12 @@ function isSecondProcess({ exit, lastErrors }: ServerLog): boolean {
 }
 
 /**
- * Returns whether a server is down at the end of the logs: it logged its exit, or its peers lost it or cannot connect
- * to it.
+ * Returns whether a server is down at the end of the logs. The evidence is an exit in the server's own log, or broken
+ * or failed connections in its peers' logs.
  */
 export function isServerGone(sid: number, facts: Facts): boolean {
   const { logs } = facts;
-  // If no log has a failed connection to the server, look for connections to it that broke.
+  // If no peer failed to connect to the server, check whether existing connections to the server broke.
   const gone = logs.some(({ unreachable }) => unreachable.has(sid)) ? undefined : findServerAbsence(sid, facts);
   if (gone?.since && !gone.until && (isLostByAll(sid, gone.since.ms ?? 0, facts) || hasLeft(sid, facts))) return true;
   const keeps = logs.filter(
@@ -52,9 +52,10 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   return logs.some((log) => {
     if (log.sid === sid) return log.exit !== undefined && !isSecondProcess(log);
     const refused = log.unreachable.get(sid);
-    // The server is not down if its leader is still connected to it after the failed connection.
+    // The server is not down if the leader still had a connection to it after the failed attempt.
     if (keeps.some(({ until }) => until >= (refused?.seen.last.ms ?? 0))) return false;
-    // A failed connection proves nothing if the network is cut, or if it went to an old address of the server.
+    // A failed connection does not prove that the server is down if the network is partitioned, or if the address was
+    // outdated.
     if (refused && (isCutOff(log, sid, logs) || findChangedAddress(sid, refused.address, facts) !== null)) return false;
     // The server is down only if its own log does not show it running after the failed connection.
     return (
@@ -80,15 +81,17 @@ function isLostByAll(sid: number, sinceMs: number, { logs }: Facts): boolean {
   return logs.every((log) => log.sid === sid || log.until <= sinceMs || log.broken.has(sid));
 }
 
-/** Returns whether a server that has a log disconnected from a leader that is still leading. */
+/**
+ * Returns whether the server `sid` disconnected from a leader that is still leading. Returns false if the input has no
+ * log of that server.
+ */
 function hasLeft(sid: number, { logs }: Facts): boolean {
   const isLogged = logs.some((log) => log.sid === sid);
   return isLogged && logs.some(({ state, service }) => state === "LEADING" && service.departed.has(sid));
 }
 
 /**
- * Returns whether connections to a peer time out because the network between the two is cut, while the peer keeps
- * running.
+ * Returns whether connections to a peer time out because of a network partition, rather than because the peer is down.
  */
 function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boolean {
   if (log.unreachable.get(peer)?.cause !== "timeout") return false;
@@ -96,8 +99,8 @@ function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boo
 }
 
 /**
- * Returns whether the peer, whose log is `own`, also had connection timeouts to this server while this server was
- * running.
+ * Returns whether connections also timed out in the opposite direction: from the second log's server to the first,
+ * while the first was running.
  */
 function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
   const back = own.unreachable.get(sid);
@@ -106,8 +109,8 @@ function isMutual({ sid, first, until }: ServerLog, own: ServerLog): boolean {
 }
 
 /**
- * Returns whether a partition separated two servers: the second timed out on a leader with which the first was still
- * synchronized.
+ * Returns whether two servers were on opposite sides of a partition. The first server stayed synchronized with the
+ * leader, while the second server's connection to that leader timed out.
  */
 function wasPartitionedFrom({ sid, looking }: ServerLog, { service }: ServerLog, logs: readonly ServerLog[]): boolean {
   const { leaderSilent: silent } = service;
@@ -118,15 +121,15 @@ function wasPartitionedFrom({ sid, looking }: ServerLog, { service }: ServerLog,
 }
 
 /**
- * Returns the status responses that follow all log lines in one pasted text, if they show a healthy ensemble. Otherwise
- * returns an empty list.
+ * Returns the status responses that come after all log lines in a single input file. Returns an empty list unless those
+ * responses show a healthy ensemble.
  */
 export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answers">): readonly StatusResponse[] {
   const [first] = logs;
   if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
   const line = Math.max(...logs.map(({ last }) => last.line));
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
-  // Require a follower's response too, unless all the log lines are from the same server as the responses.
+  // If the log lines may come from a different server than the responses, also require a response from a follower.
   const isOwn = logs.every((log) => below.some(({ since }) => since !== undefined && log.first.line >= since));
   return showOneLeader(below) && (isOwn || below.some(({ mode }) => mode === "follower")) ? below : [];
 }
@@ -151,8 +154,8 @@ export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "member
 }
 
 /**
- * Returns the status responses of servers that lead or follow, if every log is from another server that is still
- * LOOKING. Returns an empty list if the logs show that the responses are outdated.
+ * Handles an input where every log is from a LOOKING server, but other servers report "leader" or "follower" to a
+ * status command. Returns those status responses, or an empty list if the logs show that they are outdated.
  */
 export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers, members } = facts;
@@ -175,16 +178,16 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
 }
 
 /**
- * Returns whether a server is LOOKING at the end of its log, and either has been for a long time or has no status
- * response.
+ * Returns whether a server seems stuck in an election. Its log must end in LOOKING, and that state must have lasted
+ * long or the server must have no status response.
  */
 function isSearching({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
   return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
 }
 
 /**
- * Returns whether a server cannot reach a peer that voted before, or that has no status response. Other failed
- * connections are normal while servers start.
+ * Returns whether a server has lost a peer. An unreachable peer counts as lost if it voted earlier or has no status
+ * response. Other failed connections are normal during startup.
  */
 function hasLostPeers({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
   const gone = [...unreachable.keys()];
@@ -202,8 +205,8 @@ function hasFollowers({ sid, service }: ServerLog, facts: Facts): boolean {
 }
 
 /**
- * Returns the peers that already supported this follower's leader when it joined. Returns an empty list unless the
- * follower has created a client session since, which proves that the leader has a quorum.
+ * Returns the peers that already supported the same leader when this follower joined. The follower must have created a
+ * client session since joining, as proof that the leader has a quorum. Otherwise the list is empty.
  */
 function findFellowFollowers({ sid, service, together, foundMs, servedMs }: ServerLog): number[] {
   if (servedMs <= foundMs || !service.isDone) return [];
@@ -220,7 +223,10 @@ export function determineLeadership(facts: Facts): Leadership {
   return observing.length === 0 ? leadership : { ...leadership, observing };
 }
 
-/** Returns whether a server is an observer. Its own log or status response counts for more than a server list. */
+/**
+ * Returns whether a server is an observer. The server's own log or status response takes precedence over the server
+ * list.
+ */
 function isObserver(sid: number, { logs, answers, members }: Facts): boolean {
   const state = lastLogs(logs).find((log) => log.sid === sid)?.state;
   if (state === "FOLLOWING" || state === "OBSERVING") return state === "OBSERVING";
@@ -237,8 +243,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .sort((a, b) => b.until - a.until)[0];
   // Ignore followers whose logs end before this leader's term began, with a margin for clock differences.
   const sinceMs = (leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
-  // A server counts as following once it is synchronized. If the leader's log shows a quorum, FOLLOWING is enough,
-  // unless the server has repeatedly failed to follow.
+  // Count a server as a follower if it has synchronized. If the leader's log shows a quorum, the FOLLOWING state is
+  // enough, except after repeated failures to follow.
   const followers = current.filter(
     ({ sid, state, service, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&
@@ -256,8 +262,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const own = followers.filter(
     (log) => log.sid !== led && (leading ? !endsUnderEarlierLeader(log, leading) : log.service.leader === led),
   );
-  // A server whose log ends before the leader's term still counts as following if the leader's log shows that it
-  // joined.
+  // Some logs end before the leader's term began. Count such a server as a follower if the leader logged that the
+  // server connected.
   const beginsMs = leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
   const come = current
     .filter(({ sid, until, exit }) => sid !== led && !exit && until < beginsMs && leading?.service.present.has(sid))
@@ -270,7 +276,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const named = leading ? connectedFollowersOf(leading) : [];
   const kept = named.filter((sid) => !logged.has(sid) && !isServerGone(sid, facts));
   const following = sortUnique(new Set([...shown, ...kept]));
-  // Count only members for the quorum, because a removed server may still follow a leader that has lost its quorum.
+  // Count only current members toward the quorum. A removed server may keep following a leader that has no quorum.
   const heard = following.filter((sid) => !facts.lists.lacks(sid));
   const isShown = leading !== undefined || (led !== null && heard.length > 1 && hasQuorum(facts, [led, ...heard]));
   const known = new Set([...current.map(({ sid }) => sid), ...answers.flatMap(({ sid }) => sid ?? []), ...quiet]);
@@ -278,7 +284,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const given = current.length === 0 ? answers : currentResponses(facts);
   const reportedLeader =
     given.find(({ mode }) => mode === "leader")?.sid ?? given.find((one) => one.leader)?.leader ?? null;
-  // If the leader's log is the only log that shows the quorum, prefer the status responses, which are probably newer.
+  // If no follower's log confirms the leader, prefer the status responses, which are probably newer than the leader's
+  // log.
   const isAlone = isShown && shown.length === 0 && given.length > 0 && !isLosingQuorum(leading, facts);
   // Use the status responses. The leader may stay null, because a host name does not always show the server id.
   if ((!isShown || isAlone) && (reportedLeader !== null || (current.length > 0 && given.length > 0))) {
@@ -301,7 +308,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   return {
     leader: isShown ? led : null,
     elected: isShown ? null : findElectedServer(current, facts),
-    // Require a known follower, unless the leader's log reports a quorum without naming its members.
+    // The leader counts as confirmed if at least one follower is known, or if the leader logged a quorum without naming
+    // the members.
     isSeen: isShown && (following.length > 0 || named.length === 0) && !isLosingQuorum(leading, facts),
     following,
     missing: isShown ? missing : [],
@@ -334,7 +342,10 @@ function connectedFollowersOf({ sid, service }: ServerLog): number[] {
   return [...all].filter((one) => one !== sid && !departed.has(one));
 }
 
-/** Returns whether the leader has lost so many followers by the end of its log that it must step down. */
+/**
+ * Returns whether the leader's log ends with too few connected followers for a quorum, so the leader is about to step
+ * down.
+ */
 function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
   const { present, departed } = leading?.service ?? {};
   if (!leading || !present || !departed || departed.size === 0) return false;
@@ -342,8 +353,8 @@ function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
 }
 
 /**
- * Returns whether the logs would show it if the server had stopped: a peer is connected to it, or its own log ends
- * last.
+ * Returns whether the logs would reveal that the server `sid` has stopped. That is so if a peer has a connection to the
+ * server, or if no log ends later than the server's own.
  */
 function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean {
   const others = current.filter((log) => log.sid !== sid);
@@ -356,8 +367,8 @@ function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean
 }
 
 /**
- * Returns whether the first log is from the follower's supposed leader, and shows that this server follows another one
- * or has restarted since.
+ * Returns whether a leader's log contradicts the log of `follower`. The first argument is the log of the server that
+ * `follower` names as its leader. There is a contradiction if that server is FOLLOWING or has restarted since.
  */
 function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog, follower: ServerLog): boolean {
   const startedMs = (isStarting ? until : start?.ms) ?? Number.NEGATIVE_INFINITY;
@@ -366,12 +377,13 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
 }
 
 /**
- * Returns whether a follower timed out on this leader and then became the leader itself. The old leader's log may still
- * end in LEADING, if it was paused or cut off.
+ * Returns whether a leader has been replaced: one of its followers timed out and then became the new leader. The old
+ * leader's log may still end in LEADING after a pause or a partition.
  */
 export function isDeposed({ sid, foundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
   return logs.some(({ service: { leaderSilent, terms }, start }) => {
-    // A follower whose log begins after the election does not name its leader, which may then be this one.
+    // If a follower's log starts after the election, it does not name the leader. Assume that the follower timed out on
+    // this leader.
     const leftMs =
       (leaderSilent && (leaderSilent.leader ?? sid) === sid && leaderSilent.last.ms) || Number.NEGATIVE_INFINITY;
     // Ignore a follower that restarted after the timeout, because it may now lead a second ensemble with another server
@@ -381,8 +393,8 @@ export function isDeposed({ sid, foundMs }: ServerLog, logs: readonly ServerLog[
 }
 
 /**
- * Returns whether a log shows neither a state, a start nor a failure of its server, as when it begins after the last
- * election.
+ * Returns whether a log says nothing about its server's state: no role, no start and no failure. This is typical of a
+ * log that begins after the last election.
  */
 function hasUnknownState(
   { sid, stream, state, start, isStarting, foundMs, longest, service }: ServerLog,
@@ -401,8 +413,8 @@ function isJoining({ sid, state, service, foundMs }: ServerLog, facts: Facts): b
 }
 
 /**
- * Returns whether a follower's log is too old to show that it follows this leader: it ends under a previous leader, or
- * before this leader lost the follower.
+ * Returns whether a follower's log is too old to prove that the follower belongs to the current leader. Either the log
+ * ends under an earlier leader, or the current leader lost the follower after the log ends.
  */
 function endsUnderEarlierLeader({ sid, service, until }: ServerLog, leading: ServerLog): boolean {
   const { present, terms, departed } = leading.service;
@@ -432,8 +444,8 @@ function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
 }
 
 /**
- * Returns those of these servers that are not known to be LOOKING or down, if they could form a quorum among
- * themselves. Otherwise returns an empty list.
+ * Checks whether the servers in `sids` might form a quorum of their own. Servers known to be LOOKING or down are
+ * excluded. Returns the remaining servers if they are enough for a quorum, and otherwise an empty list.
  */
 export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
   const silent = sids.filter((sid) => !facts.logs.some((log) => log.sid === sid && (log.looking || log.exit)));

@@ -12,27 +12,30 @@ export interface ServerAbsence {
   /** The first line that shows the server missing, or undefined if the server never appears in the logs. */
   readonly since: Evidence | undefined;
   /**
-   * The last line that shows the server missing, if the logs could not show its return. Undefined if it is missing
-   * until the end.
+   * The last line that shows the server as missing. Set only if the server may have returned afterwards without any log
+   * showing it.
    */
   readonly until: Evidence | undefined;
   readonly seen: readonly Occurrence[];
 }
 
-/** A server that keeps logging for this long, in ms, while peers cannot reach it, is cut off and not down. */
+/**
+ * If a server keeps logging for this many ms while its peers cannot reach it, the problem is the network and the server
+ * is not down.
+ */
 const unreachedMs = 10_000;
 
 /**
- * Returns whether a server was still LOOKING well after peers first failed to reach it, which shows that it was
- * running.
+ * Returns whether a server stayed LOOKING long after its peers first failed to reach it. If so, the server was running
+ * all along.
  */
 export function wasLookingWhileUnreachable({ looking, exit, until }: ServerLog, { first }: Occurrence): boolean {
   return looking !== undefined && !exit && until - (first.ms ?? until) >= unreachedMs;
 }
 
 /**
- * Returns the evidence that a server stopped or never ran: peers cannot connect to it, or lost their connections when
- * its log ended. Returns undefined if there is none.
+ * Returns the evidence that a server stopped or never ran, or undefined if there is none. The evidence is peers' failed
+ * connections to the server, or connections that broke when the server's log ended.
  */
 export function findServerAbsence(
   sid: number,
@@ -52,11 +55,11 @@ export function findServerAbsence(
   // Broken connections count only if the server logs at level INFO. At level WARN, a running server may log nothing for
   // hours.
   const broken = last?.isFull ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
-  // Ignore failed connections from before this time, when the server was still known to be running.
+  // The last time at which the server was known to be running. Earlier failed connections are ignored.
   const upMs = Math.max(last?.foundMs ?? lastMs, lastMs - slackMs);
   const isOver = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
-  // Also use the leader's lines about departed followers. They are the only evidence after a reconfiguration, which
-  // closes the election connections, or if the server has no log.
+  // Also use the leader's lines about disconnected followers. These are the only evidence if the server has no log, or
+  // if a reconfiguration has closed the election connections.
   const departed = others.flatMap(({ service, isFull }) =>
     (last?.isFull ?? isFull) ? (service.departed.get(sid) ?? []) : [],
   );
@@ -74,7 +77,8 @@ export function findServerAbsence(
   // unnoticed.
   const isUnsure = !others.some(({ isFull }) => isFull) && endMs - (missed?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
-  // If the server logged something after the first failure, it was back in between, so use the last failure.
+  // If the server logged anything after the first failure, it was running again at that point. Use the last failure as
+  // the start of the absence.
   const missedFrom = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
   const since = last || heard || isUnsure ? missedFrom : undefined;
   return { since, until: isUnsure ? missed : undefined, seen: inOrder };

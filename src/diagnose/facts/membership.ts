@@ -1,4 +1,4 @@
-/** Determines who belongs to the ensemble, and what is left of it when some servers are missing. */
+/** Determines the members of the ensemble, and whether a quorum remains when some of them are missing. */
 
 import type { MemberTracker } from "../../logs/membership/member-tracker.ts";
 import { type Support, supportOf } from "../../trace/cluster/quorum.ts";
@@ -68,7 +68,7 @@ export function determineMembers(
   { echoed, lists, logs, quiet, isWeighted }: LoggedMembership,
 ): Members {
   const { outsiders } = lists;
-  // Drop the members that a leader reports as missing from a newer version of the server list.
+  // Drop the members that were removed in a newer version of the server list, according to a leader's log.
   const without = (members: readonly Member[], version: bigint) =>
     members.filter(({ sid }) => !outsiders.some((one) => one.sid === sid && (one.version ?? 0n) > version));
   if (list) return new Members(without(membersOf(list), versionOf(list)));

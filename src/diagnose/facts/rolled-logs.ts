@@ -29,8 +29,8 @@ export function continuesLog({ sid, first, last, until, exit }: ServerLog, recor
 }
 
 /**
- * Returns whether a record should be skipped: it was inferred from the votes at the start of a rolled file, and repeats
- * the state from the previous file.
+ * Returns whether a record only repeats the state from the previous rolled log file, and so should be skipped. The
+ * parser infers such records from the first votes in a file.
  */
 export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first }: ServerLog): boolean {
   if (entry.kind === "state") return entry.isInferred === true && entry.state === state;

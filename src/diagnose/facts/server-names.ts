@@ -9,13 +9,13 @@ import { stripDeploymentSuffix } from "../evidence/document/workload-names.ts";
 import type { ServerName } from "../model/diagnosis.ts";
 import type { Facts } from "./facts.ts";
 
-/** Returns the names of the servers whose id no log line, myid file or configuration shows. */
+/** Returns display names for servers whose id is not confirmed by any log line, myid file or configuration. */
 export function collectServerNames(facts: Facts): ServerName[] {
   const { assumed, logs, kills, answers, myids, quiet } = facts;
   const isAssumed = (file: string, sid: number) => assumed.some((one) => one.file === file && one.sid === sid);
   const sure = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
-  // Collect the naming patterns of logs with a certain id. If the log zk-1 is from server 1, then zk-2 is from server
-  // 2.
+  // Learn how file names map to ids from the logs whose id is confirmed. For example, if log zk-1 is from server 1,
+  // then zk-2 is from server 2.
   const counts = new Set(sure.map(({ first, sid }) => numberingOf(first.file, sid)));
   const shown = new Set([...sure.map(({ sid }) => sid), ...[...quiet, ...myids.flatMap(({ id }) => id ?? [])]]);
   const hosts = answers.flatMap(({ host, sid }) =>
@@ -33,8 +33,8 @@ export function collectServerNames(facts: Facts): ServerName[] {
 }
 
 /**
- * Returns a key for how a name relates to a server id: the name without its number, and the difference between the id
- * and that number.
+ * Returns the numbering scheme of a name, as a key. For example, "zk-0" for server 1 gives "zk-# 1": the name pattern,
+ * and the id minus the number in the name.
  */
 function numberingOf(name: string, sid: number): string {
   const number = sidFromName(name, false);

@@ -28,8 +28,8 @@ function normalizeHost(host: string): string {
 }
 
 /**
- * The ways in which a response can identify its host; "here" means the local host. Different hosts in the same style
- * are different servers.
+ * The ways to name the host of a status response; "here" means the local host. Two different names of the same style
+ * are treated as different servers.
  */
 const namingStyles = ["name", "address", "container", "here"] as const;
 
@@ -50,7 +50,7 @@ function groupByServer(answers: readonly StatusResponse[]): Server[] {
   );
 }
 
-/** Merges the responses of a server that was queried under two names, such as at its own prompt and by its address. */
+/** Merges status responses that come from one server under two names, such as its host name and its IP address. */
 export function mergeHostAliases(
   answers: readonly StatusResponse[],
   configs: readonly ConfigFile[],
@@ -83,8 +83,8 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...free].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // If the hosts cannot be compared, assume one server for two leader responses, or if both sets of responses
-        // have the same modes.
+        // If the host names cannot be compared, guess. Treat the responses as one server if both say "leader", or if
+        // both naming styles report the same set of modes.
         return isSame(one, answer) ?? (isWhole || answer.mode === "leader");
       });
       if (!twin) continue;
@@ -102,7 +102,7 @@ export function mergeHostAliases(
 /** Fills in the fields that one response lacks from the other. */
 function mergeResponses(answer: StatusResponse, other: StatusResponse, sid: number | undefined): StatusResponse {
   const isLater = other.evidence.file === answer.evidence.file && other.evidence.line > answer.evidence.line;
-  // Quote the later response, because the state in the earlier one may be over.
+  // Quote the later response, because the earlier response may be outdated.
   const { evidence, since } = isLater ? other : answer;
   return {
     ...answer,
@@ -130,7 +130,7 @@ function isSameEpoch({ zxid }: StatusResponse, other: StatusResponse): boolean {
 
 /**
  * Changes a "not serving" response to "leader" if `leaderServes=no` is set and all other voters respond as followers.
- * With that setting, a leader responds as if there were no leader.
+ * With that setting, the leader itself responds "not serving".
  */
 export function identifyNonServingLeader(
   answers: readonly StatusResponse[],

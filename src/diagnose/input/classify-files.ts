@@ -14,11 +14,11 @@ import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } fr
 interface ClassifiedFiles {
   /** Files that may be logs. `tail` keeps the end of each one while it is read. */
   readonly sources: { readonly source: LogSource; readonly tail: TailBuffer }[];
-  /** Everything other than log lines, by file. A file can be both here and in `sources`. */
+  /** The content other than log lines, by file. A file with mixed content is also listed in `sources`. */
   readonly inputFiles: { readonly file: string; readonly inputs: readonly Input[] }[];
   /** The pod names in all files. */
   readonly pods: Set<string>;
-  /** The files in `sources` that contain other inputs too. */
+  /** The log files that also contain other content, such as a configuration. */
   readonly withInputs: Set<string>;
   /** Errors for files that cannot be read. */
   readonly faults: LocatedError[];
@@ -106,16 +106,16 @@ function catchInputError(error: unknown): { readonly faults: readonly LocatedErr
 }
 
 /**
- * Returns the reason why a file is of no use to a diagnosis.
+ * Returns an error code that explains why a file cannot be used for a diagnosis.
  *
- * @param readScenario rejects unless the text is a scenario
+ * @param readScenario parses a scenario; its promise is rejected for any other text
  */
 export async function unrelatedFileErrorCode(
   file: string,
   { text, isWhole }: TailBuffer,
   readScenario: (text: string, file: string) => Promise<unknown>,
 ): Promise<ErrorCode> {
-  // An empty tail alone does not mean an empty file, because a file that ends with a very long line also gives one.
+  // Also check `isWhole`, because the tail is empty for a file that ends with a very long line too.
   if (text === "" && isWhole) return ["emptyFile"];
   const printed = detectDataDump(text);
   if (printed) return ["isData", printed];

@@ -34,7 +34,10 @@ export class ConfigStore {
     this.configs.push(readConfigFile(file, text));
   }
 
-  /** Adds a configuration from a longer text. Its label includes the line, to distinguish it from others in that text. */
+  /**
+   * Adds a configuration that was found inside a longer input. Its label includes the line number, because the input
+   * may contain several configurations.
+   */
   addShownConfig(file: string, { text, line, shown }: EmbeddedFile): void {
     const { host = "" } = shown ?? {};
     const label = `${file}:${line}${host === "" ? "" : ` (${host})`}`;
@@ -62,7 +65,7 @@ export class ConfigStore {
    * @param origin distinguishes this file from others in the same text, which may be on other hosts
    */
   addContainers(main: NamedText, servers: readonly ComposeServer[], origin = main.file, override?: NamedText): void {
-    // Skip a Compose file that was already added together with its override file, or the other way round.
+    // A Compose file and its override file are added as a pair. Skip the pair if it has already been added.
     if (override && this.containers.some((one) => one.origin === origin)) return;
     const source = new SourceText(main, override);
     for (const server of servers) {
@@ -100,8 +103,8 @@ export class ConfigStore {
   }
 
   /**
-   * The variables, scripts and mounted files that deployments depend on, but that were not evaluated. A mounted zoo.cfg
-   * is left out if the input has a zoo.cfg.
+   * The variables, scripts and mounted files that the containers need, but whose content is unknown. A mounted zoo.cfg
+   * is not listed if the input includes a zoo.cfg.
    */
   get unchecked(): Unevaluated[] {
     const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);
@@ -153,8 +156,8 @@ function countServerLines({ settings }: ComposeServer): number {
 }
 
 /**
- * Returns whether a standalone container has the same id as another container. That is harmless, because it ignores its
- * id.
+ * Returns whether a standalone container has the same id as another container. The duplicate is harmless, because a
+ * standalone server ignores its id.
  */
 function hasUnusedId(server: ComposeServer, all: readonly ComposeServer[]): boolean {
   const isStandalone = countServerLines(server) === 0 && !server.isOpen && server.unevaluated.length === 0;

@@ -1,4 +1,7 @@
-/** Selects the configurations of one ensemble, if logs of several ensembles are given and the file names do not decide. */
+/**
+ * Matches configurations to ensembles by server ids and addresses. Used if the input covers several ensembles and the
+ * file names do not show which files belong together.
+ */
 import type { LogRecord } from "../../logs/model/record.ts";
 import { type ConfigFile, isWildcard } from "../evidence/config/zoo-cfg.ts";
 
@@ -26,7 +29,10 @@ interface ElectionAddress {
   readonly port: number;
 }
 
-/** Returns the addresses at which servers listen, and those at which their peers call them. */
+/**
+ * Returns the election addresses in log records: those that servers listen on, and those that their peers failed to
+ * connect to.
+ */
 function findElectionAddresses(records: readonly LogRecord[]): ElectionAddress[] {
   const addresses = new Map<string, ElectionAddress>();
   for (const { sid: own, entry } of records) {

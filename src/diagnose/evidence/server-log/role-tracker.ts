@@ -14,7 +14,10 @@ import { LearnerAddresses } from "./learner-addresses.ts";
 interface RolePeriod {
   /** When the period began, in ms since 1970. */
   readonly fromMs: number;
-  /** Whether the server is synchronized with its leader, or a quorum is synchronized with it. */
+  /**
+   * Whether synchronization has finished. A follower is then in sync with its leader, and a leader has a quorum of
+   * synchronized followers.
+   */
   done: boolean;
   /**
    * Whether the follower is still receiving a snapshot. Used only for logs without "Peer state changed" lines (before
@@ -30,10 +33,10 @@ function newRolePeriod(state: PeerState | undefined, fromMs: number): RolePeriod
   return state === "LOOKING" ? undefined : { fromMs, done: false, loads: false, counted: false };
 }
 
-/** Maximum time between two brief attempts to follow that count as one series, in ms. */
+/** Brief attempts to follow a leader belong to one series if they are at most this many ms apart. */
 const maxVisitGapMs = 600_000;
 
-/** A follower that leaves its leader within this time, in ms, counts as having left at once. */
+/** An attempt to follow a leader counts as brief if it lasts less than this many ms. */
 const briefMs = 5000;
 
 /** A server that has followed for this long, in ms, is synchronized even if the log does not say so. */
@@ -52,12 +55,15 @@ export interface BriefFollows {
   readonly reason: string;
 }
 
-/** Maximum time, in ms, between losing the leader and a broken election connection that identifies that leader. */
+/**
+ * Used to identify an unnamed leader. If an election connection broke within this many ms of losing the leader, that
+ * peer is assumed to be the leader.
+ */
 const brokenMs = 2000;
-/** A lost quorum is blamed on slow followers if the leader dropped one at most this long before, in ms. */
+/** If a leader loses its quorum within this many ms of dropping a slow follower, slow followers are blamed. */
 const lateMs = 30_000;
 
-/** Failed attempts to follow, since the last successful one. */
+/** A server's failed attempts to follow a leader, since its last successful attempt. */
 export interface FailedFollow {
   seen: Occurrence;
   reason: string;
@@ -65,8 +71,8 @@ export interface FailedFollow {
   /** All leaders that the server failed to follow for this reason. */
   readonly leaders: ReadonlySet<number>;
   /**
-   * Whether connections to the leader's quorum port timed out while its votes still arrived, which suggests a blocked
-   * port.
+   * Whether the leader's quorum port seems to be blocked: connections to that port timed out, but the leader's votes
+   * still arrived.
    */
   isBlocked: boolean;
   /** The address of the leader, or undefined if no attempt names it. */
@@ -83,13 +89,13 @@ export interface LeaderTerm {
   to: number | undefined;
 }
 
-/** The number of connections within `connectWindowMs` from which a follower is reported as reconnecting repeatedly. */
+/** A follower is reported as reconnecting repeatedly if it connects this many times within `connectWindowMs`. */
 const manyConnects = 5;
 const connectWindowMs = 3_600_000;
 const sameMs = 1000;
 /**
- * A follower that times out this soon after connecting, in ms, is assumed to be still synchronizing. It approximates
- * initLimit.
+ * If a follower times out within this many ms of connecting, it is assumed to have been synchronizing. The value
+ * approximates initLimit.
  */
 const loadingMs = 60_000;
 
@@ -113,15 +119,15 @@ export class RoleTracker {
   /** Whether votes from the leader arrived while connections to its quorum port were failing. */
   #isHeard = false;
   /**
-   * The elections that the server won without then synchronizing a quorum. `reason` and the followers that connected
-   * (`came`) are from the last such election.
+   * The times that this server was elected but failed to synchronize a quorum. `reason` and `came` describe the last
+   * such failure; `came` lists the followers that connected.
    */
   neverSynchronised:
     | (Occurrence & { reason: string; came: readonly number[]; deserters: ReadonlyMap<number, number> })
     | undefined;
   /**
-   * The times that the server lost its quorum as leader. `late` is true if it had just dropped followers that did not
-   * acknowledge writes in time.
+   * The times that this server, as leader, lost its quorum. `late` is true if the server had just dropped followers for
+   * acknowledging writes too slowly.
    */
   quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
   leaderSilent: (Occurrence & { leader: number | null }) | undefined;
@@ -140,7 +146,7 @@ export class RoleTracker {
   readonly restless = new Map<number, Occurrence>();
   readonly terms: LeaderTerm[] = [];
   #period: RolePeriod | undefined;
-  /** The candidate in the server's own last vote. `#told` is the leader that its peers reported. */
+  /** The candidate that this server last voted for. */
   #vote: number | null = null;
   #told: number | null = null;
   /** The peer that reported itself as LEADING while this server was LOOKING. */
@@ -179,11 +185,14 @@ export class RoleTracker {
   #gap: Evidence | undefined;
   /** The last vote of each LOOKING peer. */
   readonly #votes = new Map<number, LoggedVote>();
-  /** Maps each peer that voted for this server, but switched just as it was elected, to the peer's new candidate. */
+  /**
+   * The peers that voted for this server but changed their vote just after its election. Maps each peer to its new
+   * candidate.
+   */
   #deserters = new Map<number, number>();
   readonly #sid: number;
 
-  /** @param before the tracker of the previous log file of the same process, whose state this one continues */
+  /** @param before the tracker of the previous log file of the same process; its state is carried over */
   constructor(sid: number, before?: RoleTracker) {
     this.#sid = sid;
     if (!before) return;
@@ -208,8 +217,8 @@ export class RoleTracker {
   }
 
   /**
-   * The leader that the server follows: the peer that reported itself as LEADING, or else the server's last vote.
-   * Reports of other peers come last, because they may be outdated. null if none of these names another server.
+   * The leader that this server follows, or null if unknown. The best source is a peer that reported itself as LEADING.
+   * Next is this server's last vote. The leader named by other peers is the last resort, because it may be outdated.
    */
   get leader(): number | null {
     return this.#presented ?? (this.#vote === this.#sid ? this.#told : (this.#vote ?? this.#told));
@@ -242,7 +251,8 @@ export class RoleTracker {
         this.#presented = null;
         break;
       case "state":
-        // A role that was only inferred from a notification may have begun long ago, with a complete synchronization.
+        // A role inferred from a notification does not count as a state line. The server may have taken that role and
+        // synchronized long before.
         this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
         this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
@@ -270,8 +280,8 @@ export class RoleTracker {
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
-        // Logs of 3.6 and later show the end of synchronization as a phase. In older logs, this line is the only sign
-        // of it.
+        // Since 3.6, a "Peer state changed" line marks the end of synchronization. Older logs have only this line, so
+        // use it instead.
         if (this.#hasPhases) break;
         if (entry.mode === "SNAP" && this.#period) this.#period.done = this.#period.loads = true;
         else this.#markSynchronised();
@@ -316,8 +326,8 @@ export class RoleTracker {
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
     this.#identifyDropped(this.#learners.at(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Skip connections of known followers. Prefer the thread name for this, because the stack trace is misleading up to
-    // 3.4.3.
+    // Skip connections from known followers. Identify them by the thread name if possible, because the stack trace is
+    // misleading up to 3.4.3.
     if (handler === undefined ? !isUnnamed : this.#learners.knows(handler)) return;
     const areSure = isUnnamed && (this.strangers?.areSure ?? true);
     this.strangers = { ...countOccurrence(this.strangers, evidence), areSure };
@@ -355,15 +365,16 @@ export class RoleTracker {
     this.refused = undefined;
     this.failures = 0;
     if (this.unwritten.size > 0) this.unwritten.clear();
-    // Forget a single term without a quorum. That is normal when servers start one by one.
+    // If the server failed to get a quorum only once, forget that failure. One failure is normal when servers start one
+    // by one.
     if (this.neverSynchronised?.count === 1) this.neverSynchronised = undefined;
-    // Forget single failures to follow, now that the server is synchronized. Keep repeated ones.
+    // The server is now synchronized, so forget each kind of failure to follow that occurred only once.
     for (const [cause, { seen }] of this.failedFollows) if (seen.count < 2) this.failedFollows.delete(cause);
   }
 
   /**
-   * Records an exception if it is a disk error. Such errors occur here because a server writes its epoch before it
-   * leads or follows (Leader.getEpochToPropose, Learner.registerWithLeader).
+   * Records `cause` if it is a disk error. A server writes its epoch to disk before it leads or follows, so a role
+   * change can reveal such errors (Leader.getEpochToPropose, Learner.registerWithLeader).
    */
   #recordDiskError(cause: string, evidence: Evidence): void {
     const disk = classifyDiskError(cause);
@@ -402,7 +413,8 @@ export class RoleTracker {
     const cause = gap ? "gap" : classifyFollowError(reason);
     this.#gap = undefined;
     const { leader } = this;
-    // These errors mean that the leader went away. So does the bare message, if its exception is missing from the log.
+    // A read timeout or a closed connection means that the leader is gone. Assume the same if the log omits the
+    // exception.
     const isGone =
       cause === "read-timeout" || cause === "closed" || /^Exception when (?:follow|observ)ing/.test(reason);
     if (!this.#hasStates && isGone && !isJoining) {
@@ -418,8 +430,8 @@ export class RoleTracker {
       const before = this.failedFollows.get(cause);
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
-      // If this failure is about another leader than the earlier ones, quote this line, because the finding names the
-      // latest leader.
+      // The finding names the most recent leader. If the leader has changed since the earlier failures, quote this line
+      // instead of theirs.
       const isOther = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
@@ -502,8 +514,8 @@ export class RoleTracker {
   }
 
   /**
-   * Records which follower the last timeout was about. Does nothing if `follower` is undefined, because a later line
-   * may name it.
+   * Assigns the most recent timeout to `follower`. If `follower` is undefined, the timeout stays unassigned until a
+   * later line names the follower.
    */
   #identifyDropped(follower: number | undefined): void {
     const silent = this.followerSilent;

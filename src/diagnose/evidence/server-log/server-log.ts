@@ -33,7 +33,7 @@ export interface Unreachable {
 interface Heard {
   readonly first: number;
   readonly last: number;
-  /** The last election round in which the peer voted. `looks` tells whether it was LOOKING then. */
+  /** The last election round in which the peer voted. */
   readonly round: number;
   readonly looks: boolean;
 }
@@ -41,10 +41,7 @@ interface Heard {
 /** Maximum delay, in ms, between a notification that shows a new state and the log line for that state. */
 const stateLineDelayMs = 1000;
 
-/**
- * How long a LOOKING server may log nothing beyond its notification timeout, in ms. A longer silence means that lines
- * are missing.
- */
+/** If a LOOKING server logs nothing for its notification timeout plus this many ms, lines are missing from the log. */
 const silentMs = 20_000;
 
 /** A notification timeout of at least this length, in ms, proves that the election has been running for a long time. */
@@ -73,7 +70,7 @@ export class ServerLog {
   exit: Evidence | undefined;
   /** A line whose thread name shows that no client port is open. */
   closed: Evidence | undefined;
-  /** Whether the log has lines below level WARN. Only then does a missing line show that something did not happen. */
+  /** Whether the log includes INFO or DEBUG lines. If it does not, the absence of a line proves nothing. */
   isFull = true;
   /** Whether the log has the INFO lines that show the server's state. Otherwise the state is inferred from warnings. */
   logsState = false;
@@ -83,9 +80,11 @@ export class ServerLog {
   hasGaps = false;
   /** Whether the end of the log is missing, so that its last line is not the last event. */
   isCut = false;
-  /** Whether all messages share a word, as in the output of grep. */
+  /** Whether the log looks like grep output, because all of its messages contain the same word. */
   isGrepOutput = false;
-  /** Whether the server left a leader because of an exception that is missing from the log. */
+  /**
+   * Whether the log shows "Exception when following the leader" or a similar message, but omits the exception itself.
+   */
   lacksCause = false;
   /** The name of the container or pod, if the file mixes several. */
   name: string | undefined;
@@ -93,10 +92,7 @@ export class ServerLog {
   isStarting = false;
   /** The number of lines in the log, or undefined if the log is too long to be counted. */
   length: number | undefined;
-  /**
-   * The last group of errors in the log that follow each other without a pause. `errors` has all errors near the end of
-   * the log.
-   */
+  /** The final burst of errors in the log: the last error and those that immediately precede it. */
   lastErrors: readonly LastError[] = [];
   errors: readonly LastError[] = [];
   state: PeerState | undefined;
@@ -112,7 +108,7 @@ export class ServerLog {
   votedEpoch: number | undefined;
   /** The longest finished period in which the server was LOOKING. */
   longest: LookingPeriod | undefined;
-  /** The leader that a follower, or the leader itself, reported while this server was LOOKING. */
+  /** The leader that a peer named while this server was LOOKING. Only peers that already lead or follow count. */
   reportedLeader: number | undefined;
   /** The peers that already had a leader during this server's last election, each with its leader. */
   together: LookingPeriod["found"] = new Map();
@@ -122,7 +118,7 @@ export class ServerLog {
   /** The election address of the server and of its peers, as `host:port`, by id. */
   readonly hosts = new Map<number, string>();
   readonly unreachable = new Map<number, Unreachable>();
-  /** When the last notification with a truncated sender arrived, in ms since 1970. */
+  /** The time of the last notification whose sender is unknown because the log line is truncated, in ms since 1970. */
   heardUnknownMs = Number.NEGATIVE_INFINITY;
   /** The address of the last failed connection attempt to each peer. */
   readonly called = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
@@ -132,10 +128,7 @@ export class ServerLog {
   readonly standstill = new StallTracker();
   readonly tls = new TlsTracker();
   readonly presence = new UptimeTracker();
-  /**
-   * The number of recognized log entries. `lines` has the time and text of the first ones, for detecting duplicate
-   * logs.
-   */
+  /** The number of recognized log entries. */
   records = 0;
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
@@ -143,8 +136,8 @@ export class ServerLog {
   /** The election connections that the server dropped before the log first showed its state, by peer. */
   readonly #dropped = new Map<number, Occurrence>();
   /**
-   * A new state that notifications have shown but no state line has confirmed yet, with the time of the first such
-   * notification.
+   * A state change that is visible in notifications but not yet confirmed by a line such as "FOLLOWING". `ms` is the
+   * time of the first such notification.
    */
   #inferred: { readonly state: PeerState; readonly ms: number } | undefined;
   /** Whether the log has lines that contain only a state, such as "LOOKING". */
@@ -193,8 +186,8 @@ export class ServerLog {
   }
 
   /**
-   * Marks a log that looks like grep output as having gaps, because the lines about a new leader may have been filtered
-   * out. A long timeout or a failed connection is still trusted.
+   * Handles a log that looks like grep output. Marks the log as having gaps, because lines about a new leader may have
+   * been filtered out. A log that shows a long timeout or a failed connection is not marked.
    */
   markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
@@ -236,7 +229,7 @@ export class ServerLog {
   }
 
   /**
-   * Known peers that the server did not try to contact in its current election, which shows that they were removed from
+   * The known peers that this server did not try to contact in its current election. Such peers have been removed from
    * the ensemble.
    */
   get uncalled(): readonly number[] {
@@ -244,14 +237,14 @@ export class ServerLog {
   }
 
   /**
-   * Returns whether this log would show it if a peer stopped. That needs an election connection to the peer since the
-   * last reconfiguration.
+   * Returns whether this log would reveal that the peer `sid` has stopped. This requires an election connection to the
+   * peer since the last reconfiguration.
    */
   wouldNoticeExit(sid: number): boolean {
     return this.#calls.reaches(sid);
   }
 
-  /** Keeps the first lines, to detect another log that repeats them. */
+  /** Counts a log entry, and stores the first `maxLines` entries so that a copy of this log can be detected. */
   #keep({ at, text }: Evidence): void {
     this.records++;
     if (this.lines.size < maxLines) this.lines.add(`${at} ${text}`);
@@ -275,13 +268,15 @@ export class ServerLog {
   }
 
   /**
-   * Marks the log as having gaps if "New election" has no LOOKING line before it, or an election has a long silence.
+   * Detects missing log lines. The signs are a "New election" line without a LOOKING line before it, or a long silence
+   * during an election.
    */
   #detectGaps({ entry, ms }: LogRecord): void {
     if (entry.kind === "look" && entry.zxid !== null && !this.#saysLooking && this.records > 1) this.hasGaps = true;
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.heard.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
-      // Each timeout doubles the previous one. If the log starts during an election, it may already be at the maximum.
+      // Each notification timeout is twice the previous one. If the log begins in the middle of an election, assume the
+      // maximum timeout.
       const waitMs = timeouts || this.hasElectionStart ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
       if (ms - until > waitMs + silentMs) this.hasGaps = true;
     }
@@ -313,7 +308,7 @@ export class ServerLog {
       case "timeout":
         // The shortest timeout occurs only at the start of an election, when the server contacts all peers.
         this.hasElectionStart ||= waitBefore(entry.next) <= defaultTiming.minNotificationInterval;
-        // Only a LOOKING server logs this, so it has been LOOKING at least for the timeout that just expired.
+        // Only a LOOKING server logs a notification timeout, so the server has been LOOKING since that timeout began.
         if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - waitBefore(entry.next) });
         break;
       case "phase":
@@ -328,8 +323,8 @@ export class ServerLog {
       case "left":
         this.state = undefined;
         this.observes = entry.role === "OBSERVING";
-        // Leaving a leader proves that the server had one, even at level WARN. Earlier failed connections are therefore
-        // over.
+        // The server had a leader until now, so its earlier connection failures are over. A log at level WARN shows
+        // this in no other way.
         if (!this.logsState) this.unreachable.clear();
         break;
       case "exit":
@@ -407,8 +402,8 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // Only a lower id proves membership, because this server opened that connection itself. Any program that
-        // connects to the election port can claim a higher id (QuorumCnxManager.handleConnection).
+        // A connection to a lower id was opened by this server, so that peer is a member. A higher id proves nothing,
+        // because any program that connects to the election port can claim one (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#isPeer(entry.to);
         // Ignore a connection that the server closed itself, to replace it or during a reconfiguration.
         if (/Socket (?:is )?closed/.test(cause)) break;
@@ -427,7 +422,7 @@ export class ServerLog {
           this.broken.clear();
         }
         if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
-          // "LEADER ELECTION TOOK" shows a state whose own line is missing, so the log has a gap.
+          // "LEADER ELECTION TOOK" reveals a state change that the log did not show, so lines are missing.
           this.hasGaps = true;
           this.#stopLooking(entry.args["state"] as PeerState);
         }
@@ -467,7 +462,10 @@ export class ServerLog {
     if (!this.looking) this.state ??= "LEADING";
   }
 
-  /** Returns whether an id is that of another server, and records it unless there are too many. */
+  /**
+   * Returns whether `sid` belongs to another server, and adds it to the known peers. Returns false for a new id once
+   * `maxPeers` is reached.
+   */
   #isPeer(sid: number): boolean {
     if (sid === this.sid || (this.#peers.size >= maxPeers && !this.#peers.has(sid))) return false;
     this.#peers.add(sid);

@@ -1,4 +1,4 @@
-/** Tracks how long a server takes to read or write its data, and to shut down a role. */
+/** Tracks how long a server takes to load or save its data, and to return to LOOKING after leading or following. */
 import type { LogRecord } from "../../../logs/model/record.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceOf } from "../../model/repeated-log-message.ts";

@@ -13,8 +13,8 @@ export interface Handshake {
   /** The text of the exception and of its causes. */
   said: string;
   /**
-   * Whether the handshake has failed again, and its "Caused by" lines have not been read yet. They will replace the
-   * earlier causes.
+   * True after a repeated handshake failure, until its first "Caused by" line is read. That line then replaces the
+   * stored error text.
    */
   isOpen: boolean;
   /** The line of the innermost cause, if there is one. */
@@ -53,7 +53,7 @@ export class TlsTracker {
     // Forget earlier failures at a restart, because the new process may have another certificate.
     if (entry.kind === "start") this.#all.clear();
     if (entry.kind !== "unreachable" && entry.kind !== "broken" && entry.kind !== "failure") return;
-    // The exception may be in the message itself.
+    // The TLS exception may be part of the log message instead of a separate line.
     const said = entry.kind === "failure" ? entry.args["text"] : entry.kind === "unreachable" ? entry.address : "";
     if (!mentionsTls(cause) && !mentionsTls(said ?? "")) return;
     const { text } = evidence;

@@ -19,8 +19,8 @@ export class UptimeTracker {
   add({ entry, ms }: LogRecord): void {
     const before = { from: this.#lastMs, to: ms };
     if (entry.kind === "start") {
-      // A restart that is inferred from votes is noticed after the LOOKING line, so the downtime is the silence before
-      // that line.
+      // If the restart was inferred from votes, the server has already logged LOOKING. The downtime is then the gap
+      // before the LOOKING line.
       const away = entry.isInferred ? (this.#calm ?? before) : before;
       if (away.to > away.from && this.#absences.length < maxAbsences) this.#absences.push(away);
     }

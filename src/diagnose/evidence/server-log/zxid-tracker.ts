@@ -9,13 +9,13 @@ export interface LoggedZxid {
   readonly evidence: Evidence;
 }
 
-/** The zxid of a server before a restart, and the smaller one after it. */
+/** Data lost in a restart: `had` is the server's zxid before the restart, and `now` is the lower zxid afterwards. */
 export interface DataLoss {
   readonly had: LoggedZxid;
   readonly now: LoggedZxid;
   /**
-   * Whether the loss is confirmed: the server then synchronized with a leader that lacks the data too, or became the
-   * leader itself.
+   * Whether the loss is permanent. That is the case if the server then became the leader, or synchronized with a leader
+   * that also lacks the data.
    */
   isProven: boolean;
 }
@@ -50,11 +50,11 @@ export class ZxidTracker {
    * (ZOOKEEPER-1549).
    */
   remnant: TruncationRemnant | undefined;
-  /** Data that was replaced by a leader that was elected without any data. */
+  /** The data that this server lost by synchronizing with a leader whose database was empty. */
   overwritten: OverwrittenData | undefined;
   /**
-   * Data that was replaced by the data of a leader with an older epoch. That is normal if no leader ever served in the
-   * newer epoch.
+   * The data that this server lost by synchronizing with a leader from an older epoch. This is normal if no leader ever
+   * served in the newer epoch.
    */
   replaced: OverwrittenData | undefined;
   /** The last zxid that the server logged as its own. */
@@ -65,7 +65,7 @@ export class ZxidTracker {
   #leading: LoggedVote | undefined;
   #before: LoggedZxid | undefined;
   #isRestarted = false;
-  /** The newest snapshot of the server. `#cut` is the zxid to which its log was last truncated. */
+  /** The server's newest snapshot. */
   #snapshot: LoggedZxid | undefined;
   #cut: LoggedZxid | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
@@ -79,8 +79,8 @@ export class ZxidTracker {
         this.#isRestarted = true;
         break;
       case "loaded":
-        // A server reloads its data after a truncation. If it then has a higher zxid, the truncated transactions
-        // survived.
+        // A server reloads its data after truncating its log. If the loaded zxid is above the truncation point, the
+        // truncated transactions survived.
         if (this.#cut && entry.zxid > this.#cut.zxid) this.#recordRemnant({ zxid: entry.zxid, evidence });
         this.#cut = undefined;
         this.#recordZxid({ zxid: entry.zxid, evidence });
@@ -108,14 +108,14 @@ export class ZxidTracker {
   }
 
   /**
-   * Records that a synchronization replaced the server's data with that of a leader that has no data, or an older
+   * Detects a synchronization that discards this server's data, because the leader has an empty database or an older
    * epoch.
    */
   #detectOverwrite({ mode, zxid }: Extract<Entry, { kind: "sync" }>, evidence: Evidence): void {
     const [had, elected] = [this.held, this.#leading];
     if (mode === "DIFF" || !had || counterOf(had.zxid) === 0 || !elected || elected.leader === null) return;
     const given = { had, leader: elected.leader, taken: { zxid: elected.zxid, evidence }, isCut: mode === "TRUNC" };
-    // Data from an epoch that this leader started came from the leader itself, so replacing it is no loss.
+    // If the server's data is from the current leader's own epoch, the data came from that leader, so nothing is lost.
     const isOlder = epochOf(had.zxid) <= elected.peerEpoch || (zxid !== null && epochOf(had.zxid) < epochOf(zxid));
     if (elected.zxid === 0n && isOlder) this.overwritten ??= given;
     else if (zxid !== null && epochOf(zxid) < epochOf(had.zxid)) this.replaced ??= given;
@@ -141,8 +141,8 @@ export class ZxidTracker {
   }
 
   /**
-   * Updates the data loss after a synchronization. The loss is cleared if the leader restored the data, and confirmed
-   * if it did not. A truncation that the leader orders is not a loss.
+   * Updates `loss` after a synchronization: clears it if the leader restored the data, and otherwise confirms it. A
+   * truncation requested by the leader does not count as a loss.
    */
   #recordSync({ mode, zxid }: Extract<Entry, { kind: "sync" }>): void {
     const { loss } = this;

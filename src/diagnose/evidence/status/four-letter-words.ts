@@ -19,7 +19,7 @@ import { emptyStatusDetails, type StatusMode, type StatusResponse } from "./stat
 
 const responseStart = /^(?:Zookeeper version: |zk_version\s|\s*\{)/;
 
-/** The messages of other tools that show the mode of a server. */
+/** Error messages of zkServer.sh, netcat and other tools, each with the server state that it implies. */
 const toolMessages: readonly (readonly [StatusMode, RegExp])[] = [
   ["not-serving", /^Error contacting service\. ?It is probably not running/],
   [
@@ -36,12 +36,15 @@ const toolMessages: readonly (readonly [StatusMode, RegExp])[] = [
 const isPlain = /^[\t -~]*$/;
 
 function parseMode(line: string): StatusMode | undefined {
-  // A retyped response may have full-width punctuation.
+  // A response that a user retyped may contain full-width (Chinese) punctuation, so normalize it.
   const normalized = (isPlain.test(line) ? line : translateOsMessages(line.normalize("NFKC"))).trimStart();
   return parseServerMode(normalized) ?? toolMessages.find(([, pattern]) => pattern.test(normalized))?.[0];
 }
 
-/** Matches a host before a response, followed by a colon or an arrow. A space is enough if the host has a digit or a dot. */
+/**
+ * Matches a host name in front of a response, as in `zk1: …` or `zk1 => …`. A space alone separates the two only if the
+ * name contains a digit or a dot.
+ */
 const hostPrefix = /^\s*(?:([\w.-]+) *(?::|=>|->) *|(?=\S*[\d.])(\w[\w.-]+)\s+)(\S.*)$/;
 
 /** Splits off the host that pdsh or a shell loop prints before each line, as in `zk1: Mode: follower`. */
@@ -111,13 +114,16 @@ export function readStatusResponses(document: Document): StatusResponse[] {
   );
 }
 
-/** Builds the response of a server that was asked and printed nothing. */
+/** Builds an "unreachable" status for a command that got no reply from the server. */
 function toUnreachableResponse(document: Document, { host, isPod, port, line }: MissingResponse): StatusResponse {
   const evidence = document.evidenceAt(line - 1);
   return { ...emptyStatusDetails, sid: sidFromName(host, isPod), host, port, mode: "unreachable", evidence };
 }
 
-/** Returns whether a local client establishes a session further down, which shows that the server has started since. */
+/**
+ * Returns whether a failed status check of the local server is outdated, because a later line shows a client session on
+ * localhost.
+ */
 function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
   if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
   const below = lines.slice(evidence.line);
@@ -211,7 +217,8 @@ export function assignResponsesToServers(
       ? undefined
       : (places.find((one) => one.host === host) ?? places.find((one) => one.host.startsWith(`${host}.`)))?.id;
   const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
-  // Names count from 0 if one of them has the number 0, or if a log's file name has its server's id minus 1.
+  // Detect names that are numbered from 0, where zk-0 is server 1. Either a name has the number 0, or a log file's
+  // number is one less than its server id.
   const isZero =
     (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);

@@ -39,7 +39,10 @@ function isIdentified({ host, config }: StatusResponse): boolean {
   return host !== "" || sidFromName(config, false) !== undefined;
 }
 
-/** Returns whether a later response comes from the same host and port. Other ports of the host may still be closed. */
+/**
+ * Returns whether `later` is a successful response from the same host and port. The port must match, because other
+ * ports of the host may still be closed.
+ */
 function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
   return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
 }
@@ -58,7 +61,10 @@ function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
   );
 }
 
-/** Drops responses that a later one contradicts, unless they may come from different unnamed hosts. */
+/**
+ * Drops status responses that a later response contradicts. Keeps all responses if any has no known server, because
+ * they may come from different hosts.
+ */
 function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   if (!answers.every(isIdentified)) return [...answers];
   const last = answers.findLast(({ mode }) => !stateless.has(mode));

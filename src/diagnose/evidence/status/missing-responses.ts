@@ -1,4 +1,4 @@
-/** Finds servers that were asked and printed nothing, while other servers responded. */
+/** Finds status commands that got no reply, in a terminal session where other servers did reply. */
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
 import { type CommandTarget, commandPort, commandTarget } from "../document/command-target.ts";
 import { parseShellLoop } from "../document/shell-loops.ts";

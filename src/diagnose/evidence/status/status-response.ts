@@ -33,11 +33,14 @@ export interface StatusResponse {
   /** The command that was refused. */
   readonly command: string | null;
   readonly evidence: Evidence;
-  /** The line number from which the terminal session is only about this server. Undefined for other kinds of input. */
+  /**
+   * The first line of the section of the terminal session that is about this server. Undefined for other kinds of
+   * input.
+   */
   readonly since?: number;
 }
 
-/** The details of a response that contains only a mode. */
+/** Default values for the fields of a status response, used when only the mode is known. */
 export const emptyStatusDetails = {
   port: null,
   config: "",

@@ -1,11 +1,13 @@
-/** Reads reports of Solr, exporters and other monitoring tools that a four-letter word is not whitelisted. */
+/**
+ * Finds errors in which Solr, an exporter or another monitoring tool says that a four-letter word is not whitelisted.
+ */
 
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/document.ts";
 
 export interface RefusedCommands {
   readonly commands: readonly string[];
-  /** The server as the report names it, or "" if it is not named. */
+  /** The server's host name in the error message, or "" if the message has none. */
   readonly host: string;
   readonly evidence: Evidence;
 }

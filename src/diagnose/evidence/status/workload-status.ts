@@ -21,7 +21,7 @@ interface Process {
   readonly isReady: boolean;
 }
 
-/** Returns the running servers, each according to its last row. */
+/** Returns the servers that are listed as running. If a server is listed several times, its last row is used. */
 export function readWorkloadStatus(document: Document): StatusResponse[] {
   const found = new Map<string, StatusResponse>();
   const isFromZero = areDeploymentsZeroBased(document.text);
