@@ -6,7 +6,9 @@ import { traceHeader } from "../../simulation/trace-header.ts";
 import { simulate } from "../simulation/simulate.ts";
 import { ZooKeeperSummary } from "./compare-summary.ts";
 
-/** Creates the runner with which `compare` simulates and measures one cluster for each seed. */
+/**
+ * Creates a runner for the `compare` command. The runner simulates the cluster with a given seed and measures the run.
+ */
 export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
   const header = traceHeader(cluster);
   const { latency, loss } = cluster.network;

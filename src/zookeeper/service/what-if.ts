@@ -68,8 +68,8 @@ function runnerOf({ applyChanges }: ExplainTools): Runner {
 }
 
 /**
- * Rejects `--why-not` together with `--what-if`, and either of them with options that apply only to the normal
- * explanation.
+ * Rejects invalid option combinations. `--why-not` and `--what-if` cannot be combined with each other, or with
+ * `--server`, `--round`, `--brief` or `--source`.
  */
 function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {
   const asked = whyNot === undefined ? "--what-if" : "--why-not";

@@ -10,11 +10,11 @@ import { TickLimits } from "./tick-limits.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 import { ZabRunner } from "./zab-runner.ts";
 
-/** Callbacks through which the leader-learner connections (`Ensemble`) report a server's changes to the simulation. */
+/** Callbacks that `Ensemble` uses to tell the simulation that a server lost its leader, stopped, or started serving. */
 export interface EnsembleEvents {
   /** Called when the server has lost its leader or its quorum, and must start a new election. */
   look(node: Node, reason: StateReason): void;
-  /** Called when the server reaches the point during synchronization at which the scenario crashes it. */
+  /** Called when a server must stop because the scenario crashes it at this point of synchronization. */
   stops(node: Node): void;
   /** Called when the server starts serving clients in `epoch`. */
   serves(node: Node, epoch: number): void;
@@ -37,11 +37,11 @@ export class Ensemble {
   readonly #leaderships = new Map<Node, Leadership>();
   readonly #links: QuorumNetwork;
   readonly #zab: ZabRunner;
-  /** True if a leader has dropped learners that have not noticed yet. */
+  /** True if a leader has just disconnected a learner, and the learner has not reacted yet. */
   #hasDropped = false;
   /**
-   * If the scenario delivers a write to only some servers: the first zxid whose packets are held back until the next
-   * scenario step. Otherwise null.
+   * The first zxid whose packets are held back until the next scenario step, or null. Set if a scenario step delivers a
+   * write to only some servers.
    */
   #heldFrom: bigint | null = null;
 
@@ -167,9 +167,8 @@ export class Ensemble {
   }
 
   /**
-   * Returns the virtual time in ms at which a leader next drops a learner for a missing acknowledgement. This can
-   * happen only while a scenario step holds acknowledgements back. The next step releases them, so the simulation does
-   * not wait for this timeout.
+   * Returns the virtual time of the next acknowledgement timeout, in ms. At that time the leader disconnects a learner.
+   * Such a timeout exists only while a scenario step holds acknowledgements back, and it does not prolong the step.
    */
   nextAckLimit(): number {
     let next = Number.POSITIVE_INFINITY;
@@ -195,8 +194,8 @@ export class Ensemble {
   }
 
   /**
-   * Sends `count` client writes to the leader. If no leader has a quorum, they go to a leader that has not yet noticed
-   * losing it. That leader logs them and waits for acknowledgements.
+   * Sends `count` client writes to the leader. If no leader has a quorum, the writes go to a leader that has lost its
+   * quorum without noticing yet.
    *
    * @param reach the servers that receive the proposals before the next step; by default, all reachable ones
    */
@@ -221,8 +220,8 @@ export class Ensemble {
   }
 
   /**
-   * Delivers transactions from zxid `from` onwards only to the servers in `reach`, and holds back all their
-   * acknowledgements. A learner that is still synchronizing receives them even if it is not in `reach`.
+   * Simulates a write that reaches only some servers. Proposals from zxid `from` onwards go only to the servers in
+   * `reach`, and to learners that are still synchronizing. All acknowledgements of those proposals are held back.
    */
   #hold(leader: Node, from: bigint, reach: readonly number[]): void {
     this.#heldFrom = from;
@@ -234,8 +233,7 @@ export class Ensemble {
   }
 
   /**
-   * Releases the proposals and acknowledgements that a scenario step held back by delivering a write to only some
-   * servers.
+   * Releases the proposals and acknowledgements that were held back to simulate a write that reaches only some servers.
    */
   release(): void {
     if (this.#heldFrom === null) return;
@@ -334,7 +332,8 @@ export class Ensemble {
   }
 
   /**
-   * Checks whether `node` gives up its connection to `other`, because it was closed or has been silent for `limitMs`.
+   * Checks whether `node` has lost its connection to `other`. A connection is lost if it is closed, or silent for
+   * `limitMs`.
    */
   #hasLostConnection(node: Node, other: Node, side: ConnectionSide, limitMs: number): boolean {
     if (this.#isSilent(node, other)) {
@@ -346,8 +345,8 @@ export class Ensemble {
   }
 
   /**
-   * Checks whether `node` receives nothing from `other`. A leader receives only replies, so it needs both directions of
-   * the link. A learner needs only the direction from the leader.
+   * Checks whether `node` receives nothing from `other`. For a leader, a cut in either direction has that effect,
+   * because learners only send replies. For a learner, only the direction from the leader matters.
    */
   #isSilent(node: Node, other: Node): boolean {
     if (node.fle?.peerState === "LEADING") return this.#cannotReply(node, other);
@@ -355,8 +354,8 @@ export class Ensemble {
   }
 
   /**
-   * Checks whether a learner's attempt to connect is refused rather than unanswered: its chosen leader is reachable.
-   * Meaningful only while the learner has no connection.
+   * Checks whether a learner's failed connection attempt is refused at once, instead of timing out. The attempt is
+   * refused if the chosen leader is reachable.
    */
   #isRefused(node: Node): boolean {
     const leader = this.#chosenLeader(node);

@@ -4,8 +4,8 @@ import { type History, loadDatabase } from "../zab/history.ts";
 import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/log.ts";
 
 /**
- * Builds each server's initial transactions and epochs, by sid. Servers for which the scenario lists no `log` share one
- * sequence of transactions, each up to its own zxid. A listed `log` is appended to the shared transactions before it.
+ * Builds each server's initial transactions and epochs, keyed by sid. By default, all servers share one transaction
+ * history, and each has it up to its own zxid. A server's `log` field adds its own transactions after the shared ones.
  */
 export function buildInitialHistories({ servers, commitLogCount }: Cluster): Map<number, History> {
   const common = commonHistory(servers);
@@ -43,8 +43,8 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
 }
 
 /**
- * Infers the zxid of a server's last snapshot if the scenario gives none. The data before a listed `log` must come from
- * a snapshot, and so must a zxid with counter 0.
+ * Infers the zxid of a server's last snapshot, for scenarios that give none. If the server has a `log` field, the
+ * snapshot ends just before that log. A last zxid with counter 0 also implies a snapshot.
  */
 function impliedSnapshot(server: Disk): bigint {
   if (server.log) return beforeLog(server);
@@ -61,8 +61,8 @@ function beforeLog({ log = [] }: Disk): bigint {
 }
 
 /**
- * Builds the transactions that the servers have in common at the start: for each epoch, all up to the highest zxid that
- * any server has in that epoch.
+ * Builds the transaction history that the servers share at the start. Each epoch runs from counter 1 to the highest
+ * counter that any server has in that epoch.
  */
 function commonHistory(servers: readonly Server[]): TransactionLog {
   const counters = new Map<number, number>();

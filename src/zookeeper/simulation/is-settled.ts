@@ -29,7 +29,7 @@ export function isSettled(
   function hasHeard(node: Node, sender: Node): boolean {
     const newest = newestFor(node, sender);
     if (!newest || !network.carries(sender.index, node.index)) return true;
-    // A server that has decided only replies to votes. If `node` cannot reach it, there is no reply to wait for.
+    // A server that has decided sends only replies. If `node` cannot reach that server, no reply will come.
     if (sender.fle?.peerState !== "LOOKING" && !network.carries(node.index, sender.index)) return true;
     const last = heard(node, sender);
     return (
@@ -41,7 +41,7 @@ export function isSettled(
 /** Returns the notification that `sender` would send to `node` now, or undefined if it would send none. */
 function newestFor(node: Node, sender: Node): Notification | undefined {
   if (!sender.fle) return undefined;
-  // An observer receives notifications only as replies to its own.
+  // An observer that is not LOOKING receives nothing, because servers only reply to an observer's own notifications.
   if (node.voter === undefined && node.fle?.peerState !== "LOOKING") return undefined;
   if (node.voter === undefined) return sender.voter === undefined ? undefined : observerReply(sender.fle);
   if (sender.fle.peerState === "LOOKING") return proposalNotification(sender.fle);

@@ -6,11 +6,14 @@ import type { Node } from "./simulated-server.ts";
 export interface ConnectionSide {
   readonly link: Link;
   /**
-   * The virtual time in ms since which this end of a leader-learner connection has received nothing. Undefined if it
-   * works.
+   * The virtual time at which the other end of this connection went silent, in ms. Undefined while packets still
+   * arrive.
    */
   silentSince: number | undefined;
-  /** Leader only: the virtual time in ms at which it disconnects a learner that has not acknowledged a proposal. */
+  /**
+   * The deadline for the learner to acknowledge a proposal, in virtual ms. Set only on the leader's side of a
+   * connection.
+   */
   ackUntil?: number | undefined;
 }
 
@@ -23,16 +26,19 @@ export interface LeaderSide extends ConnectionSide {
 /** The connection state of a server that has decided to lead or to follow. */
 export interface Leadership {
   /**
-   * The virtual time in ms at which the server decided to lead or to follow. A leader resets it at each new Zab stage.
+   * The virtual time at which the server decided to lead or to follow, in ms. For a leader, the time is updated
+   * whenever a new Zab stage begins.
    */
   since: number;
   /** If this server is a learner, its end of the connection to the leader. Null until it has connected. */
   leader: LeaderSide | null;
   /** If this server is a leader, its end of the connection to each learner. */
   readonly learners: Map<Node, ConnectionSide>;
-  /** Leader only: true once a quorum has followed it. */
+  /** True if this server is a leader that has had a quorum of followers. */
   established: boolean;
-  /** Leader only: the virtual time in ms at which it will notice that it lost its quorum. Infinity if it has one. */
+  /**
+   * The virtual time at which a leader will notice that it lost its quorum, in ms. Infinity if no quorum has been lost.
+   */
   givesUpAt: number;
   /** If set, the server must start a new election for this reason, regardless of its connections. */
   leaving: StateReason | undefined;

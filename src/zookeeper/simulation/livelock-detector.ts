@@ -20,8 +20,8 @@ interface ClusterSample {
 
 interface Clock {
   /**
-   * The kind of counter (election clock or epoch) and the server's side of the network, such as "epoch 0". Only
-   * counters with the same value here are compared with each other.
+   * Identifies a group of comparable counters, such as "epoch 0". It consists of the counter's kind ("election" or
+   * "epoch") and the number of the server's network partition.
    */
   readonly scale: string;
   readonly value: number;
@@ -40,13 +40,12 @@ interface Sighting {
 }
 
 /**
- * Detects a simulation that would never become stable. A server that reaches only part of the cluster may repeatedly
- * choose a leader that cannot lead, time out, and choose it again. Real servers do the same.
+ * Detects a livelock: a simulation that would repeat the same elections forever. For example, a partly cut-off server
+ * may choose a leader that cannot lead, time out, and choose it again. Real servers do the same.
  *
- * The cluster state is sampled whenever a server abandons its leader. Two samples match if all votes, states and
- * remaining timeouts are equal. Clocks and epochs may differ if those that grew did so by the same amount and the rest
- * are below them, because every comparison then has the same result. Vote resend timeouts are ignored, because they
- * double.
+ * The detector samples the cluster whenever a server abandons its leader, and looks for repeated samples. Two samples
+ * match if all votes, states and remaining timeouts are equal. Logical clocks and epochs may grow between samples (see
+ * `haveGrownAlike`). Vote resend timeouts are ignored, because they keep doubling.
  */
 export class LivelockDetector {
   readonly #nodes: readonly Node[];
@@ -54,8 +53,8 @@ export class LivelockDetector {
   readonly #timeUntilTimeout: (node: Node) => number;
   readonly #componentOf: ReadonlyMap<Node, number>;
   /**
-   * If the network has random latency or loss: how many ms the cluster's state must keep repeating to count as a
-   * livelock. Otherwise undefined.
+   * How long the cluster's state must keep repeating to count as a livelock, in ms. Set only if the network has random
+   * latency or loss.
    */
   readonly #minRandomMs: number | undefined;
   readonly #seen = new Map<string, Sighting>();
@@ -74,7 +73,8 @@ export class LivelockDetector {
   }
 
   /**
-   * Samples the cluster after a server has abandoned its leader. Returns the period in ms once a livelock is certain.
+   * Samples the cluster's state after a server abandons its leader. Returns the length of the cycle in ms if a livelock
+   * is detected, or else undefined.
    */
   look(now: number): number | undefined {
     const { text, clocks } = this.#sample(now);
@@ -116,8 +116,9 @@ export class LivelockDetector {
 }
 
 /**
- * Checks whether two samples of the servers' logical clocks and epochs would compare alike. Among comparable counters,
- * all that grew must have grown by the same amount, and the unchanged ones must not be above them.
+ * Checks whether the servers' logical clocks and epochs grew without changing their order. Within each group of
+ * comparable counters, the growing counters must all grow by the same amount. No unchanged counter may be higher than a
+ * growing one.
  */
 function haveGrownAlike(before: readonly Clock[], after: readonly Clock[]): boolean {
   const scales = new Map<string, { growth: number; least: number; resting: number }>();

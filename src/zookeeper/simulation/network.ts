@@ -164,13 +164,13 @@ export class Network {
     return this.#unsent[from]?.[to] ?? this.#lastSent[from]?.[to];
   }
 
-  /** On a new connection, sends the unsent notification or else resends the last one (start of SendWorker.run). */
+  /** Sends the newest notification when a connection opens, even if it was sent before (start of SendWorker.run). */
   #resend(from: number, to: number): void {
     const notification = this.lastSent(from, to);
     if (notification && !this.#hasQueued(from, to)) this.queue(from, to, notification);
   }
 
-  /** Checks whether `from` has a notification queued for `to`. A paused server sends it when it resumes. */
+  /** Checks whether server `from` has a notification waiting to be sent to server `to`. */
   #hasQueued(from: number, to: number): boolean {
     const queued = this.#queued[from];
     if (!queued) return false;
@@ -252,7 +252,10 @@ export class Network {
     this.#inFlight.add(this.#channels.between(from, to).arrival(now), { from, to: [to], notification });
   }
 
-  /** Records a send and returns true if the notification will arrive. Without a connection, it stays queued. */
+  /**
+   * Records an attempt to send a notification, and returns true if it will arrive. If there is no connection, the
+   * notification is kept for later.
+   */
   #recordSend(from: number, to: number, notification: Notification, onSend: OnSend | undefined): boolean {
     const unsent = this.#unsent[from];
     const lastSent = this.#lastSent[from];

@@ -10,8 +10,8 @@ import { killProcess, type Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 
 /**
- * The base limit on election inputs (notifications and timeouts) in one scenario step. It is large to allow long waits.
- * `inputsPerPair` more are allowed for each pair of servers.
+ * The base limit on notifications and timeouts in one scenario step. The limit is high so that long waits can be
+ * simulated. The total limit adds `inputsPerPair` for each pair of servers.
  */
 export const inputsPerStep = 2_000_000;
 export const inputsPerPair = 50;
@@ -41,12 +41,11 @@ export class Processes {
   lastNews = 0;
   #inputs = 0;
   /**
-   * Counts the changes that could affect an election. If no server's resent vote increases it, the cluster is stable.
+   * Counts the state changes that could affect an election. The cluster is stable once all LOOKING servers have resent
+   * their votes without changing this count.
    */
   #changes = 0;
-  /**
-   * For each server, by index: the value of the change counter (`#changes`) when it last timed out and resent its vote.
-   */
+  /** The value that `#changes` had when each server last timed out, indexed by server. */
   readonly #sentAgainAt: number[];
   /** The last notification received, by receiver and then by sender's sid. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
@@ -163,9 +162,8 @@ export class Processes {
   }
 
   /**
-   * Checks whether the server's timeout for resending its vote has reached the maximum. Two such servers can time out
-   * in the same ms forever, each postponed by the other's message. The caller therefore fires this timeout before it
-   * delivers a message that arrives at the same time.
+   * Checks whether the server's resend timeout has reached its maximum. Such a timeout must fire before a message that
+   * arrives in the same ms. Otherwise two servers could keep postponing each other's timeouts forever.
    */
   #hasMaxTimeout({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;

@@ -13,9 +13,7 @@ interface Stream {
   readonly channel: Channel;
   /** Packets that the receiver has not read yet because it is paused or unreachable. */
   readonly waiting: Packet[];
-  /**
-   * If set, packets about this zxid or a later one, and all packets after them, are held until the next scenario step.
-   */
+  /** If set, the stream is blocked at the first packet about this zxid or a later one, until the next scenario step. */
   heldFrom: bigint | null;
 }
 
@@ -36,8 +34,8 @@ interface Transit {
 }
 
 /**
- * XORed into the scenario's seed for the leader-learner connections, so that simulating Zab does not change the random
- * numbers that the election gets.
+ * A constant XORed into the scenario's seed to give the leader-learner connections their own random numbers. Simulating
+ * Zab then does not affect the election's random numbers.
  */
 const seedOfQuorumNetwork = 0x5ab;
 
@@ -100,7 +98,7 @@ export class QuorumNetwork {
     return readable;
   }
 
-  /** Schedules buffered packets that are no longer blocked for immediate delivery. */
+  /** Schedules the immediate delivery of buffered packets whose connection is no longer blocked. */
   unblock(now: number): void {
     for (const [stream, link] of this.#waiting) {
       const [first] = stream.waiting;
@@ -115,13 +113,15 @@ export class QuorumNetwork {
     return this.#cut(from, to) || (heldFrom !== null && isFrom(heldFrom, lastZxid(packet)));
   }
 
-  /** Holds back packets to `to` that concern zxid `from` or later. Pass null to stop holding them back. */
+  /**
+   * Holds back the packets for server `to` that are about zxid `from` or later. Pass null as `from` to release them.
+   */
   hold(link: Link, to: Node, from: bigint | null): void {
     (to === link.leader ? link.toLeader : link.toLearner).heldFrom = from;
   }
 }
 
-/** Checks whether `zxid` is at or after `first` and in the same epoch, which means from the same leader. */
+/** Checks whether `zxid` is at least `first` and has the same epoch. */
 function isFrom(first: bigint, zxid: bigint): boolean {
   return zxid >= first && epochOf(zxid) === epochOf(first);
 }

@@ -3,7 +3,7 @@ import type { ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { Simulation } from "./simulation.ts";
 
 /**
- * Runs a cluster's steps with ZooKeeper's protocol.
+ * Simulates a cluster's scenario steps with ZooKeeper's election and Zab.
  *
  * The same cluster produces the same events and result on any machine, because time is virtual and all randomness comes
  * from the cluster's seed.

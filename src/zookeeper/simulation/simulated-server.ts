@@ -30,13 +30,14 @@ export interface Node {
   inbox: Notification[];
   /** The synchronization step at which the scenario crashes this server, or null if there is none. */
   failsAt: SyncMilestone | null;
-  /**
-   * The server's last zxid on disk when the scenario stopped it during synchronization. Null if that has not happened.
-   */
+  /** The server's last zxid on disk after a crash in the middle of synchronization. Null if there was no such crash. */
   failedWith: bigint | null;
   /** The virtual time in ms at which the wait for a notification times out. Infinity if the server is not waiting. */
   pollUntil: number;
-  /** The vote that the server last decided on, with the values it had at the decision. */
+  /**
+   * The vote on which the server last decided. Unlike `fle.current`, its peerEpoch is not raised when a new epoch
+   * begins.
+   */
   decided: { readonly vote: Vote; readonly electionEpoch: number } | null;
 }
 
@@ -91,8 +92,8 @@ export function killProcess(node: Node): void {
 }
 
 /**
- * Returns the vote that a LOOKING server proposes, or else the one it last decided on. If it has neither, the returned
- * vote has no leader.
+ * Returns a server's vote for the simulation result: its proposal if it is LOOKING, or else its last decided vote. A
+ * server that has neither gets a vote with a null leader.
  */
 export function reportedVote(node: Node): { vote: Vote; electionEpoch: number } {
   if (node.fle?.peerState === "LOOKING") return { vote: node.fle.proposal, electionEpoch: node.fle.logicalClock };

@@ -19,8 +19,8 @@ import { type Node, newNode, reportedVote, startProcess } from "./simulated-serv
 import { TraceReporter } from "./trace-reporter.ts";
 
 /**
- * The check for endlessly repeating elections starts only after each server has, on average, abandoned a leader more
- * than this many times in one scenario step.
+ * The average number of times that each server may abandon a leader in one scenario step before livelock detection
+ * starts.
  */
 const electionsBeforeSampling = 1;
 
@@ -47,15 +47,15 @@ export class Simulation {
   readonly #processes: Processes;
   #ensembleNeedsUpdate = false;
   /**
-   * True once a server has reached the point in synchronization at which the next scenario step crashes it. The current
-   * step then ends early.
+   * True once a server has reached the synchronization point at which the scenario crashes it. The current scenario
+   * step then ends early, so that the next step can perform the crash.
    */
   #reachedCrashPoint = false;
   /** How many times servers have abandoned their chosen leader in the current scenario step. */
   #givenUp = 0;
   /**
-   * Servers that the simulation has paused because they would join and leave the leader forever: their acceptedEpoch is
-   * higher than its epoch.
+   * Servers that the simulation has paused to avoid an endless loop. Their acceptedEpoch is higher than the leader's
+   * epoch, so they would join and leave the leader forever.
    */
   readonly #suspended = new Set<Node>();
   readonly #beforeEvents: (() => void) | undefined;
@@ -119,8 +119,8 @@ export class Simulation {
   }
 
   /**
-   * Returns a scenario step as it should appear in the trace. If a `fail` step names a point in synchronization (`at`)
-   * that the server never reached, that point is removed.
+   * Returns a scenario step as it should appear in the trace. A `fail` step loses its `at` field if the server never
+   * reached that point of synchronization.
    */
   #effectiveStep(step: Step): Step {
     const { action } = step;
@@ -128,10 +128,7 @@ export class Simulation {
     return { ...step, action: { kind: "fail", sids: action.sids } };
   }
 
-  /**
-   * If the next scenario step crashes servers, sets the point in synchronization at which they stop in the current
-   * step.
-   */
+  /** Sets the synchronization point at which servers must stop, if the next scenario step is going to crash them. */
   #setCrashPoint(next: Action | undefined, at: CrashPoint | undefined): void {
     if (next?.kind !== "fail") return;
     for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
@@ -172,7 +169,8 @@ export class Simulation {
       const current = { vote, electionEpoch: node.startClock, round: 1 };
       node.fle = initialServer(node.self, current);
       node.decided = current;
-      // The server is already running, so it appends to its current log file unless a snapshot has ended that file.
+      // The server is already running, so its next write goes into the current log file. A new file begins only after a
+      // snapshot.
       const { log, snapshot } = node.history;
       node.history = { ...node.history, beginsFile: lastZxidOf(log) <= snapshot };
       this.#network.open(node.index);
@@ -191,8 +189,8 @@ export class Simulation {
   }
 
   /**
-   * Performs a scenario step's action, and releases the packets that the previous step held back. A fault is applied
-   * before the release, so that it can drop those packets.
+   * Performs a scenario step's action, and releases the packets that the previous step held back. A fault such as a
+   * crash comes first, so that the held packets can be lost.
    */
   #begin(action: Action): void {
     if (action.kind !== "write") {
@@ -251,7 +249,7 @@ export class Simulation {
   }
 
   #start(node: Node, reason: "start" | "restart"): void {
-    // Crash the server first if it is still up, which happens if only another protocol's command was meant to stop it.
+    // The server may still be running if the step that stopped it was a command for another protocol. Crash it now.
     if (node.fle) this.#crash(node);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
@@ -272,7 +270,7 @@ export class Simulation {
   }
 
   #wipe(node: Node): void {
-    // Crash the server first if it is still up, which happens if only another protocol's command was meant to stop it.
+    // The server may still be running if the step that stopped it was a command for another protocol. Crash it now.
     if (node.fle) this.#crash(node);
     node.history = emptyHistory(this.#cluster.commitLogCount);
     node.decided = null;
@@ -310,8 +308,8 @@ export class Simulation {
   }
 
   /**
-   * Handles every event that is due now, including those it causes at the same time. Then traces each server's vote
-   * count.
+   * Handles all events that are due now, including any new ones that they cause. Then writes changed vote counts to the
+   * trace.
    */
   #runDueEvents(): void {
     const onSend =
@@ -354,8 +352,9 @@ export class Simulation {
   }
 
   /**
-   * Simulates until `ms` after `begin`, the virtual time at which scenario step number `index` (0-based) started.
+   * Runs the simulation until virtual time `begin + ms`.
    *
+   * @param index the 0-based number of the current scenario step, for the error message
    * @throws InputError as soon as it is clear that the wait would produce too many events
    */
   #advance(index: number, begin: number, ms: number): void {

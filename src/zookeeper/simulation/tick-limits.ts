@@ -34,13 +34,17 @@ export class TickLimits {
     return ready ? this.#syncMs : this.#initMs;
   }
 
-  /** Returns how long a serving learner tolerates silence from its leader, in ms. Before it serves, see `syncUntil`. */
+  /**
+   * Returns how long a learner tolerates silence from its leader, in ms. Returns Infinity for a learner that is not
+   * serving yet, because `syncUntil` applies instead.
+   */
   silenceOfLeader(learner: Node): number {
     return servesAlready(learner) ? this.#syncMs : never;
   }
 
   /**
-   * Returns the deadline for the leader's next packet to a learner that is not serving yet (Learner's socket timeouts).
+   * Returns the time by which a learner that is still synchronizing must receive the leader's next packet (Learner's
+   * socket timeouts).
    */
   syncUntil(node: Node, { heardAt }: LeaderSide): number {
     if (servesAlready(node)) return never;
@@ -70,8 +74,9 @@ export class TickLimits {
   }
 
   /**
-   * Returns the virtual time in ms at which the leader drops a learner that does not acknowledge a proposal sent now.
-   * That is the first ping after syncLimit ticks. There are two pings per tick (LearnerHandler.ping, SyncLimitCheck).
+   * Returns the deadline for acknowledging a proposal that is sent now, in virtual ms. The leader disconnects a late
+   * learner at the first ping after syncLimit ticks. There are two pings per tick (LearnerHandler.ping,
+   * SyncLimitCheck).
    */
   ackUntil({ since }: Leadership, now: number): number {
     const pingMs = this.#tickMs / 2;

@@ -54,7 +54,10 @@ export class ZabRunner {
   readonly #links: QuorumNetwork;
   readonly #report: TraceReporter | undefined;
   readonly #callbacks: ZabCallbacks;
-  /** Commits not yet reported, by leader. They are reported after all acknowledgements of the same ms have arrived. */
+  /**
+   * Each leader's commits that are not in the trace yet. They are written once all acknowledgements of the same ms have
+   * arrived.
+   */
   readonly #pendingCommits = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
 
   constructor(
@@ -194,7 +197,8 @@ export class ZabRunner {
   }
 
   /**
-   * Stops the server at the point in synchronization where the scenario crashes it. It keeps the data written by then.
+   * Stops a server in the middle of synchronization, because the scenario crashes it there. `history` is the data that
+   * the server has written so far.
    */
   #stop(node: Node, history: History): void {
     node.history = history;

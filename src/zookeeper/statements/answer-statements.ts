@@ -10,19 +10,19 @@ import { describeOverlap } from "./step-narrator.ts";
 import type { TwoLeadersClaim } from "./step-statement.ts";
 
 export type AnswerClaim =
-  /** This server was elected and leads. `hasQuorum` is false if too few servers follow it, so that it cannot serve. */
+  /** The server was elected and is leading. `hasQuorum` is false if it has too few followers to serve clients. */
   | {
       readonly kind: "leads";
       readonly leader: number;
       readonly voters: readonly number[];
       readonly support: Support;
       readonly hasQuorum: boolean;
-      /** True if another server is LEADING too, and the logs show no quorum behind either. */
+      /** True if a second server is also LEADING, and the logs do not show that either one has a quorum. */
       readonly isContested: boolean;
     }
   /**
-   * Why the leader won: `by` is the vote field in which it beat its voters' initial votes. `tied` lists the servers
-   * with the same epoch and zxid as the winner.
+   * Says why the leader won. `by` is the deciding vote field. `tied` lists the servers that had the same epoch and zxid
+   * as the winner.
    */
   | {
       readonly kind: "won-by";
@@ -41,13 +41,13 @@ export type AnswerClaim =
     }
   | TwoLeadersClaim
   /**
-   * The trace does not show who leads. "cut": it is truncated. "open": the logs end during the election. "no-votes":
-   * they contain no vote.
+   * The trace does not show who leads. The reason is a truncated trace ("cut"), logs that end during the election
+   * ("open"), logs without votes ("no-votes"), or something else ("not-shown").
    */
   | { readonly kind: "leader-unknown"; readonly why: "cut" | "open" | "no-votes" | "not-shown" }
   /**
-   * There is no leader. "too-few": not enough voters are running, and `support` counts them. "split": no vote has a
-   * quorum, and `support` counts the supporters of the best one.
+   * There is no leader. With "too-few", not enough voters are running, and `support` counts the running voters. With
+   * "split", no vote has a quorum, and `support` counts the supporters of the strongest vote.
    */
   | { readonly kind: "no-leader"; readonly why: "too-few" | "split"; readonly support: Support }
   | { readonly kind: "no-leader"; readonly why: "other" }
@@ -68,8 +68,8 @@ export type AnswerStatement = AnswerClaim & Proven;
 const overdueMs = 2000;
 
 /**
- * Returns the opening lines of the short explanation: who leads and why, or why no server does. If several servers were
- * LEADING at once, that is reported too, and first if it lasts to the end of the trace.
+ * Returns the opening lines of the short explanation: who leads and why, or why no server does. Also reports servers
+ * that were LEADING at the same time. That report comes first if they still are at the end.
  */
 export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatement[] {
   const { events } = answer;
@@ -81,8 +81,8 @@ export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatem
 }
 
 /**
- * Reports the servers that were LEADING at the same time. If there were several such sets, it reports the one with the
- * longest total time.
+ * Reports servers that were LEADING at the same time earlier in the trace. If this happened to different groups of
+ * servers, only the group with the longest total time is reported.
  */
 function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
   const totals = new Map<string, TwoLeadersClaim & Proven>();

@@ -1,4 +1,4 @@
-/** The content of one caption of the HTML page's animation, as data, before it is put into words. */
+/** One caption of the animation on the HTML page, as data that is not yet translated into text. */
 
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
@@ -7,8 +7,8 @@ import type { VoteRule } from "./step-statement.ts";
 
 export type CaptionClaim =
   /**
-   * The situation before the first event. The servers in `behind` lack the leader's last write; those in `ahead` have
-   * later ones.
+   * A caption for the initial state. Servers in `behind` lack the leader's last write. Servers in `ahead` have newer
+   * writes.
    */
   | {
       readonly kind: "initial";
@@ -27,8 +27,7 @@ export type CaptionClaim =
   | { readonly kind: "own-votes" | "sent"; readonly sids: readonly number[] }
   | { readonly kind: "taken"; readonly sids: readonly number[]; readonly vote: Vote; readonly rule: VoteRule }
   /**
-   * The servers in `sids` receive server `from`'s vote for itself, but keep their own votes, although `from` has a
-   * higher sid.
+   * The servers in `sids` reject a vote for server `from`. That server has a higher sid, but an older epoch or zxid.
    */
   | {
       readonly kind: "refused";
@@ -51,7 +50,5 @@ export type CaptionClaim =
       readonly rivals: readonly number[];
     };
 
-/**
- * A caption's content with the trace lines that prove it. A state that it describes holds just after the last of them.
- */
+/** A caption with the trace lines that prove it. The caption describes the state just after the last of those lines. */
 export type CaptionStatement = CaptionClaim & Proven;

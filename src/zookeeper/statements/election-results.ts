@@ -1,4 +1,4 @@
-/** How each leader was elected, read from the timeline. */
+/** Reads from a trace's timeline how each leader was elected. */
 
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { DecideEvent } from "../../trace/format/events.ts";
@@ -11,8 +11,8 @@ import type { StepClaim } from "./step-statement.ts";
 const sameElectionMs = 1000;
 
 /**
- * Returns the decision that shows how a leader was elected. If the logs lack its own decision, this is the decision that
- * a follower made at about the same time. Returns undefined if the trace shows no votes for it.
+ * Returns the `decide` event that shows how a leader was elected. If the leader's log is missing, a follower's decision
+ * from about the same time is used. Returns undefined if the trace shows no votes for the leader.
  */
 export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occurrence<DecideEvent> | undefined {
   const { sid, began, decision } = term;
@@ -26,7 +26,7 @@ export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occu
 /**
  * Describes how a leader was elected: its voters, its quorum and its followers.
  *
- * @param moment the index of the trace event before which the followers are listed
+ * @param moment an event index; the followers are listed as they were just before that event
  */
 export function describeElection(
   decision: Occurrence<DecideEvent>,
@@ -42,8 +42,8 @@ export function describeElection(
     return now.kind === "follows" && now.leader !== null && now.leader !== leader;
   });
   const support = supportOf(timeline.view.clusterAt(decision.index), voters);
-  // List voters that had already changed their vote only for simulations. Real servers' clocks differ, so logs cannot
-  // prove the order.
+  // Only a simulation can show that a supporter changed its vote before the decision. In real logs, clock differences
+  // make the order uncertain.
   const isOrdered = timeline.view.trace.header.source === "simulation";
   const followers = timeline.followersAt(leader, moment);
   return { kind: "elected", leader, via, voters, support, outdated: isOrdered ? outdated : [], followers };

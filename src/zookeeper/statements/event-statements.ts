@@ -8,10 +8,7 @@ export function describeWhatHappened(timeline: Timeline): StepStatement[] {
   return addQuorumSize(dropRepetitions(narrateSteps(timeline)), timeline);
 }
 
-/**
- * If the "What happened" list has more items than this, details of the scenario steps before the last election are left
- * out.
- */
+/** The length above which the explanation's "What happened" list omits the voting details of earlier elections. */
 const maxDetailed = 24;
 
 /**
@@ -40,8 +37,8 @@ const detailKinds: ReadonlySet<StepStatement["kind"]> = new Set([
 ] as const);
 
 /**
- * Removes repeated items from the "What happened" list in a scenario step that loops: one that never ends, or in which
- * a server keeps joining and leaving a leader.
+ * Removes duplicate items from the "What happened" list in scenario steps that loop. A step loops if it never ends, or
+ * if a server keeps joining and leaving a leader.
  */
 function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] {
   const isLoop = (one: StepStatement) =>

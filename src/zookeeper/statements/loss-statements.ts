@@ -24,22 +24,27 @@ export interface LossReason {
     | "led"
     /** The server is LEADING at the end of the trace, at the same time as the winner. */
     | "leading"
-    /** The server is FOLLOWING at the end of the trace, which does not show its vote. */
+    /** The server is FOLLOWING at the end, but the trace does not show how it voted. */
     | "follower"
     /** The server is still LOOKING at the end of the trace. */
     | "looking";
   /**
-   * A vote field in which the losing server was higher than the winner, to no effect because an earlier field decided.
+   * A vote field in which the losing server was higher than the winner. The field did not matter, because a field with
+   * higher priority decided the comparison.
    */
   readonly ahead: "zxid" | "sid" | undefined;
-  /** If the server lost because its vote came too late: the field in which its vote was better than the winner's. */
+  /** The field in which the server's vote was better than the winner's. Set only if the vote arrived too late. */
   readonly better: "peerEpoch" | "zxid" | "sid" | undefined;
-  /** If the server lost because its vote came too late, and its link has its own latency: that latency, in ms. */
+  /**
+   * The latency of the server's link to the leader, in ms. Set only if the server's vote arrived too late over a link
+   * with its own latency setting.
+   */
   readonly latency: Loss["latency"] | undefined;
-  /** True if the server's vote came too late although it was cast before the winner became LOOKING. */
+  /** True if the server voted before the winner became LOOKING, and its vote still reached the winner too late. */
   readonly isEarly: boolean;
   /**
-   * If the server lost because its side of a partition has no quorum: the votes on that side, and the number needed.
+   * The number of voters on the server's side of a partition, and the number needed. Set only if that side has no
+   * quorum.
    */
   readonly side: Support | undefined;
 }
@@ -51,7 +56,7 @@ export interface LossStatement extends LossReason, Proven {
   readonly winner: Vote | null;
 }
 
-/** The reasons for losing an election that would apply on any side of a network partition. */
+/** The reasons for losing an election that take precedence over being cut off by a network partition. */
 const unable: ReadonlySet<LossReason["criterion"]> = new Set(["observer", "member", "weight", "down"]);
 
 export function describeLosses(
@@ -66,8 +71,8 @@ export function describeLosses(
     let reason = findLossReason(loss, moment, timeline);
     const { presence, reaches } = view.servers.of(loss.sid, moment) ?? {};
     const side = isSplit && presence === "up" && reaches ? supportOf(view.clusterAt(moment), reaches) : undefined;
-    // If a server is on a side of a partition without a quorum, give that as the reason: its vote was never compared
-    // with those on the other side.
+    // If the server's side of a partition has no quorum, report that as the reason. Its vote never reached the other
+    // side.
     const isCutOff = side !== undefined && !isQuorum(side) && !unable.has(reason.criterion);
     if (isCutOff) reason = { ...reason, criterion: "side", side, ahead: undefined };
     else if (isAgreed && reason.criterion === "short") reason = { ...reason, criterion: "looking" };
@@ -83,10 +88,9 @@ export function describeLosses(
 }
 
 /**
- * Works out why a server lost the election.
+ * Works out why a server lost the election, using the server's state at the time of the election.
  *
- * @param moment the index of the trace event in which the leader was elected; the server's situation then takes
- * precedence over its vote
+ * @param moment the index of the trace event in which the leader was elected
  */
 function findLossReason(loss: Loss, moment: number, timeline: Timeline): LossReason {
   const { criterion, own, winner, comparison, latency } = loss;
@@ -123,8 +127,8 @@ function findCriterion(
 
 function findBetterField(own: Vote, winner: Vote): LossReason["better"] {
   const field = firstDifference(own, winner);
-  // Do not call a zxid from a later epoch better than the leader's vote. That vote dates from the leader's election,
-  // and the server got its newer writes from this leader.
+  // A zxid from a later epoch does not make the server's vote better. The winner's vote dates from before that epoch,
+  // so the newer writes came from the winner itself.
   const isSince = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
   return field === "equal" || isSince || !isBetterVote(own, winner) ? undefined : field;
 }

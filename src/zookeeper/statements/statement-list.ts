@@ -38,8 +38,8 @@ export class StatementList {
   }
 
   /**
-   * Finds an item of the "What happened" list into which a server's event at time `t` can be merged. The item must be
-   * recent, and may be followed only by items of the same kind about other servers.
+   * Finds a recent item of the "What happened" list into which a server's new event can be merged. The search goes
+   * backwards. It stops at an item of another kind, or one that already mentions the server.
    */
   findOpen<Kind extends StepClaim["kind"]>(
     kind: Kind,

@@ -32,19 +32,17 @@ class StepNarrator {
   readonly #view: ZooKeeperView;
   readonly #changes: VoteChanges;
   /**
-   * Each leader's period as leader, keyed twice: by the index of the event in which it became LEADING, and of the event
-   * in which it started serving.
+   * Finds a leader's term by event index. Each term has two keys: the event in which the server became LEADING, and the
+   * event in which it started serving.
    */
   readonly #terms = new Map<number, LeaderTerm>();
   readonly #overlaps: ReadonlyMap<number, LeaderOverlap>;
-  /**
-   * For each server, by sid: the latest `tally` event of its current vote. `#quorums` has the first one with a quorum.
-   */
+  /** Maps each sid to the latest `tally` event for that server's current vote. */
   readonly #tallies = new Map<number, Occurrence<TallyEvent>>();
   readonly #quorums = new Map<number, Occurrence<TallyEvent>>();
   /**
-   * For each server that is LOOKING and has not voted yet: the "What happened" item to which its first vote will be
-   * added.
+   * Maps each LOOKING server that has not voted yet to its item in the "What happened" list. Its first vote is added
+   * there.
    */
   readonly #looking = new Map<number, Draft<"looking">>();
   /** The servers that change their state anywhere in the trace. */
@@ -81,7 +79,7 @@ class StepNarrator {
   }
 
   #add(event: TraceEvent, index: number, segment: ZooKeeperSegment): void {
-    // Handle votes first, without allocating an object for their position: a large election has half a million of them.
+    // Handle votes before building the position object, to save allocations. A large election has half a million votes.
     if (event.type === "vote") {
       this.#vote(event, index);
       return;
@@ -187,8 +185,8 @@ class StepNarrator {
     const term = this.#terms.get(here.index);
     const decision = term && findElectingDecision(term, this.#timeline);
     if (!decision) {
-      // Report a takeover by reconfiguration only if the members really changed. After a gap in a log, any change of
-      // leader looks like one.
+      // Report a takeover by reconfiguration only if the member list really changed. A gap in a log can make an
+      // ordinary leader change look like a reconfiguration.
       const isHandover = reason === "reconfigured" && this.#view.ofType("members").length > 0;
       this.#state(
         isHandover ? { kind: "takes-over", leader: sid } : { kind: "seen", sids: [sid], state: "LEADING" },
@@ -204,7 +202,7 @@ class StepNarrator {
   #decide(here: Occurrence<DecideEvent>, segment: ZooKeeperSegment): void {
     const { sid, leader, via } = here.event;
     if (sid === leader) return;
-    // Check whether the server became an observer. Its `state` event directly follows the decision, hence index + 2.
+    // Check whether the server became an observer. Its `state` event is at index + 1, so read the state at index + 2.
     const observes = this.#timeline.stateAt(sid, here.index + 2) === "OBSERVING";
     if (via === "joined") {
       this.#stateTogether({ kind: "joins", sids: [sid], leader, observes }, here);
@@ -212,30 +210,31 @@ class StepNarrator {
     }
     if (!observes && (this.#isAboutToLead(here, segment) || this.#addFollower(here))) return;
     const isCounted = here.event.supporters.length > 0;
-    // Report the chosen leader's state only if the trace has state changes for it. Otherwise its events are missing.
+    // Report the chosen leader's state only if the trace has `state` events for that leader. Otherwise the state is
+    // unknown.
     const isShown = this.#changed.has(leader);
     const leaderState = isShown ? this.#timeline.stateAt(leader, here.index) : undefined;
     this.#stateTogether({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, here);
   }
 
   /**
-   * Checks whether the leader that a follower has just chosen is itself elected within 100 ms. The item about that
-   * election then names the follower, so it needs no item of its own.
+   * Checks whether a follower's chosen leader becomes LEADING within the next 100 ms. If so, the follower is mentioned
+   * together with that election, and gets no separate item in the "What happened" list.
    */
   #isAboutToLead({ event: { sid, leader, t }, index }: Occurrence<DecideEvent>, { to }: ZooKeeperSegment): boolean {
     const term = this.#timeline.terms.find((one) => one.sid === leader && one.began && one.began.index > index);
     if (!term?.began || term.began.index >= to || term.began.event.t - t > togetherMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
-    // List the pending vote changes now, because the follower's next state change would discard its own. In a large
-    // ensemble, list them only once, not once per follower.
+    // List the pending vote changes now, before the follower's state change discards its pending vote. For a large
+    // ensemble, do this only once instead of once per follower.
     if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
     return true;
   }
 
   /**
-   * Adds a follower to the last "What happened" item if that item reports its leader's election. Returns true if it
-   * did.
+   * Adds a follower to the last item of the "What happened" list, if that item is the election of the follower's
+   * leader. Returns true on success.
    */
   #addFollower({ event, line }: Occurrence<DecideEvent>): boolean {
     if (this.#isLarge) this.#changes.reset(event.sid);
@@ -273,8 +272,8 @@ class StepNarrator {
   #finish(segment: ZooKeeperSegment): void {
     const { to, end, settled, events } = segment;
     const isLast = to === this.#timeline.end;
-    // An outage that ends exactly when the next scenario step begins is listed under that step, unless an event of this
-    // step ended it.
+    // An outage may end exactly at the boundary between two scenario steps. List it under this step only if an event of
+    // this step ended it.
     const lastT = events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
     this.#endOutages(to, segment, (ended) => isLast || ended < end || ended === lastT);
     this.#changes.flush(this.#list);
@@ -302,10 +301,7 @@ class StepNarrator {
   }
 }
 
-/**
- * Returns a "What happened" item with its servers and trace lines sorted. They were collected in the order of the
- * events.
- */
+/** Returns an item of the "What happened" list with its servers and trace lines in ascending order. */
 function sortServers(statement: StepStatement): StepStatement {
   const sorted = { ...statement, events: sortUnique(statement.events) };
   if (sorted.kind === "elected") return { ...sorted, followers: sortUnique(sorted.followers) };

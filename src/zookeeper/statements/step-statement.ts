@@ -8,8 +8,8 @@ import type { Outage } from "../../trace/trackers/outages.ts";
 import type { Proven } from "../facts/evidence.ts";
 
 /**
- * Why a server changed its vote: the field in which the new vote is better, or "restart" if it is not better but a
- * newer election discarded the old one.
+ * Why a server changed its vote. The value is the field in which the new vote is better, or "restart" if a newer
+ * election replaced the vote with a worse one.
  */
 export type VoteRule = "peerEpoch" | "zxid" | "sid" | "restart";
 
@@ -26,7 +26,7 @@ export type StepClaim =
       readonly leader: number | undefined;
       readonly votes: readonly Vote[];
       /**
-       * If a leader in real logs became LOOKING because it lost its quorum: the followers that it no longer hears from.
+       * The followers that the leader no longer hears from. Set only in real logs, for a leader that lost its quorum.
        */
       readonly silent: readonly number[];
     }
@@ -39,16 +39,14 @@ export type StepClaim =
       /** The servers' previous votes, as last mentioned in the explanation. Empty if none was mentioned. */
       readonly was: readonly Vote[];
       /**
-       * The rule by which the servers' new vote replaced their previous one. Undefined if there was none, or if it is
-       * the same.
+       * The rule by which the new vote replaced the previous vote. Undefined if there was no previous vote, or if both
+       * are equal.
        */
       readonly rule: VoteRule | undefined;
-      /**
-       * Set if the servers changed their vote because they heard of a newer election: that election's electionEpoch.
-       */
+      /** The electionEpoch of a newer election, if joining that election made the servers change their vote. */
       readonly newerElection: number | undefined;
     }
-  /** Servers change their votes in too many ways to list. */
+  /** A summary item for many different vote changes, used when there are too many to list one by one. */
   | { readonly kind: "votes-changed"; readonly sids: readonly number[] }
   /** A server had counted a quorum for `candidate`, and a better vote arrived after it had waited `ms`. */
   | { readonly kind: "wait-broken"; readonly sid: number; readonly candidate: number; readonly ms: number }
@@ -58,8 +56,8 @@ export type StepClaim =
       readonly kind: "elected";
       readonly leader: number;
       /**
-       * How the leader learned that it won: it counted a quorum of votes, or ("joined") its followers reported it as
-       * their leader.
+       * How the leader learned that it won. "quorum": it counted a quorum of votes. "joined": its followers reported it
+       * as leader.
        */
       readonly via: "quorum" | "joined";
       readonly voters: readonly number[];
@@ -94,7 +92,7 @@ export type StepClaim =
    * Servers are still LOOKING at the end of a scenario step. `support` is the highest vote count that any of them has.
    */
   | { readonly kind: "no-quorum"; readonly sids: readonly number[]; readonly support: Support }
-  /** Servers go down. Crashes that a scenario step orders directly are not reported this way. */
+  /** Servers go down. This item is not used for crashes that a `fail` step of the scenario already describes. */
   | {
       readonly kind: "down";
       readonly sids: readonly number[];
@@ -110,14 +108,14 @@ export type StepClaim =
   | { readonly kind: "repeats"; readonly ms: number };
 
 /**
- * Several servers are LEADING at the same time, for `ms` milliseconds. `isOver` is true if that ends before the trace
- * does.
+ * Several servers are LEADING at the same time, for `ms` milliseconds. `isOver` is false if they still are when the
+ * trace ends.
  */
 export interface TwoLeadersClaim {
   readonly kind: "two-leaders";
   readonly sids: readonly number[];
   readonly ms: number;
-  /** True if the servers were LEADING together in several separate periods, and `ms` is the sum of them. */
+  /** True if `ms` is the sum of several separate periods in which the servers were LEADING together. */
   readonly isTotal?: boolean;
   readonly isOver: boolean;
 }

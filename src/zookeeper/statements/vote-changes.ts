@@ -13,14 +13,14 @@ import type { VoteRule } from "./step-statement.ts";
 const maxGroups = 5;
 
 /**
- * Buffers vote changes for the "What happened" list until another kind of item is added. It then lists only each
- * server's latest vote, so a server's votes never appear out of order.
+ * Buffers vote changes for the explanation's "What happened" list. When the buffer is flushed, only each server's
+ * latest vote is listed.
  */
 export class VoteChanges {
   readonly #view: ZooKeeperView;
-  /** For each server, by sid: the event index of its latest vote that the explanation has not mentioned yet. */
+  /** Maps each sid to the event index of that server's latest vote, until the explanation mentions the vote. */
   readonly #pending = new Map<number, number>();
-  /** For each server, by sid: the last of its votes that the explanation has mentioned. */
+  /** Maps each sid to that server's last vote that the explanation has mentioned. */
   readonly #stated = new Map<number, Vote>();
   /** The servers that switched to a newer election since the explanation last mentioned their vote. */
   readonly #moved = new Set<number>();
@@ -35,8 +35,9 @@ export class VoteChanges {
   }
 
   /**
-   * Drops a server's buffered vote change. `vote` is the vote that the explanation has just mentioned for it; omit it
-   * if the server no longer has one.
+   * Discards a server's buffered vote change.
+   *
+   * @param vote the server's vote that the explanation has just mentioned; omit it if the server no longer has a vote
    */
   reset(sid: number, vote?: Vote): void {
     this.#pending.delete(sid);

@@ -11,7 +11,7 @@ export type LessonQuiz =
   | {
       readonly election: string | ScenarioFlags;
       readonly kinds: readonly Question["kind"][];
-      /** If set, only questions with a choice that represents this mistake are asked. */
+      /** If set, the lesson asks only questions in which one wrong choice is based on this mistake. */
       readonly mistake?: Mistake;
     }
   | { readonly myth: MythId };
@@ -22,7 +22,9 @@ interface Lesson {
   /** The command that the lesson suggests for more detail. */
   readonly more: string;
   readonly asks: readonly LessonQuiz[];
-  /** For each question, the letter at which its right choice is placed. A test checks that the letters are spread. */
+  /**
+   * The position of the right choice in each question, as one letter per question. For example, "cb" means c, then b.
+   */
   readonly answers: string;
 }
 

@@ -12,7 +12,7 @@ interface Step {
 }
 
 const steps = {
-  // QuorumPeerMain
+  // Steps in the Java class QuorumPeerMain.
   main: { name: "main", java: ["QuorumPeerMain.main"] },
   initializeAndRun: {
     name: "initializeAndRun",
@@ -22,7 +22,7 @@ const steps = {
     name: "runFromConfig",
     java: ["QuorumPeerMain.runFromConfig", "QuorumPeerMain.quorumPeer", "QuorumPeer.start"],
   },
-  // QuorumPeer.start
+  // Steps in the Java method QuorumPeer.start.
   loadDataBase: { name: "loadDataBase", java: ["QuorumPeer.loadDataBase", "ZKDatabase.loadDataBase"] },
   startServerCnxnFactory: {
     name: "startServerCnxnFactory",
@@ -41,7 +41,7 @@ const steps = {
     ],
   },
   superStart: { name: "super.start", java: ["QuorumPeer.run"] },
-  // QuorumPeer.run
+  // Steps in the Java method QuorumPeer.run.
   looking: {
     name: "LOOKING",
     java: [
@@ -65,7 +65,10 @@ const steps = {
 
 export type TourStepId = keyof typeof steps;
 
-/** The branches of lookForLeader: the line at which each starts in version 3.8.0, and the Java members that it uses. */
+/**
+ * The branches of the Java method lookForLeader. Each has its first line number in ZooKeeper 3.8.0, and the Java
+ * members that it uses.
+ */
 export const branchSteps: Record<JavaBranch, { readonly line: number; readonly java: readonly string[] }> = {
   begin: {
     line: 942,

@@ -23,7 +23,7 @@ export const terms = {
     run: "simulate",
   },
 
-  // Servers and their roles.
+  // Glossary terms for servers and their roles.
   server: {
     names: ["node", "peer"],
     found: ["QuorumPeer", "machine", "instance", "host"],
@@ -50,7 +50,7 @@ export const terms = {
     run: "simulate hierarchical-groups",
   },
 
-  // Server states.
+  // Glossary terms for server states.
   state: {
     names: ["server state"],
     found: ["ServerState"],
@@ -62,7 +62,7 @@ export const terms = {
   decided: { names: [], java: ["QuorumPeer.makeLeader", "Leader.lead"], run: "simulate" },
   observing: { names: [], java: ["QuorumPeer.makeObserver", "Observer.observeLeader"], run: "simulate observer" },
 
-  // Votes and notifications.
+  // Glossary terms for votes and notifications.
   vote: { names: ["ballot"], found: ["voting"], java: ["Vote"], run: "simulate" },
   notification: {
     names: [],
@@ -107,7 +107,7 @@ export const terms = {
     run: "simulate higher-clock-loses",
   },
 
-  // Zxids and epochs.
+  // Glossary terms for zxids and epochs.
   zxid: {
     names: ["transaction id"],
     found: ["last write", "last zxid", "lastLoggedZxid", "lastProcessedZxid"],
@@ -131,7 +131,7 @@ export const terms = {
     run: "simulate leader-dies-in-discovery --phases",
   },
 
-  // Counting votes and deciding.
+  // Glossary terms for counting votes and deciding.
   recvset: { names: ["received votes"], java: ["FastLeaderElection.lookForLeader"], run: "explain --full" },
   outofelection: {
     names: ["out of election"],
@@ -187,7 +187,7 @@ export const terms = {
     run: "rules --source",
   },
 
-  // Sending and receiving votes.
+  // Glossary terms for sending and receiving votes.
   Messenger: {
     names: [],
     found: ["WorkerSender", "WorkerReceiver", "sendqueue", "recvqueue of FastLeaderElection"],
@@ -219,7 +219,7 @@ export const terms = {
     run: "rules --source",
   },
 
-  // The phases after the election.
+  // Glossary terms for the phases after the election.
   recovery: {
     names: ["crash recovery", "recovery mode"],
     found: ["crash", "failure", "failover", "high availability"],
@@ -269,7 +269,7 @@ export const terms = {
   },
   Zab: { names: ["ZAB protocol", "ZooKeeper atomic broadcast"], found: ["Paxos", "consensus"], run: "compare" },
 
-  // Clients and other systems.
+  // Glossary terms for clients and other systems.
   partition: { names: ["network split"], found: ["CAP", "CP", "AP", "consistency"], run: "simulate partition" },
   "split-brain": { names: [], found: ["two leaders", "gc pause"], run: "simulate paused-leader" },
   fencing: { names: ["fencing token"], found: ["fence", "lease"], run: "simulate latch-suspended" },
@@ -356,8 +356,8 @@ export function normalizeTermName(name: string): string {
 }
 
 /**
- * Returns the names that a phrase copied from an article or source code may refer to, starting with the whole phrase.
- * Example phrases: `sid (myid)`, `leader / follower`, `new LeaderZooKeeperServer().lead()`, `什么是脑裂`.
+ * Extracts the substrings of a phrase that could be glossary names, starting with the whole phrase. For example, `sid
+ * (myid)` also yields `sid` and `myid`.
  */
 export function extractCandidateNames(phrase: string): string[] {
   const parts = phrase.replaceAll("#", ".").split(/[(),/|，、（）]+/);
@@ -366,7 +366,7 @@ export function extractCandidateNames(phrase: string): string[] {
     const words = adjacentRuns(part.trim().split(/\s+/)).map((run) => run.join(" "));
     return [part, ...words, ...identifiers, ...identifiers.flatMap((name) => name.split(".").reverse())];
   });
-  // Chinese has no spaces between words, so try every run of characters.
+  // Chinese has no spaces between words, so try every sequence of adjacent characters.
   const chinese = (phrase.match(/\p{Script=Han}+/gu) ?? []).flatMap((text) => adjacentRuns([...text]));
   const all = [phrase, ...names, ...chinese.map((run) => run.join(""))];
   return [...new Set(all.map((name) => name.trim()))].filter((name) => name !== "");
@@ -375,7 +375,7 @@ export function extractCandidateNames(phrase: string): string[] {
 /** The maximum length of a term's name, in words or Chinese characters. */
 const maxNameLength = 8;
 
-/** Returns every run of two or more adjacent items, longest first, up to the maximum length of a name. */
+/** Returns every slice of two or more adjacent items, longest first. No slice is longer than `maxNameLength`. */
 function adjacentRuns(all: readonly string[]): string[][] {
   const longest = Math.min(all.length, maxNameLength);
   return Array.from({ length: Math.max(0, longest - 1) }, (_, shorter) => longest - shorter).flatMap((length) =>

@@ -1,4 +1,4 @@
-/** The table that maps the meanings of the words in a question to the FAQ entry that answers it. */
+/** The rules that match a user's question to an FAQ entry. */
 import type { RulesMessages } from "../../locales/en/rules.ts";
 import type { MythId } from "../content/myths.ts";
 
@@ -14,14 +14,21 @@ export type FaqEntry =
   | { readonly terms: readonly string[]; readonly question?: QuestionId };
 
 /**
- * A rule that matches questions to an FAQ entry. Its patterns are space-separated meanings. A meaning is a key of the
- * vocabulary in each language's `faq.ts`, or the id of a glossary term.
+ * A rule that matches questions to an FAQ entry. Its patterns consist of "meanings", which are language-independent
+ * word categories such as `why` or `fails`. A meaning is a key in each language's `faq.ts`, or the id of a glossary
+ * term.
  */
 interface Answer {
   readonly entry: FaqEntry;
-  /** Patterns, of which one must match. A pattern matches if the question has all its meanings; `a|b` means either. */
+  /**
+   * Alternative patterns for the question. For example, "why|purpose majority" requires a word that means `why` or
+   * `purpose`, and a word that means `majority`.
+   */
   readonly asked: readonly string[];
-  /** Further meanings that a matching question may contain. Any word outside these and the pattern prevents a match. */
+  /**
+   * Other word categories that the question may contain, separated by spaces. A word from any unlisted category
+   * prevents a match, unless it is neutral, such as "how".
+   */
   readonly besides?: string;
 }
 

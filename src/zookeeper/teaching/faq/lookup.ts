@@ -32,7 +32,9 @@ const listNumber = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
 /** Matches text that looks like code: a call or a class member. */
 const looksLikeCode = /\w[(.#]\w|\w\(\)/;
 
-/** Building a dictionary takes longer than answering a question, so each one is kept. */
+/**
+ * Caches the word dictionary of each language, because building a dictionary takes longer than answering a question.
+ */
 const dictionaries = new Map<Language, Dictionary>();
 
 /**
@@ -68,7 +70,8 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
 }
 
 /**
- * Returns the page that answers the whole question, preceded by quorum arithmetic if the question has server counts.
+ * Returns the FAQ page that answers a question. If the question contains a server count, the page starts with the
+ * computed quorum size.
  */
 function findAnswerPage(question: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const entry = findFaqEntry(words);
@@ -76,16 +79,19 @@ function findAnswerPage(question: string, words: readonly Token[], language: Lan
   const counting = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
   const page = (counting ?? entry) && buildPageForEntry((counting ?? entry) as FaqEntry, language);
   if (!page) return undefined;
-  // A request for a definition names its terms, so it needs no list of other matches.
+  // A question that only asks for a definition is unambiguous, so do not append related entries.
   if (!counting && !faqAnswers.some((answer) => answer.entry === entry)) return page;
   const listed = appendRelatedEntries(page, words, language);
   if (!counting) return markAsBestMatch(listed, language);
   const computed = prependQuorumAnswers(counts, listed, language);
-  // An unknown word may be the real subject of the question.
+  // If the question has an unknown word, it may be about something else. Mark the page as only the closest match.
   return words.some(({ means }) => means.size === 0) ? markAsClosestMatch(computed, language) : computed;
 }
 
-/** Returns the page of the misconception with this id. The list of other matches names misconceptions by id. */
+/**
+ * Returns the page of the misconception with this id. Users get such ids from the related entries listed below an
+ * answer.
+ */
 function findPageForEntryId(id: string, language: Language): FaqPage | undefined {
   const found = faqAnswers.find(({ entry }) => "myth" in entry && entry.myth === id);
   return found && buildPageForEntry(found.entry, language);
@@ -98,7 +104,9 @@ function listAllNames(language: Language) {
   return { called: [...rules.called, ...terms.called], found: [...rules.found, ...terms.found, ...javaNames] };
 }
 
-/** Lists the question vocabulary of all languages as pairs of word and meaning. */
+/**
+ * Lists the words that can appear in questions, in all languages. Each word is paired with its category, such as `why`.
+ */
 function listQuestionWords() {
   return languages.flatMap((language) =>
     Object.entries(faqMessagesOf(language)).flatMap(([meaning, words]) =>
@@ -108,8 +116,8 @@ function listQuestionWords() {
 }
 
 /**
- * Returns the page for the first known name inside a phrase. Applies only if the phrase looks like code, or if it has
- * neither question words nor unknown words.
+ * Returns the page for the first glossary name found inside a phrase. The phrase must look like code, or consist only
+ * of known names.
  */
 function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const isQuestion = words.some(({ means }) => [...means].some((one) => Object.hasOwn(en, one)));

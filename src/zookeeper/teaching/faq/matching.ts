@@ -1,4 +1,7 @@
-/** Finds the FAQ entry that answers a question, based on the meanings of its words. */
+/**
+ * Finds the FAQ entry that answers a question. Matching uses each word's "meaning": a language-independent category
+ * such as `why` or `fails`.
+ */
 import { en, type FaqMessages } from "../../locales/en/faq.ts";
 import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
 import type { TermId } from "../content/terms.ts";
@@ -9,25 +12,24 @@ import type { Token } from "./tokenize.ts";
 type Aspect = keyof FaqMessages;
 type Meaning = Aspect | TermId | "epoch";
 
-/** Meanings that may appear in any question without affecting which entry matches. */
+/** Word categories that may appear in any question without affecting which FAQ entry matches. */
 const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
 
-/** Meanings that may appear in a question that only asks for a definition. */
+/** Word categories that may appear in a request for a definition, such as "what is a zxid". */
 const definitionMeanings: readonly Aspect[] = ["filler", "how", "what", "needs", "and", "acts", "purpose", "differ"];
-/**
- * Terms that appear in almost every question, so they say little about its subject. The least specific group comes
- * first.
- */
+/** Glossary terms that are too common to identify the subject of a question. The most common group comes first. */
 const generalTerms: readonly (readonly string[])[] = [
   ["server", "ensemble"],
   ["leader", "follower", "election", "vote", "Zab"],
   ["state", "role"],
 ];
 
-/** A parsed pattern. A question matches if it contains at least one meaning from each inner list. */
+/** A parsed question pattern, as lists of word categories. A question matches if it has a word from each inner list. */
 type Parts = readonly (readonly string[])[];
 
-/** Returns the entry with the longest pattern that matches the words and is accepted by `fits`. */
+/**
+ * Returns the FAQ entry with the longest pattern that matches the question. The `fits` callback can reject a pattern.
+ */
 function findBestEntry(
   words: readonly Token[],
   fits: (parts: Parts, besides: readonly string[]) => boolean,
@@ -53,8 +55,8 @@ export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
 }
 
 /**
- * Returns the FAQ entries that share a subject with a question, the best match first. An entry ranks higher if one of
- * its patterns matches in full, and if its patterns have words of the question that few other entries have.
+ * Ranks the FAQ entries by relevance to a question, best first. An entry scores for a pattern that matches completely,
+ * and for each rare word that it shares with the question.
  */
 export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
   const words = withoutNumerals(question);
@@ -88,12 +90,13 @@ function parsePattern(pattern: string): Parts {
   return pattern.split(" ").map((part) => part.split("|"));
 }
 
-/** The ids of the entries that may be printed below a computed quorum answer. */
+/** The ids of the FAQ entries that may follow a computed answer, such as how many of 7 servers may fail. */
 const quorumEntryIds: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
 const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
 
 /**
- * Returns the entry to print below a computed quorum answer, or undefined if the question is not about quorum sizes.
+ * Returns the FAQ entry to print below a computed quorum size. Returns undefined if the question is not about quorum
+ * sizes.
  *
  * @param entry the entry that the question's words match, if any
  */
@@ -122,7 +125,7 @@ export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefin
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
 }
 
-/** Meanings that are specific enough to identify the subject of a question by themselves. */
+/** Word categories that are so specific that one such word identifies the subject of a question. */
 const specificMeanings = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(
   " ",
 );
@@ -133,7 +136,7 @@ function isSpecific(parts: Parts): boolean {
 
 /** The maximum number of terms shown as the closest match. A longer list would not help the reader. */
 const maxTerms = 3;
-/** Meanings that mark a phrase as a question. */
+/** Word categories that show that a phrase is a question, such as `why` and `how`. */
 const questionMeanings: readonly Aspect[] = [
   "why",
   "what",

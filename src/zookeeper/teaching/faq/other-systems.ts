@@ -1,6 +1,6 @@
 /**
- * A system other than ZooKeeper that elects a leader. If a question names such a system, its words are interpreted for
- * that system, and ZooKeeper's own FAQ entries are not used.
+ * Another system that elects a leader, such as Kafka. A question that names such a system is answered from that
+ * system's glossary terms, not from ZooKeeper's FAQ.
  */
 import type { FaqMessages } from "../../locales/en/faq.ts";
 import type { TermId } from "../content/terms.ts";
@@ -9,11 +9,16 @@ import { buildDictionary, type DictionaryEntry, tokenize } from "./tokenize.ts";
 
 export interface OtherSystem {
   readonly names: readonly string[];
-  /** The terms that explain the system's election. They are shown if the question names none of the system's terms. */
+  /**
+   * The glossary terms that explain this system's election. They are the default answer to a question about the system.
+   */
   readonly elects: readonly TermId[];
   /** The FAQ question that compares the system with ZooKeeper. */
   readonly differs?: QuestionId;
-  /** The system's glossary terms, each with the extra words that refer to it in a question about this system. */
+  /**
+   * Maps each of this system's glossary terms to extra search words. For Kafka, for example, "replica" finds the term
+   * ISR.
+   */
   readonly terms: Partial<Record<TermId, readonly string[]>>;
 }
 
@@ -51,8 +56,8 @@ const systems: readonly OtherSystem[] = [
 ];
 
 /**
- * Meanings that a system's glossary terms cover. Questions about anything else, such as duration or data loss, get no
- * exact answer.
+ * The word categories that a question about another system may contain. A question on any other topic, such as duration
+ * or data loss, gets no exact answer.
  */
 const coveredMeanings: readonly (keyof FaqMessages | TermId)[] = [
   ...(["filler", "what", "how", "why", "when", "who", "differ", "and", "purpose", "needs", "acts"] as const),

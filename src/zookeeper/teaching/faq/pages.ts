@@ -27,14 +27,14 @@ export interface FaqPage {
   };
 }
 
-/** Another entry that matches a question. */
+/** An FAQ entry that is suggested below the main answer, because it also matches the question. */
 export interface RelatedEntry {
   readonly heading: string;
   /** The command that shows the entry. */
   readonly command: string;
 }
 
-/** An answer computed from a server count in the question. */
+/** An answer that is computed from the numbers in a question, such as how many of 7 servers may fail. */
 export interface Counted extends QuorumCounts {
   readonly answer: string;
   readonly why: string;
@@ -43,8 +43,8 @@ export interface Counted extends QuorumCounts {
 }
 
 /**
- * Builds the page with every term, rule and source tour step that has one of the names. Returns undefined if there is
- * none.
+ * Builds a page that shows every glossary term, rule and source tour step with one of these names. Returns undefined if
+ * nothing matches.
  */
 export function buildPageForNames(names: readonly string[], language: Language): FaqPage | undefined {
   const rules = rulesMessagesOf(language);
@@ -74,7 +74,7 @@ export function buildPageForEntry(entry: FaqEntry, language: Language): FaqPage 
   const found = findRulesForTerm(rulesMessagesOf(language), id);
   const questions = found.questions.filter((one) => one.id === id);
   const page = buildPage({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);
-  // A single question is its own heading, so drop "Common questions".
+  // The page has only one question, which serves as its heading. Drop the general heading "Common questions".
   return questions.length > 0 ? { ...page, blocks: page.blocks.slice(1) } : page;
 }
 
@@ -83,7 +83,7 @@ function joinPages(first: FaqPage, { blocks, data }: FaqPage): FaqPage {
   return { blocks: [...first.blocks, ...blocks], data: { ...data, questions } };
 }
 
-/** Adds the answers computed from the question's server counts to the top of a page. */
+/** Adds computed answers, such as how many of 7 servers may fail, to the top of an FAQ page. */
 export function prependQuorumAnswers(
   counts: readonly QuorumCounts[],
   { blocks, data }: FaqPage,
@@ -114,13 +114,13 @@ function commandFor({ servers, mayFail, failed = mayFail }: QuorumCounts): Pick<
   return { command: `zk-elect simulate --servers ${servers}${failing}` };
 }
 
-/** Adds a first line to a page which says that the page is only the closest match, not an answer. */
+/** Prepends a notice that the page is only the closest match and may not answer the question. */
 export function markAsClosestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
   const { nearest } = rulesMessagesOf(language);
   return { blocks: [{ kind: "line", text: nearest }, ...blocks], data: { ...data, nearest: true } };
 }
 
-/** Adds a first line to a page which says that the page is the result of a search. */
+/** Prepends a notice that the page is the best search result for the question. */
 export function markAsBestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
   return { blocks: [{ kind: "line", text: rulesMessagesOf(language).bestMatch }, ...blocks], data };
 }

@@ -28,7 +28,9 @@ const afterServerCount = new RegExp(
   String.raw`^(?:\s*(?:or|and|vs|和|或|还是|還是)\s*\d+)?(?:${measure}${noun}|\s*[台臺])`,
 );
 const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
-/** Matches a word for failing, unless the count of failed servers follows it, as in 「3 台挂了 2 台」. */
+/**
+ * Matches a word such as "fail" or "down". It does not match if a count follows, as in 「3 台挂了 2 台」 ("2 of 3 are down").
+ */
 const failure =
   `(?:fail|crash|die|dead|down|offline|lost|unavailable|unreachable|故障|宕|挂|掛|当机|當機|坏|壞|停|死|失联|失聯|下线|下線|不可用)` +
   String.raw`(?!(?:机|機|掉|了)*\s*(?:\d|几|幾|多少|一半))`;
@@ -56,7 +58,10 @@ const beforeNonCount =
 /** Matches the text after a number that is part of a version, formula or address. */
 const afterNonCount = /^(?:[a-z+*/]|[.:]\d)/;
 
-/** Matches observers, weights, groups and data centres. With these, a server count does not determine the quorum. */
+/**
+ * Matches questions about observers, weights, groups or data centres. Their quorum cannot be computed from a server
+ * count.
+ */
 const isUneven = /observer|观察者|觀察者|weight|权重|權重|group|分组|分組|data ?cent|机房|機房/;
 const asksHowMany = /how many|number of|needed|need|require|minimum|size|几|幾|多少|需要|至少/;
 
@@ -64,8 +69,8 @@ const asksHowMany = /how many|number of|needed|need|require|minimum|size|几|幾
 const maxServerCount = 1000;
 
 /**
- * Returns the quorum arithmetic for each ensemble size in a question. The list is empty if the question has no server
- * counts.
+ * Computes the quorum size and fault tolerance for each server count in a question. Returns an empty list if there is
+ * no count.
  */
 export function parseQuorumQuestion(question: string): readonly QuorumCounts[] {
   const text = replaceNumberWords(question.toLowerCase());

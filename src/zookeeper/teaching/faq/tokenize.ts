@@ -4,7 +4,7 @@ import type { FaqMessages } from "../../locales/en/faq.ts";
 /** A word or multi-word expression, as written in the phrase. */
 export interface Token {
   readonly text: string;
-  /** The possible meanings. Empty if the word is unknown. */
+  /** The word's possible categories, such as `why`, or ids of glossary terms. Empty if the word is unknown. */
   readonly means: ReadonlySet<string>;
 }
 
