@@ -4,8 +4,8 @@ import type { Documents } from "./json-documents.ts";
 import { protocolExtensions, protocols } from "./protocols/registry.ts";
 
 /**
- * The names of all JSON output documents, in the order in which `zk-elect schema` lists them. It is a record so that
- * the compiler reports a missing one.
+ * The names of all JSON output documents, in the order in which `zk-elect schema` lists them. Using a record instead of
+ * an array makes the compiler report a missing name.
  */
 const documents: Readonly<Record<keyof Documents, true>> = {
   explanation: true,

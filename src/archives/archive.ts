@@ -154,8 +154,8 @@ export class Archive {
 }
 
 /**
- * Streams an archived file: its buffered first bytes, then the rest. The rest is opened lazily, because many files may
- * be inspected before one is read.
+ * Streams an archived file: first the bytes that are already in memory, then the rest. The rest is read only on demand,
+ * because callers often need only the first bytes.
  */
 async function* bytesOf(file: ArchiveEntry): AsyncGenerator<Uint8Array> {
   const head = file.head();
@@ -170,8 +170,8 @@ function splitPath(name: string): string[] {
 }
 
 /**
- * Decodes the file names of an archive. They all use one system's encoding, so it is detected from all names together,
- * which is more reliable.
+ * Decodes the file names of an archive. The encoding is detected from all names together, which is more reliable than
+ * detecting it for each name.
  */
 function decodeNames(names: readonly Uint8Array[]): string[] {
   const others = names.filter((name) => !isUtf8(name));

@@ -8,7 +8,9 @@ export async function readByteRange(raw: ByteSource, from: number, to: number): 
   return Buffer.concat(parts);
 }
 
-/** The read block size. Reading through this many bytes costs about as much as reopening at a later offset. */
+/**
+ * The size of one read, in bytes. Reading this many bytes takes about as long as reopening the file at a later offset.
+ */
 const blockBytes = 1 << 18;
 
 /** Buffers a byte source, so that many small reads at nearby offsets need only one real read. */
@@ -45,13 +47,13 @@ export class SequentialReader {
   #chunks: AsyncIterator<Uint8Array>;
   #chunk: Uint8Array = new Uint8Array(0);
 
-  /** @param from a seekable source, or a stream of chunks, in which skipping has to read every byte */
+  /** Reads from a seekable source or from a stream of chunks. Skipping bytes in a stream still has to read them. */
   constructor(from: ByteSource | AsyncIterable<Uint8Array>) {
     this.#raw = "part" in from ? from : undefined;
     this.#chunks = ("part" in from ? from.part(0) : from)[Symbol.asyncIterator]();
   }
 
-  /** Returns a copy of the next `count` bytes. `Buffer.slice` would not copy them. */
+  /** Returns a copy of the next `count` bytes. */
   async take(count: number): Promise<Uint8Array> {
     const parts: Uint8Array[] = [];
     for await (const part of this.next(count)) parts.push(new Uint8Array(part));
@@ -100,21 +102,23 @@ export class SequentialReader {
   }
 }
 
-/** Streams a source in blocks. The file is closed between blocks, because the consumer may never ask for the next. */
+/**
+ * Streams a source in blocks. The file is closed after each block, because the consumer may stop reading at any time.
+ */
 async function* readInBlocks(raw: ByteSource): AsyncGenerator<Uint8Array> {
   const { length = 0 } = raw;
   for (let at = 0; at < length; at += blockBytes) yield await readByteRange(raw, at, Math.min(length, at + blockBytes));
 }
 
 /**
- * The maximum number of half-finished decompressions kept so that a later read can resume one. Each holds a
- * decompressor's memory.
+ * The maximum number of paused decompressions that are kept for later reads to resume. Each one uses the memory of a
+ * decompressor.
  */
 const maxSuspendedReaders = 8;
 
 /**
- * Reads byte ranges of a stream that can only be decompressed from its start. To avoid starting over, each read resumes
- * the earlier read that stopped closest before its range.
+ * Reads byte ranges of compressed data that can be decompressed only from its start. To avoid starting again, a read
+ * resumes the paused decompression that stopped nearest before the requested range.
  */
 export class RestartableReader {
   readonly #begin: () => AsyncIterable<Uint8Array>;

@@ -44,7 +44,7 @@ interface Gunzip {
  */
 const inputChunkBytes = 16 << 10;
 /**
- * The output chunk size for node:zlib, in bytes. It is large because each chunk costs as much time as decompressing
+ * The output chunk size for node:zlib, in bytes. It is large because each chunk has an overhead, equal to decompressing
  * about 10,000 bytes.
  */
 const chunkSize = 128 << 10;
@@ -55,7 +55,8 @@ async function startGunzip(): Promise<Gunzip> {
 }
 
 /**
- * Wraps a zlib stream so that all output is delivered before an error is thrown. Iterating the stream would lose it.
+ * Wraps a zlib stream so that all decompressed output is delivered before an error is thrown. Iterating over the stream
+ * directly would lose that output.
  */
 function wrapZlibStream(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   let out: Buffer[] = [];

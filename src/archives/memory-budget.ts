@@ -6,7 +6,10 @@ import type { ByteSource } from "./byte-source.ts";
 export const maxMegabytes = 256;
 const maxBytes = maxMegabytes * 1e6;
 
-/** A memory budget for the first bytes of every archived file, and for the whole contents of some. */
+/**
+ * Limits the memory used for buffering archived files. The first bytes of every file are buffered, and whole files are
+ * buffered while there is room.
+ */
 export class MemoryBudget {
   readonly #limit: number;
   #bytes = 0;
@@ -16,16 +19,16 @@ export class MemoryBudget {
   }
 
   /**
-   * True while the memory budget has room for whole files. Its last quarter is reserved for the first bytes of the
-   * remaining files.
+   * Whether there is still room to buffer whole files. The last quarter of the budget is reserved for the first bytes
+   * of the remaining files.
    */
   get isWide(): boolean {
     return this.#bytes < this.#limit * 0.75;
   }
 
   /**
-   * Charges the bytes to the memory budget and returns a copy of them, or an empty array if the budget is used up. It
-   * copies because a view would keep a larger buffer alive.
+   * Returns a copy of the bytes, and counts them against the budget. Returns an empty array if the budget is used up. A
+   * copy is needed because a view would keep a larger buffer in memory.
    */
   keep(packed: Uint8Array): Uint8Array {
     if (this.#bytes >= this.#limit) return new Uint8Array(0);

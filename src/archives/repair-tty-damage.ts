@@ -35,8 +35,8 @@ export function detectTtyChanges(head: Uint8Array, length: number): Changes | un
   const isTar = looksLikeTar(bytes);
   if (!isTar && !isCompressed(bytes)) return undefined;
   const lines = text.slice(said).split("\n");
-  // Text files inside an uncompressed tar may have their own CRLF line ends. So assume that a terminal added them only
-  // if the length is not a multiple of the tar block size.
+  // An uncompressed tar may contain text files with CRLF line ends. So assume terminal damage only if the archive's
+  // length is not a multiple of the tar block size.
   const isOdd = !isTar || (length - said) % blockBytes !== 0;
   const hasReturns = isOdd && lines.length > minDamagedLines && lines.slice(0, -1).every((line) => line.endsWith("\r"));
   return said > 0 || hasReturns ? { said, hasReturns } : undefined;

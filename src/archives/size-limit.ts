@@ -7,19 +7,19 @@ import { formatUnpackCommand, looksLikeGzip } from "./detect-format.ts";
 import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./unpack-limit.ts";
 
 /**
- * This many decompressed bytes are always delivered at once, whatever the compression ratio, because many callers need
- * only the start of a file.
+ * The number of decompressed bytes that are delivered without checking the compression ratio. Many callers need only
+ * the start of a file.
  */
 const unbufferedBytes = 256 << 10;
 const stepBytes = 16 << 10;
 /**
- * The maximum decompressed output that is buffered while a file looks like a decompression bomb. More is discarded, and
- * decompressed again if the file proves harmless.
+ * The maximum number of decompressed bytes that are held back while a file looks like a decompression bomb. Further
+ * output is discarded. If the file proves harmless, it is decompressed a second time.
  */
 const maxHeldBytes = 16 << 20;
 /**
- * The number of compressed bytes after which no output needs to be buffered: from then on, a suspicious compression
- * ratio exceeds the size limit immediately.
+ * After this many compressed bytes, output is no longer held back. From then on, a file with a suspicious compression
+ * ratio has already exceeded the size limit and been rejected.
  */
 const decidingBytes = alwaysAllowedBytes / maxRatio;
 
@@ -41,8 +41,8 @@ export async function* decompressWithLimit(
     made += chunk.length;
     if (exceedsSizeLimit(made, input.taken)) throw new InputError([{ file, fault }]);
   };
-  // Decompressed output that is buffered while the compression ratio is suspiciously high. Parsing it could take much
-  // longer than finding out that the size limit is exceeded.
+  // Hold back the decompressed output while the compression ratio is suspiciously high. This avoids slow parsing of a
+  // file that is then rejected as too large.
   const held: Uint8Array[] = [];
   let delivered = 0;
   let isDiscarding = false;
@@ -70,8 +70,8 @@ export async function* decompressWithLimit(
     } catch (error) {
       if (!(error instanceof BrokenArchiveError)) throw error;
       yield* held;
-      // If output was discarded, do not throw yet. The second pass delivers the data before the damage, and then throws
-      // the same error.
+      // If output was discarded, do not throw yet. The file is decompressed again below, which delivers the intact data
+      // and then throws the same error.
       if (!isDiscarding) throw error;
     }
     yield* held;

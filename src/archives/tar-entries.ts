@@ -13,8 +13,8 @@ import { exceedsSizeLimit } from "./unpack-limit.ts";
 /**
  * Lists the files of a tar archive, with functions that read each file's contents.
  *
- * @param room the memory budget for buffering a compressed or piped archive, which is needed because logs are read in
- * parallel and not in archive order
+ * @param room the memory budget for buffering a compressed or piped archive. Buffering is needed because the logs are
+ * read in parallel, not in archive order.
  */
 export async function readTarEntries(
   file: string,

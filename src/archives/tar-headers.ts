@@ -10,10 +10,7 @@ export interface TarMember<Taken> {
    */
   readonly from: number;
   readonly length: number;
-  /**
-   * The data that the caller read from this file while the archive was being listed: the result of the `take` callback
-   * of `readTarMembers`.
-   */
+  /** The value that the `take` callback of `readTarMembers` returned for this file. */
   readonly taken: Taken;
   /** True if the archive is truncated in the middle of this file. */
   readonly isCut: boolean;
@@ -47,8 +44,8 @@ export async function* readTarMembers<Taken>(
   try {
     let said: ExtendedHeader = {};
     /**
-     * The size that the previous tar header declared for a link or directory. That much data may or may not follow the
-     * header.
+     * The size from the previous header, if that header was for a link or directory. Some programs write that many
+     * bytes of data after such a header, and others write none.
      */
     let unsure = 0;
     for (;;) {
@@ -84,8 +81,8 @@ export async function* readTarMembers<Taken>(
       const { isMapped } = said;
       if (type === "1") yield { name, target: said.target ?? untilZero(header.subarray(157, 257)) };
       said = {};
-      // Links and directories have no data. Some programs still record the target's size, and a few also write its
-      // data.
+      // Links and directories should have no data. Some programs still record the size of a link's target, and a few
+      // also write the target's data.
       unsure = /[1-6]/.test(type) ? length : 0;
       if (unsure > 0) continue;
       const end = bytes.at + length;

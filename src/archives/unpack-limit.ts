@@ -1,11 +1,17 @@
-/** The limit on how much a compressed file may unpack to. */
+/** Limits the unpacked size of a compressed file, to protect against decompression bombs. */
 
-/** Any compressed file may unpack to this many bytes. */
+/** An unpacked size up to this many bytes is allowed, whatever the compression ratio. */
 export const alwaysAllowedBytes = 256 << 20;
-/** The maximum compression ratio for larger output. Logs compress by a factor of 10 to 50. */
+/**
+ * The maximum compression ratio for a file that unpacks to more than `alwaysAllowedBytes`. Logs compress by a factor of
+ * 10 to 50.
+ */
 export const maxRatio = 250;
 
-/** Checks whether the unpacked size `made` is implausibly large for logs of `packed` compressed bytes. */
+/**
+ * Returns whether a file unpacks to an implausibly large size. `made` is the unpacked size, and `packed` is the
+ * compressed size, in bytes.
+ */
 export function exceedsSizeLimit(made: number, packed: number): boolean {
   return made > alwaysAllowedBytes && made > packed * maxRatio;
 }

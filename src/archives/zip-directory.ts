@@ -44,15 +44,15 @@ export async function readZipDirectory(
 }
 
 /**
- * Reads the central directory for the end record at `at`, or returns undefined if it is invalid. `shift` is the length
- * of any data before the archive, which must be added to all offsets.
+ * Reads the central directory to which the end record at offset `at` points. Returns undefined if the directory is
+ * invalid. The returned `shift` is the length of any data before the archive, and must be added to all offsets.
  */
 async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number, at: number) {
   let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
-    // Look for the Zip64 end record at its recorded offset, and also just before the locator, because the offset is
-    // wrong if other data precedes the archive.
+    // Look for the Zip64 end record at its recorded offset, and then directly before the locator. The recorded offset
+    // is wrong if other data precedes the archive.
     for (const place of [long(tail, locator + 8), from + locator - end64Bytes]) {
       const longer = await readByteRange(raw, place, place + end64Bytes);
       if (longer.length < end64Bytes || longer.readUInt32LE(0) !== signature.end64) continue;
@@ -145,8 +145,8 @@ async function nextHeaderOffset(near: BufferedReader, end: number): Promise<numb
 }
 
 /**
- * Finds the sizes of a zip file entry that records them after its data. Searches for the next header that follows a
- * data descriptor with the matching compressed size.
+ * Finds the sizes of a zipped file that stores them after its data, in a data descriptor. Scans for the next header,
+ * and accepts it if the descriptor before that header has the right compressed size.
  */
 async function findDataDescriptor(
   near: BufferedReader,

@@ -1,4 +1,5 @@
-// Runs the built program once for each argument, then saves what V8 compiled as the code caches that are still missing.
+// Creates the missing V8 code caches. Each argument is a command line for the built program. The script runs them all,
+// and then saves the code that V8 compiled.
 const { run, saveCodeCaches } = require("../../bin/load.cjs");
 
 const commands = process.argv.splice(2);
@@ -8,8 +9,7 @@ function runNext() {
   if (command === undefined) return;
   process.argv.splice(2, process.argv.length, ...command.split(" "));
   run();
-  // Give the event loop some work, because Node emits "beforeExit" again only if it had any, and a built-in scenario
-  // needs no I/O.
+  // Schedule an empty task, so that Node emits "beforeExit" again even if the command does no asynchronous I/O.
   setImmediate(() => {});
 }
 

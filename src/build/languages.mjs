@@ -10,8 +10,8 @@ export const otherLanguages = readdirSync("src/locales").filter(
 );
 
 /**
- * The message folders whose files are loaded one by one. In each, `<language>/index.ts` only lists the files next to
- * it.
+ * The message folders in which each message file is loaded separately. Their `<language>/index.ts` files only list the
+ * message files.
  */
 const foldersByTopic = ["src/locales", "src/zookeeper/locales"];
 
@@ -29,10 +29,13 @@ const translations = indexFiles(folders, otherLanguages);
 const topicLists = indexFiles(foldersByTopic, ["en", ...otherLanguages]);
 const fromRoot = (path) => relative("", path).replaceAll("\\", "/");
 
-/** Returns an expression that program.mjs turns into a synchronous load of a file. */
+/** Returns source code that imports a file. `program.mjs` later rewrites this import to load the file synchronously. */
 const loadNow = (file) => `loadNow(import(${JSON.stringify(file)}))`;
 
-/** Replaces each `import * as name` of a translation with an object that loads the translation when it is read. */
+/**
+ * Rewrites each `import * as name` of a language's messages as an object with getters. The messages are then loaded on
+ * first use.
+ */
 function withLazyTranslations(source, path) {
   return source.replace(/^import \* as (\w+) from "(\.[\w./-]*\/index\.ts)";$/gm, (line, name, file) => {
     if (!translations.includes(fromRoot(join(dirname(path), file)))) return line;
@@ -42,7 +45,10 @@ function withLazyTranslations(source, path) {
   });
 }
 
-/** Replaces each property of `texts` that is an imported message file with a getter that loads the file. */
+/**
+ * Rewrites a language's index file so that each message file is loaded on first use. The properties of its `texts`
+ * object become getters.
+ */
 function withLazyTopics(source, suffix) {
   let result = source;
   for (const [line, name, topic, file] of source.matchAll(

@@ -13,8 +13,8 @@ import { lazyMessagesPlugin, otherLanguages } from "./languages.mjs";
 const entryPoint = "src/cli/entry.ts";
 
 /**
- * The files of the "quick" bundle: all that `simulate`, `explain`, `table` and `scenarios` need for a built-in
- * scenario, flags or a trace.
+ * The source files of the "quick" bundle. With this bundle alone, `simulate`, `explain`, `table` and `scenarios` can
+ * run on a built-in scenario, flags or a trace.
  */
 const quick = [
   /^src\/cli\/(entry|commands\/(simulate|explain|table|scenarios))\.ts$/,
@@ -100,8 +100,8 @@ function toFunction(code, loaders) {
 }
 
 /**
- * Throws if a CommonJS file imports one of the TypeScript source files. esbuild would initialize that source file
- * lazily, after its exports have already been copied.
+ * Throws if a CommonJS file imports a TypeScript source file. esbuild would initialize the imported file lazily, but
+ * the bundles copy a module's exports as soon as it is loaded.
  */
 function rejectCommonJsImporters(inputs) {
   for (const [file, { format, imports }] of Object.entries(inputs)) {

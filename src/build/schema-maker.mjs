@@ -37,7 +37,8 @@ class SchemaMaker {
   }
 
   /**
-   * Returns the `$defs` name of one of our own object types or unions of objects, or undefined if the type is inlined.
+   * Returns a type's name in `$defs`, or undefined if the type is inlined. Only this project's object types and unions
+   * of objects get a name.
    */
   #nameOf(type) {
     const symbol = type.aliasSymbol ?? type.symbol;

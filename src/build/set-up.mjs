@@ -1,5 +1,6 @@
 // @ts-check
-// npm runs this before `npm start` and `npm test`, and as `prepare`, which covers an install from a git URL.
+// Installs the dependencies and builds the checkout, if needed. npm runs this script before `npm start` and `npm test`,
+// and as `prepare` during an install from a git URL.
 import { fileURLToPath } from "node:url";
 import { setUp } from "./checkout.mjs";
 

@@ -1,5 +1,6 @@
-// Replaces string-width and fast-string-width in the build. Both compile large regular expressions, which takes longer than
-// printing a table. This gives the same widths, and loads fast-string-width only for text that is neither English nor Chinese.
+// Replaces the packages string-width and fast-string-width in the build, because their regular expressions are slow to
+// compile. This module returns the same widths. It loads fast-string-width only for text that is neither English nor
+// Chinese.
 const singleColumns = /^[\x20-\x7e·→✔…“”\u2500-\u257f]*$/;
 const doubleColumns = /[\u4e00-\u9fff、。「」，：；！？（）]/g;
 

@@ -9,8 +9,8 @@ const { ConverterFactory, Locale } = OpenCC;
 const terms = Object.entries(parse(readFileSync(new URL("../locales/zh-TW.yaml", import.meta.url), "utf8")));
 
 /**
- * Returns a private-use character that stands in for a glossary term during conversion to traditional Chinese, so that
- * OpenCC does not change the term.
+ * Returns a private-use character as a placeholder for a glossary term. The placeholder keeps OpenCC from changing the
+ * term during conversion to traditional Chinese.
  */
 const mark = (at) => String.fromCharCode(0xe000 + at);
 const convert = ConverterFactory(
@@ -35,10 +35,10 @@ export function traditional(text) {
 export const isSimplified = /[\\/](?:zh-CN[\\/][\w-]+|[\w-]+\.zh-CN)\.ts$/;
 
 /**
- * Converts the source of a message module to traditional Chinese, and makes it import the converted form of other such
- * modules.
+ * Converts the source code of a message module to traditional Chinese. Its imports of simplified Chinese modules are
+ * rewritten to request their traditional versions too.
  *
- * @param path of the module; its relative imports are resolved against it
+ * @param path the module's path, for resolving its relative imports
  */
 export function traditionalModule(source, path) {
   return traditional(source).replace(/(?<=from ")([^"]*)"(?=;)/g, (whole, name) =>
@@ -47,8 +47,8 @@ export function traditionalModule(source, path) {
 }
 
 /**
- * The import suffix that requests the traditional form if import attributes are unavailable: in Vitest, and for esbuild
- * entry points.
+ * An import path with this suffix gets the module in traditional Chinese. Vitest and esbuild's entry points use the
+ * suffix, because they do not support import attributes.
  */
 const suffix = "?traditional";
 

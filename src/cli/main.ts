@@ -35,8 +35,8 @@ const commands: Record<string, () => Promise<AnyCommand>> = {
 };
 
 /**
- * Returns the loaders of the commands to register: only the one that the arguments name, or all of them for anything
- * else, such as `help`.
+ * Returns the loader of the command that the first argument names. For any other argument, such as `help`, returns the
+ * loaders of all commands.
  */
 function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
   const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;

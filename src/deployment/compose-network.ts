@@ -4,7 +4,10 @@ import { fieldsOf } from "../parsers/plain-data.ts";
 import type { ComposeProject, ComposeService } from "./compose-project.ts";
 import type { Variable } from "./variables.ts";
 
-/** A client setting that uses the host's port for a container, instead of the container's own port. */
+/**
+ * A misconfigured client setting. It connects to a container by name, but uses the port that is published on the host
+ * instead of the container's own port.
+ */
 export interface HostPortConnection {
   /** The address that the client setting uses, for example "zoo2:2182". */
   readonly address: string;
@@ -14,13 +17,14 @@ export interface HostPortConnection {
 }
 
 /**
- * This many containers with numbered names (zk1, zk2, zk3) are assumed to be one ensemble. Two may belong to separate
- * systems.
+ * The minimum number of containers with numbered names (zk1, zk2, zk3) that are assumed to form one ensemble. Just two
+ * such containers may belong to separate systems.
  */
 const minNumbered = 3;
 
 /**
- * Returns whether containers are meant as one ensemble: a client lists several of them, or their names are numbered.
+ * Returns whether the named containers seem intended to form one ensemble. That is assumed if a client setting lists
+ * several of them, or if their names are numbered (zk1, zk2, zk3).
  */
 export function looksLikeEnsemble(names: readonly string[], settings: readonly Variable[]): boolean {
   const isList = ({ value }: Variable) => names.filter((name) => findPortsOfHost(value, name).length > 0).length > 1;
@@ -29,7 +33,8 @@ export function looksLikeEnsemble(names: readonly string[], settings: readonly V
 }
 
 /**
- * Finds settings that connect to a service by its name, but at a port that exists only on the host.
+ * Finds client settings that connect to a Compose service at the wrong port. An example is `zoo2:2182` if the service
+ * publishes `2182:2181`.
  *
  * @param ports the `ports` field of the service
  */
@@ -51,7 +56,7 @@ export function findHostPortConnections(
   );
 }
 
-/** Returns the port of each `host:port` in a text that has this host. */
+/** Returns the port of each `host:port` in `text` whose host is `name`. */
 function findPortsOfHost(text: string, name: string): number[] {
   return Array.from(text.matchAll(/(?<![\w.-])([\w.-]+):(\d{2,5})(?![\w.:])/g))
     .filter(([, host]) => host === name)
@@ -103,7 +108,7 @@ function networksOf({ fields }: ComposeService, project: ComposeProject): string
     const { name, external } = fieldsOf(project.networks[key]);
     return String(name ?? fieldsOf(external)["name"] ?? key);
   });
-  // Treat the networks as unknown if a name has a variable or ends in `_default`, because it may then be this project's
-  // own default network.
+  // Treat the networks as unknown if a network name contains a variable or ends in `_default`. Such a name may refer to
+  // this project's default network.
   return names.some((name) => name.includes("$") || name.endsWith("_default")) ? undefined : names;
 }

@@ -14,7 +14,10 @@ type Fields = Record<string, unknown>;
 
 export interface ComposeService {
   readonly name: string;
-  /** The replica's number (`{{.Task.Slot}}`), if Docker Swarm gives each replica of the service its own variables. */
+  /**
+   * The number of the Docker Swarm replica. Set only if the service uses `{{.Task.Slot}}` to give each replica its own
+   * variables.
+   */
   readonly task: number | undefined;
   readonly fields: Fields;
   /** The variables from `environment` and from the env files that were read. */
@@ -73,7 +76,8 @@ export function profilesOf({ profiles }: Fields): string[] {
 }
 
 async function readComposeFile(written: string, known: ReadonlyMap<string, string>, linesBefore: number) {
-  // Some tools write the merge key with its tag, which the YAML parser rejects. The padding keeps the offsets.
+  // Replace `!!merge <<` with `<<`, because the YAML parser rejects the tag. Pad with spaces so that the offsets stay
+  // the same.
   const text = written.replace(/!!merge +<</g, (key) => "<<".padEnd(key.length));
   const { data, offset } = await readYaml(text);
   const root = fieldsOf(mapStrings(data, (value) => interpolate(value, known)));
@@ -87,7 +91,7 @@ async function readComposeFile(written: string, known: ReadonlyMap<string, strin
       const [, variable = key, value = null] = isList
         ? (/^([^=]*)(?:=(.*))?$/s.exec(String(entry)) ?? [])
         : ["", key, entry];
-      // A variable without a value gets its value from the shell or `.env` file that Compose runs with.
+      // A variable that is listed without a value takes its value from the shell or from the `.env` file.
       return [variable, { value: String(value ?? interpolate(`\${${variable}}`, known)), line }] as const;
     });
     const tagOf = (...path: readonly string[]) => {
@@ -148,7 +152,10 @@ const taskSlot = /\{\{ *\.Task\.Slot *\}\}/g;
 /** Maximum number of Swarm tasks that are read for one service. */
 export const maxTasks = 100;
 
-/** Returns the service with its env files applied, or one service per task if it uses `{{.Task.Slot}}`. */
+/**
+ * Applies a service's env files to its definition. Returns one service, or one service per Swarm replica if the
+ * definition uses `{{.Task.Slot}}`.
+ */
 function toServices(
   name: string,
   { fields, environment, line, imageLine = line }: Definition,
@@ -175,7 +182,7 @@ function toServices(
   });
 }
 
-/** Returns the number of containers of a service. A global service, with one on every host, counts as 2. */
+/** Returns how many containers a service starts. A Swarm global service runs on every host, and counts as 2. */
 export function countReplicas({ deploy, scale }: Fields): number {
   const { mode, replicas = scale } = fieldsOf(deploy);
   return mode === "global" ? 2 : /^\d+$/.test(String(replicas)) ? Number(replicas) : 1;

@@ -28,19 +28,19 @@ import { parsePortMappings, parsePublishedPorts } from "./ports.ts";
 import { hasPlaceholder } from "./variables.ts";
 
 /**
- * The host names that a container can resolve, or "untold" if its network may have containers that the input does not
- * show.
+ * The host names that a container can resolve. "untold" means that they are unknown, because the network may have
+ * containers that are not in the input.
  */
 export type Neighbours = readonly string[] | "untold";
 
 export interface ComposeServer extends ContainerServer {
-  /** The host names that the container can resolve. Undefined if it may use its host's network. */
+  /** The host names that the container can resolve. Undefined if the container may use host networking. */
   readonly neighbours: Neighbours | undefined;
   /** The names of the other containers in the Compose file that share no network with this container. */
   readonly onOtherNetworks?: readonly string[];
   /**
-   * The container's ports that other hosts can reach. Undefined if they are not known, or the container has its own
-   * address.
+   * The container's ports that other hosts can reach. Undefined if the ports are unknown, or if the container has its
+   * own IP address.
    */
   readonly published: readonly number[] | undefined;
   /** The container port for each host port. */
@@ -55,7 +55,10 @@ export interface ComposeServer extends ContainerServer {
   readonly copies: number;
   /** The ZooKeeper version in the tag of the image. */
   readonly version: ImageVersion | undefined;
-  /** The number of the line that defines the container, if it seems meant for an ensemble but has no server list. */
+  /**
+   * Set if the container seems intended for an ensemble but has no server list. The value is the line number of the
+   * container's definition.
+   */
   readonly unlisted?: number;
   /**
    * Set if one service or workload starts several replicas of the container, which then all have the same server id.
@@ -127,7 +130,7 @@ function runsZooKeeper(service: ComposeService): boolean {
   return /zookeeper/i.test(imageOf(service)) || service.variables.get("ZOO_SERVERS", "ZOO_MY_ID") !== undefined;
 }
 
-/** Returns the container's side of each entry in `ports`. */
+/** Returns the container ports from a service's `ports`, separated by commas. For example, `2182:2181` gives `2181`. */
 function listContainerPorts(ports: unknown): string {
   return [ports ?? []]
     .flat()
@@ -140,8 +143,7 @@ function buildServer(service: ComposeService): ContainerServer {
   const label = task === undefined ? name : `${name}.${task}`;
   const server = buildContainerServer(label, imageOf(service), variables, findOutsideSources(service));
   const hasList = server.settings.some(({ key }) => key.startsWith("server."));
-  // If the id or server list comes from an unknown shell variable, the server's settings are unknown, so none are
-  // returned.
+  // Return no settings if the server id or server list comes from a shell variable whose value is unknown.
   const isHidden = !hasList && hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
   if (isHidden) return { ...server, settings: [], myid: undefined, ignored: [] };
   return mountsMyid(service) ? { ...server, myid: undefined } : server;
@@ -158,7 +160,7 @@ function mountsMyid({ fields }: ComposeService): boolean {
 }
 
 /**
- * Returns the things that may configure a Compose service but were not evaluated: unread env files, mounted files and
+ * Lists the sources of configuration for a Compose service whose effect is unknown: unread env files, mounted files and
  * start commands.
  */
 function findOutsideSources(service: ComposeService): Unevaluated[] {
@@ -176,7 +178,10 @@ function hasOutsideConfig(service: ComposeService): boolean {
   return findOutsideSources(service).length > 0 || "configs" in fields || mayHoldConfig(fields["volumes"]);
 }
 
-/** Returns whether a service runs a known image, and neither a variable nor anything else can give it a server list. */
+/**
+ * Returns whether a service certainly has no server list. This requires a known image, and no variable, mounted file or
+ * start command that could supply the list.
+ */
 function cannotGetServerList(service: ComposeService): boolean {
   const { list } = variablesOfImage(imageOf(service)) ?? {};
   if (list === undefined || hasOutsideConfig(service)) return false;

@@ -17,8 +17,8 @@ const flags = /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publ
 const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
 
 /**
- * Returns the ZooKeeper servers that the `docker run` commands in a text start with an id or a server list. A server
- * with neither is returned, without settings, only if it seems meant for an ensemble.
+ * Finds the ZooKeeper servers that the `docker run` commands in a text start. A server is returned if its command sets
+ * an id or a server list, or if the server seems intended for an ensemble.
  */
 export function parseDockerRunCommands(text: string): ComposeServer[] {
   const lines = splitLines(text);
@@ -36,7 +36,10 @@ export function parseDockerRunCommands(text: string): ComposeServer[] {
   );
 }
 
-/** Marks servers that have no server list although their ids or names are numbered. */
+/**
+ * Sets `unlisted` on the servers that have no server list but seem intended for an ensemble, because they have
+ * different ids or numbered names.
+ */
 function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] {
   const bare = servers.filter(
     ({ setup, ignored, isMounted }) => setup && !setup.isListSet && !isMounted && !ignored[0],
@@ -77,7 +80,7 @@ function parseCommand(lines: readonly string[], first: number, isJoined: boolean
   const ports: string[] = [];
   const volumes: string[] = [];
   const outside: Unevaluated[] = [];
-  // Whether all ports are published, or the container has its own address.
+  // Whether all of the container's ports are reachable: all are published, or the container has its own IP address.
   let isOpen = false;
   let isMounted = false;
   let isScripted = false;

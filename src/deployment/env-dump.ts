@@ -1,4 +1,7 @@
-/** Reads servers from their variables only: the output of `env` or `docker inspect`, an env file, or a pasted line. */
+/**
+ * Finds ZooKeeper servers in a list of environment variables, such as the output of `env` or `docker inspect`, an env
+ * file, or a pasted line.
+ */
 
 import { splitLines } from "../text/lines.ts";
 import type { ComposeServer } from "./compose.ts";

@@ -15,20 +15,17 @@ export const serverListVariables: readonly string[] = [
 ];
 
 /**
- * Something outside the input that may affect a container's ZooKeeper settings, and that was not evaluated, such as a
- * mounted file.
+ * A source of a container's ZooKeeper settings whose effect is unknown, such as a mounted file that is not part of the
+ * input.
  */
 export interface Unevaluated {
   /**
-   * The part of a container's definition that could not be evaluated. "variable": a variable whose value comes from
-   * outside the file. "file": a file with variables or an id. "config": a mounted configuration. "image": an image
-   * whose entry point is not known. "script": a container's start command.
+   * The kind of source whose effect is unknown. "variable": a variable whose value is set elsewhere. "file": a file
+   * with variables or a server id. "config": a mounted configuration. "image": an unknown image. "script": the
+   * container's start command.
    */
   readonly kind: "variable" | "file" | "config" | "image" | "script";
-  /**
-   * The name of the variable, file or image that was not evaluated. For a mounted configuration or a start command, the
-   * name of the container.
-   */
+  /** The name of the variable, file or image. For the kinds "config" and "script", this is the container's name. */
   readonly name: string;
 }
 
@@ -152,7 +149,10 @@ function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }:
   return [variables.id, variables.list, ...more, ...(extraLines ? [extraLines] : [])];
 }
 
-/** Replaces each variable that is overridden by `NAME_FILE` with a placeholder, and returns those files. */
+/**
+ * Handles variables whose value the image reads from a file, as with `ZOO_SERVERS_FILE`. Replaces each such value with
+ * a placeholder, because it is unknown. Returns the new variables and the list of files.
+ */
 function resolveValueFiles(variables: Variables, profile: ImageProfile) {
   const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));
   const files: Unevaluated[] = [];
@@ -213,7 +213,8 @@ function findIgnoredVariables({ variables: { id, list } }: ImageProfile, variabl
     variables.all.flatMap(({ name, line }) =>
       names.includes(name) && !variables.has(wanted) ? [{ name, wanted, line }] : [],
     );
-  // No image reads one variable per server, such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`.
+  // Find variables that define one server each, such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`. Every known image ignores
+  // them.
   const perServer = (variables.has(list) ? [] : variables.all).flatMap(({ name, value, line }) => {
     const [, place] = /^(?:server\.\d+=)?([^\s=:;,|]+:\d+:\d+)/.exec(value) ?? [];
     return place !== undefined && /SERVER_?\d+$/i.test(name)
@@ -242,8 +243,8 @@ function findMissingVariables(
 }
 
 /**
- * Returns the zoo.cfg settings of a container that are certain to be in effect. If a configuration is mounted, the
- * image writes none, so only `dataDir` is returned.
+ * Returns the zoo.cfg settings of a container that are certain to be in effect. If a configuration file is mounted, the
+ * image does not write zoo.cfg, so only `dataDir` is returned.
  */
 export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
   const isMounted = unevaluated.some(({ kind }) => kind === "config");

@@ -10,13 +10,17 @@ export interface ImageVariables {
   /** The name of the image's variable for the server list, such as ZOO_SERVERS. */
   readonly list: string;
   /**
-   * The name of the image's variable that allows four-letter commands. If it has none, the variable for JVM options.
+   * The name of the variable that allows four-letter commands, such as `mntr`. If the image has no such variable, this
+   * is the variable for JVM options.
    */
   readonly commands: string;
 }
 
 export interface ImageProfile {
-  /** Matches the names of the image. A renamed copy does not match, because it may have another entry point. */
+  /**
+   * Matches the names under which the image is published. A copy under another name does not match, because its entry
+   * point may differ.
+   */
   readonly image: RegExp;
   readonly variables: ImageVariables;
   /** The format in which the image expects its server list variable. `server-lists.ts` parses each format. */
@@ -44,11 +48,14 @@ export interface ImageProfile {
   /** Whether the image reads the value of a variable `NAME` from the file that `NAME_FILE` points to. */
   readonly readsValuesFromFiles?: true;
   /**
-   * Whether the container exits if it has no client port, or has a server list but no id. In other images, the id
-   * defaults to 1.
+   * Whether the container exits if the client port is missing, or if there is a server list but no server id. In images
+   * without this flag, the id defaults to 1.
    */
   readonly requiresIdAndPort?: true;
-  /** The name of the image's variable for the JVM heap size, if zkServer.sh's own variables have no effect in it. */
+  /**
+   * The name of the variable that sets the JVM heap size. Set only for images that ignore the heap variables of
+   * zkServer.sh.
+   */
   readonly heapVariable?: string;
 }
 

@@ -23,8 +23,8 @@ export function findProfileByIdVariable(id: string | undefined): ImageProfile | 
 const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];
 
 /**
- * Maps the zoo.cfg settings that `diagnose` may suggest changing to the environment variables that set them. `id`
- * selects the image by its server id variable.
+ * Maps zoo.cfg settings to the environment variables that set them in an image. It covers the settings that `diagnose`
+ * may suggest changing. `id` is the image's server id variable, such as ZOO_MY_ID.
  */
 export function imageSettingsFor(id: string): Readonly<Record<string, string>> | undefined {
   const profile = findProfileByIdVariable(id);

@@ -4,14 +4,14 @@
 const expression = /\$(?:(\$)|([A-Za-z_]\w*)|\{(\w+)(?:(:?)([-+?])((?:[^{}]|\{[^{}]*\})*))?\})/g;
 
 /**
- * The maximum length of a value after its variables are expanded. Beyond it they are left unexpanded, because variables
- * that refer to each other can double in size with each line.
+ * The maximum length of a value after variable expansion. Past this length, variables stay unexpanded. Variables that
+ * refer to each other could otherwise double in size with each line.
  */
 const maxLength = 100_000;
 
 /**
- * Returns a value with the known variables replaced. A variable that is not known gets its default if it has one.
- * Otherwise it becomes `${NAME}`, because the shell that runs Compose may set it.
+ * Replaces the variables in a string with their values. An unknown variable is replaced with its default, as in
+ * `${NAME:-default}`. Without a default, it stays `${NAME}`, because the shell that runs Compose may set it.
  */
 export function interpolate(text: string, known: ReadonlyMap<string, string>): string {
   let length = text.length;

@@ -92,8 +92,8 @@ export function extractContainers(
 }
 
 /**
- * Returns one "script" item if a start command or another outside source may change a Kubernetes container's settings,
- * and otherwise an empty list.
+ * Reports whether something other than its variables, such as a start command, may change a Kubernetes container's
+ * settings. Returns one item of kind "script" if so, and otherwise an empty list.
  */
 export function findOutsideSources(name: string, { isScripted, isOpen }: Container): Unevaluated[] {
   return isScripted || isOpen ? [{ kind: "script", name }] : [];

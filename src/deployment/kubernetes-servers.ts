@@ -1,4 +1,6 @@
-/** Finds the ZooKeeper servers in Kubernetes manifests whose ids come from their variables. */
+/**
+ * Finds ZooKeeper servers in Kubernetes manifests. It covers servers that get their id from an environment variable.
+ */
 
 import { fieldsOf } from "../parsers/plain-data.ts";
 import type { ComposeServer } from "./compose.ts";
@@ -13,7 +15,8 @@ import {
 } from "./kubernetes-objects.ts";
 
 /**
- * Returns the ZooKeeper servers in Kubernetes manifests whose id is known, or that have no way to get a server list.
+ * Returns the ZooKeeper servers in Kubernetes manifests. A server is included only if its id is known, or if it
+ * certainly has no server list.
  */
 export async function readManifest(text: string): Promise<ComposeServer[]> {
   const objects = await parseKubernetesObjects(text);
@@ -21,8 +24,8 @@ export async function readManifest(text: string): Promise<ComposeServer[]> {
 }
 
 /**
- * Returns the ZooKeeper servers in Kubernetes objects whose id is known. Most manifests have none, because a script
- * sets the id.
+ * Returns the ZooKeeper servers with a known id among Kubernetes objects. The result is usually empty, because most
+ * manifests set the id in a script.
  */
 export function findKubernetesServers(objects: readonly KubernetesObject[]): ComposeServer[] {
   return objects.flatMap((object) => serversOf(object, hasKnownId));
@@ -49,7 +52,8 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
 }
 
 /**
- * Returns whether a container runs a known image, and neither a variable nor anything else can give it a server list.
+ * Returns whether a container certainly has no server list. This requires a known image, and no variable, volume or
+ * start command that could supply the list.
  */
 function cannotGetServerList({ image, variables, isScripted, isOpen }: Container): boolean {
   return (
@@ -60,7 +64,10 @@ function cannotGetServerList({ image, variables, isScripted, isOpen }: Container
   );
 }
 
-/** Returns whether a container's id is a number in a variable, or can only be the default of its image. */
+/**
+ * Returns whether a container's server id is known. It is known if a variable sets it to a number, or if nothing can
+ * override the image's default id.
+ */
 export function hasKnownId({ image, variables, isScripted, isOpen }: Container): boolean {
   const id = variables.get(...serverIdVariables);
   const isUsual = /zookeeper/i.test(image) && variables.get(...serverListVariables) !== undefined;

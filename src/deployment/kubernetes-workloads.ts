@@ -14,7 +14,7 @@ import { variablesOfImage } from "./images.ts";
 import { extractContainers, type KubernetesObject, parseKubernetesObjects } from "./kubernetes-objects.ts";
 import { hasPlaceholder } from "./variables.ts";
 
-/** The labels or the selector of a Kubernetes object, with the input line of the first one. */
+/** The labels or the selector of a Kubernetes object. `line` is the line number of the first label. */
 interface Labels {
   readonly all: Readonly<Record<string, string>>;
   readonly line: number;
@@ -38,8 +38,7 @@ export interface StatefulSet {
   /** The number of pods, the ordinal of the first one, and the line of `replicas`. */
   readonly pods: { readonly count: number; readonly start: number; readonly line: number };
   /**
-   * The number (`from`) that a start script adds to a pod's ordinal to get its server id. Undefined if no such script
-   * is recognized.
+   * Set if a start script computes the server id from the pod's ordinal. `from` is the id of the pod with ordinal 0.
    */
   readonly numbered: { readonly from: number; readonly line: number } | undefined;
 }
@@ -89,7 +88,10 @@ function findIdOffset(text: string): StatefulSet["numbered"] {
   return others.length > 0 || Number.isNaN(from) ? undefined : { from, line: at + 1 };
 }
 
-/** Returns the server lines that `start-zookeeper --servers=N`, the script of the Kubernetes tutorial, writes. */
+/**
+ * Returns the `server.N` settings that `start-zookeeper --servers=N` writes. That script comes from the Kubernetes
+ * tutorial for ZooKeeper.
+ */
 function tutorialServerLines(template: unknown, { name }: { readonly name: string }, service: string, line: number) {
   const [, count = "0"] = /start-zookeeper\b.*?--servers[= ](\d{1,3})\b/.exec(JSON.stringify(template ?? "")) ?? [];
   return Array.from({ length: Number(count) }, (_, at): Property => {
@@ -150,10 +152,16 @@ function readWorkload(object: KubernetesObject): KubernetesWorkloads {
   return { sets: [set], services: [] };
 }
 
-/** Matches the pod fields that are never a number. A label is not among them, because it may hold the pod's ordinal. */
+/**
+ * Matches the pod fields whose value is never a number, such as `metadata.name`. Labels do not match, because a label
+ * may hold the pod's ordinal.
+ */
 const wordFields = /^(?:metadata\.(?:name|namespace|uid)|status\.\w+|spec\.\w+)$/;
 
-/** Finds an id variable that refers to a field such as `metadata.name`, in a container without its own start script. */
+/**
+ * Finds a server id variable that takes its value from a non-numeric pod field, such as `metadata.name`. Containers
+ * with their own start command are skipped.
+ */
 function findNonNumericId(object: KubernetesObject): StatefulSet["wrongId"] {
   const template = fieldsOf(fieldsOf(fieldsOf(object.fields["spec"])["template"])["spec"]);
   const { containers } = template;

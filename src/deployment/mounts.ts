@@ -2,7 +2,10 @@
 
 import { fieldsOf } from "../parsers/plain-data.ts";
 
-/** Returns whether any volume may hold configuration, even one that the image fills at its first start. */
+/**
+ * Returns whether any volume may contain ZooKeeper's configuration. This includes a volume that the image itself fills
+ * at its first start.
+ */
 export function mayHoldConfig(volumes: unknown): boolean {
   return /zoo\.cfg|\/conf\b|\.properties/.test(JSON.stringify(volumes ?? ""));
 }
@@ -10,7 +13,8 @@ export function mayHoldConfig(volumes: unknown): boolean {
 const configFile = /\/(?:zoo\.cfg|zookeeper\.properties\.template)$/;
 
 /**
- * Returns whether a volume supplies zoo.cfg: as a file, or in a folder of the host. The image then does not write it.
+ * Returns whether a volume supplies zoo.cfg, either as a single file or in a mounted host folder. The image then does
+ * not write its own zoo.cfg.
  */
 export function suppliesConfig(volumes: unknown): boolean {
   return (Array.isArray(volumes) ? volumes : []).some((volume) => {

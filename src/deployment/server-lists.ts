@@ -15,8 +15,8 @@ export type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix
 
 interface ServerList {
   /**
-   * The `server.N` settings that the user meant, even if the image cannot use the list. Empty if an unresolved variable
-   * hides them.
+   * The `server.N` settings that the user intended, even if the image cannot use the list. Empty if they depend on a
+   * variable whose value is unknown.
    */
   readonly entries: readonly ListEntry[];
   readonly problem: ListProblem | undefined;
@@ -42,7 +42,10 @@ function isComplete(entry: ListEntry | undefined): boolean {
   return entry !== undefined && !hasPlaceholder(entry.key) && parseServerAddress(entry.value) !== undefined;
 }
 
-/** Removes the suffix of `zk1:2888:3888;${PORT}`, so that the rest of the entry can be checked. */
+/**
+ * Removes a client port that is a variable, such as `;${PORT}` in `zk1:2888:3888;${PORT}`. The rest of the entry can
+ * then be validated.
+ */
 function dropUnknownClientPort({ key, value }: ListEntry): ListEntry {
   return { key, value: value.replace(/;[^;]*\$[^;]*$/, "") };
 }

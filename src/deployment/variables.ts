@@ -1,4 +1,4 @@
-/** The environment variables of a container. */
+/** The value of a container's environment variable, and the input line that sets it. */
 
 export interface Variable {
   readonly value: string;
@@ -30,7 +30,8 @@ export class Variables {
 }
 
 /**
- * Returns the variables and template expressions in a value that a shell, Kubernetes, Swarm or Helm has yet to replace.
+ * Returns the unexpanded placeholders in a value, such as `$HOST`, `$(POD_NAME)` or `{{ .Values.id }}`. For a variable,
+ * only its name is returned.
  */
 export function findPlaceholders(value: string): string[] {
   return Array.from(value.matchAll(/\$[{(]?(\w*)|\{\{[^{}]*(?:\}\})?/g), ([whole, name]) => name || whole);

@@ -1,4 +1,4 @@
-/** Opens the files that a caller of the library passes in memory, as the command opens files on disk. */
+/** Opens the in-memory files that a caller passes to the library. They are read in the same way as files on disk. */
 import { formatUnpackCommand, looksLikeGzip, rejectUnreadableFormats } from "../archives/detect-format.ts";
 import { exceedsSizeLimit } from "../archives/unpack-limit.ts";
 import { InputError } from "../errors/input-error.ts";
@@ -47,7 +47,10 @@ async function* chunksOf(content: Content): AsyncGenerator<Uint8Array> {
  */
 const stepBytes = 16 << 10;
 
-/** Unpacks gzip as far as it is intact. It avoids node:zlib, because the library is also bundled for browsers. */
+/**
+ * Decompresses gzip data up to the first damaged part. It does not use node:zlib, because the library also runs in
+ * browsers.
+ */
 async function* gunzip(
   file: string,
   first: Uint8Array,

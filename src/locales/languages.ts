@@ -12,9 +12,15 @@ interface MessageModule<Texts> {
 }
 
 interface LanguageEntry<Code> {
-  /** Matches the language's names in `--lang` and POSIX locales, without a charset or modifier. The last match wins. */
+  /**
+   * Matches the names for this language in `--lang` or a POSIX locale, without a charset or modifier. If several
+   * languages match, the last one in the table is used.
+   */
   readonly called: RegExp;
-  /** The language's messages. If absent, the fallback's messages are used, converted to `script`. */
+  /**
+   * The language's messages. If absent, the messages of the `fallback` language are used, converted to traditional
+   * characters if `script` is set.
+   */
   readonly texts?: MessageModule<en.SharedMessages>;
   readonly fallback?: Code;
   readonly script?: "traditional";

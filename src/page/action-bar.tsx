@@ -1,13 +1,19 @@
-/** The buttons with which the user changes the cluster at the moment shown. Only possible actions are offered. */
+/**
+ * The buttons that let the user change the cluster in the current scene, for example by crashing a server. Only
+ * possible actions are offered.
+ */
 import type { Scene } from "../render/animation/animation.ts";
 import type { PageMessages } from "../render/animation/page-data.ts";
 import { isLinked } from "../render/board/network.ts";
 import { actionsFor, type InsertedStep } from "./changes/change.ts";
 
-/** An action that needs more clicks on servers: the other end of a link, or one side of a split. */
+/**
+ * An unfinished action for which the user must click on more servers. A `cut` needs the other end of the link. A
+ * `split` needs the servers on one side of the partition.
+ */
 export interface Picking {
   readonly kind: "cut" | "split";
-  /** The columns that the user has picked so far. */
+  /** The servers that the user has clicked so far, as column indexes. */
   readonly columns: readonly number[];
 }
 
@@ -16,7 +22,10 @@ export function sidOf(name: string | undefined): number {
   return Number(name?.slice(1));
 }
 
-/** Returns the step for an action on some columns at the moment of a scene. */
+/**
+ * Converts an action on the clicked servers to a scenario step that starts at the scene's time. Returns undefined if
+ * the scene does not allow changes.
+ */
 export function toInsertedStep(
   action: { readonly kind: InsertedStep["kind"]; readonly columns: readonly number[] },
   names: readonly string[],
@@ -26,7 +35,10 @@ export function toInsertedStep(
   return moment && { kind: action.kind, sids, at: moment };
 }
 
-/** Returns whether a server can be clicked. Only a link that still carries messages can be cut. */
+/**
+ * Returns whether the user may click a server. While the user is cutting a link, the second server must still have a
+ * working link to the first.
+ */
 export function canPick(picking: Picking | undefined, column: number, { network }: Scene): boolean {
   const [first] = picking?.kind === "cut" ? picking.columns : [];
   if (first === undefined) return true;

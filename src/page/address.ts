@@ -1,15 +1,18 @@
 /** The state of the page, which lives in the URL fragment: `#show=partition&changes=fail-5@2&scene=5&lang=zh-CN`. */
 
 export interface Address {
-  /** The name of a scenario, or the number of a lesson, starting at 1. */
+  /** What the page shows: a scenario's name, or a lesson's number, starting at 1. */
   readonly show?: string | undefined;
-  /** The user's changes, in the form of `formatChanges`. */
+  /** The user's changes to the scenario, such as `fail-5@2`. `formatChanges` writes this string. */
   readonly changes?: string | undefined;
-  /** The number of the scene, starting at 1. Without it, a lesson opens at its text. */
+  /** The number of the current scene, starting at 1. If absent, a lesson shows its introductory text. */
   readonly scene?: string | undefined;
-  /** `questions` if a lesson's questions are open. */
+  /** The string "questions" if the page shows a lesson's questions. */
   readonly part?: string | undefined;
-  /** The selected server: its sid, or the heading of another column. */
+  /**
+   * The sid of the selected server. For a column that is not a server, such as the ZooKeeper service, this is the
+   * column's heading.
+   */
   readonly server?: string | undefined;
   readonly lang?: string | undefined;
 }
@@ -22,14 +25,14 @@ export function parseAddress(fragment: string): Address {
 }
 
 export function formatAddress(address: Address): string {
-  // These three characters are allowed in a fragment, and keep the list of changes readable.
+  // Leave `@`, `,` and `:` unescaped. They are valid in a URL fragment, and keep the list of changes readable.
   const encode = (value: string) => encodeURIComponent(value).replace(/%(40|2C|3A)/g, decodeURIComponent);
   return `#${fields.flatMap((field) => (address[field] ? [`${field}=${encode(address[field])}`] : [])).join("&")}`;
 }
 
 /**
- * Chooses the language of the page. The address comes first, then a language other than English in which the file was
- * written, and then the browser's preferences.
+ * Chooses the page's language. The language in the URL (`named`) takes precedence. Next comes the language that the
+ * page was generated in (`written`), unless that is English. Last come the browser's preferences.
  */
 export function chooseLanguage(named: string | undefined, written: string, preferred: readonly string[]): string {
   const fromTag = (tag = "") => {

@@ -1,4 +1,7 @@
-/** The board next to the cluster. It grows row by row, and screen readers get it as a table. */
+/**
+ * The election table next to the cluster drawing. The table grows row by row. Screen readers get an HTML table instead
+ * of the picture.
+ */
 import { useLayoutEffect, useMemo } from "preact/hooks";
 import type { Animation } from "../render/animation/animation.ts";
 import { drawBoard } from "../render/animation/draw-board.ts";
@@ -6,9 +9,12 @@ import type { PageMessages } from "../render/animation/page-data.ts";
 import { labelWithCount } from "../render/board/board.ts";
 import { useSize } from "./cluster/use-size.ts";
 
-/** Only the newest rows are drawn, up to this many cells, so that a step stays fast in a long run. */
+/**
+ * The maximum number of table cells that are drawn. Older rows are omitted, so that a long run stays fast to step
+ * through.
+ */
 const maxCells = 200;
-/** The number of rows that are drawn however many servers there are. */
+/** At least this many rows are drawn, even if they exceed `maxCells`. */
 const minRows = 5;
 
 interface Props {

@@ -18,7 +18,7 @@ import { clusterToYaml } from "./changes/scenario-yaml.ts";
 
 /** A simulated scenario, in the forms that the page shows and saves. */
 export interface Run {
-  /** The requested changes that were possible. */
+  /** The user's changes that were applied. Impossible changes are left out. */
   readonly changes: readonly Change[];
   animation(language: string): Animation;
   /** Returns the scenario file that reproduces the run. */

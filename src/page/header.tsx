@@ -18,7 +18,10 @@ interface Props {
   readonly onShare: (() => void) | undefined;
 }
 
-/** With fewer steps, the slider is enough to find one. */
+/**
+ * The minimum number of scenario steps for which the header shows a step selector. With fewer steps, the slider is
+ * enough.
+ */
 const minStepsInList = 4;
 
 export function Header({ data, language, messages, title, show, steps, scene, ...on }: Props) {

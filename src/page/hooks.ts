@@ -2,13 +2,19 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Address, formatAddress, parseAddress } from "./address.ts";
 
-/** Changes some fields of the address. With `push`, the browser's Back button undoes the change. */
+/** Updates some fields of the page state in the URL. With `push`, the browser's Back button undoes the update. */
 export type Navigate = (fields: Address, mode?: "push") => void;
 
-/** Browsers limit how often a page may replace its URL, so rapid steps are written after this delay in ms. */
+/**
+ * The delay in ms before the URL is updated. Browsers limit how often a page may replace its URL, and the user can step
+ * through scenes quickly.
+ */
 const replaceDelayMs = 150;
 
-/** Returns the current address. `onLeave` is called when the user goes back or forward, or edits the URL. */
+/**
+ * Returns the page state from the URL, and a function that updates it. `onLeave` is called when the user goes back or
+ * forward, or edits the URL.
+ */
 export function useAddress(onLeave: () => void): [Address, Navigate] {
   const [address, setAddress] = useState(() => parseAddress(location.hash));
   const latest = useRef(address);

@@ -27,7 +27,7 @@ export function LessonText({ lesson: { lines }, messages, onNext }: Props & { re
 
 interface QuestionsProps extends Props {
   readonly onBack: () => void;
-  /** Absent in the last lesson. */
+  /** Opens the next lesson. Undefined in the last lesson. */
   readonly onNext: (() => void) | undefined;
 }
 

@@ -17,7 +17,10 @@ import { LessonText, Questions } from "./lesson.tsx";
 import { ShareDialog } from "./share-dialog.tsx";
 import { Stage } from "./stage.tsx";
 
-/** An animation with more steps than this opens at a table of contents, unless the address names a scene. */
+/**
+ * If an animation has more scenario steps than this, the page opens with a table of contents, unless the URL names a
+ * scene.
+ */
 const maxStepsWithoutContents = 12;
 
 /** The root component. It reads the address, and shows an animation, a lesson's text or a lesson's questions. */
@@ -56,7 +59,10 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   };
   const showRun = (next: Run, scene: number) =>
     navigate({ show, changes: formatChanges(next.changes), scene: String(scene + 1), server: undefined }, "push");
-  /** Makes a change and plays on from it. Returns false if the change is impossible. */
+  /**
+   * Applies a user's change to the scenario, and plays the new run from that point. Returns false if the change is
+   * impossible.
+   */
   const makeChange = (change: Change) => {
     const wanted = addChange(changes, change);
     const next = runWith(wanted);

@@ -1,4 +1,7 @@
-/** The panel below the board: the scene's vote comparison, details of the selected server, or else the election rule. */
+/**
+ * The panel below the election table. It shows the scene's vote comparison and details of the selected server. If there
+ * is neither, it shows the election rule.
+ */
 import { useState } from "preact/hooks";
 import type { Animation, Scene } from "../render/animation/animation.ts";
 import type { PageMessages } from "../render/animation/page-data.ts";
@@ -12,7 +15,7 @@ interface Props {
   readonly onZxid: ((name: string, zxid: string) => boolean) | undefined;
 }
 
-/** With more columns, the board abbreviates its cells even on a wide screen. */
+/** If the election table has more columns than this, its cells are abbreviated even on a wide screen. */
 const maxWideColumns = 6;
 
 export function ServerDetails({ animation, scene, selected, messages, onZxid }: Props) {
@@ -61,7 +64,7 @@ export function ServerDetails({ animation, scene, selected, messages, onZxid }: 
       )}
       {name === undefined && !compared && (
         <p class="quiet">
-          {/* A vote must not break between its fields. */}
+          {/* Use no-break spaces, so that a vote such as "(4, 8)" stays on one line. */}
           {animation.rule.replace(/\([^()]{1,20}\)/g, (vote) => vote.replaceAll(" ", "\u00a0"))}{" "}
           {scene.writes && messages.logMeaning}{" "}
           {scene.follows && (

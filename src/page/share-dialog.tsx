@@ -8,7 +8,7 @@ import { savePng } from "./save-png.ts";
 interface Props {
   readonly messages: PageMessages;
   readonly link: string;
-  /** Absent if the page cannot simulate the scenario. */
+  /** The simulated run to share. Undefined if the page cannot simulate the scenario. */
   readonly run: Run | undefined;
   /** The name of the built-in scenario, if it is shown without changes. */
   readonly builtin: string | undefined;
@@ -75,7 +75,7 @@ interface CopyableProps {
 function Copyable({ name, heading, text, messages }: CopyableProps) {
   const [isCopied, setCopied] = useState(false);
   const block = useRef<HTMLPreElement>(null);
-  // The clipboard is unavailable on plain HTTP, or may be denied. The user can then copy the selected text.
+  // Select the text, so that the user can copy it by hand if the clipboard is unavailable, as on plain HTTP.
   const select = () => block.current && getSelection()?.selectAllChildren(block.current);
   const copy = () =>
     navigator.clipboard ? navigator.clipboard.writeText(text).then(() => setCopied(true), select) : select();

@@ -17,17 +17,23 @@ interface Props {
   readonly index: number;
   readonly messages: PageMessages;
   readonly isPlaying: boolean;
-  /** The selected server, as the address names it. */
+  /** The selected server, in the form that the URL uses: a sid or a column heading. */
   readonly server: string | undefined;
-  /** A warning about the address. */
+  /** A warning to show if the URL has a problem. */
   readonly notice: string | undefined;
   readonly onScene: (index: number) => void;
   readonly onServer: (server: string | undefined) => void;
   readonly onPlaying: (isPlaying: boolean) => void;
-  /** Makes a change, and returns false if it is impossible. Absent if the page cannot simulate the scenario. */
+  /**
+   * Applies a user's change to the scenario, and returns false if the change is impossible. Undefined if the page
+   * cannot simulate the scenario.
+   */
   readonly onChange: ((change: Change) => boolean) | undefined;
   readonly onUndo: (() => void) | undefined;
-  /** In a lesson, going back from the first scene opens its text, and going on from the last opens its questions. */
+  /**
+   * Called when the user steps back from the first scene, to open the lesson's text. `onAfterLast` opens the lesson's
+   * questions after the last scene.
+   */
   readonly onBeforeFirst: (() => void) | undefined;
   readonly onAfterLast: (() => void) | undefined;
 }
@@ -35,7 +41,7 @@ interface Props {
 export function Stage({ animation, index, messages, isPlaying, server, notice, ...on }: Props) {
   const { scenes, columns } = animation;
   const [isQuiz, setQuiz] = useState(false);
-  /** The scene at which a quiz question is open. */
+  /** The scene for which a quiz question is currently shown, if any. */
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
   /** Whether the last answer was right, and the scene that reveals the answer. */
   const [verdict, setVerdict] = useState<{ readonly at: Scene | undefined; readonly isRight: boolean }>();
@@ -66,7 +72,8 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   };
   const change = (made: Change | undefined) => {
     const isMade = made !== undefined && on.onChange?.(made) === true;
-    // The clicked button disappears. With the focus here, the space bar pauses the run that now plays.
+    // Move the focus to the play button, because the clicked button disappears. The space bar then pauses the
+    // animation.
     if (isMade) playButton.current?.focus({ preventScroll: true });
     return isMade;
   };
@@ -184,10 +191,13 @@ function readingMs({ caption }: Scene): number {
   return 1800 + 40 * caption.replace(/\p{Script=Han}/gu, "...").length;
 }
 
-/** How long a vote travels, in ms. The animation `fly` in page.css has the same length. */
+/** How long a vote takes to move to its receiver, in ms. This must match the CSS animation `fly` in page.css. */
 const flightMs = 900;
 
-/** Returns the scene whose states to show. After a step forward, that is the previous scene until the votes arrive. */
+/**
+ * Returns the scene from which to draw the servers' states. After the user steps forward, the previous scene is
+ * returned until the animated votes have arrived.
+ */
 function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
   const visited = useRef({ before: scene, now: scene });
   const [arrived, setArrived] = useState<object | undefined>(undefined);

@@ -152,7 +152,7 @@ function minColumnWidth({ head, rows }: Table, column: number, short: boolean): 
   return Math.max(minCellWidth(head[column] ?? ""), ...texts.map(minCellWidth));
 }
 
-/** Merges the two columns named in `table.joins` into one if the table is too wide otherwise. */
+/** If a table is too wide, merges the two columns that `table.joins` names into one column. */
 function mergeColumnsIfNeeded(table: Table, width: number): Table {
   const { flexible, joins } = table;
   if (flexible === undefined || joins === undefined) return table;
@@ -194,12 +194,11 @@ function columnWidths(table: Table, short: boolean): number[] {
 }
 
 /**
- * Returns the width of the table column that adapts to the terminal: wider if a cell's lines fit side by side, and
- * narrower if they must wrap.
+ * Returns the width of the table's flexible column, which adapts to the terminal. With spare room, the column grows to
+ * show a cell's lines side by side. With too little room, it shrinks and the lines wrap.
  */
 function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
-  // Keep the natural width if there is too little room to shrink only this column. `narrowColumns` then narrows all
-  // columns.
+  // If shrinking this column alone cannot make the table fit, keep its width. `narrowColumns` then shrinks all columns.
   if (room < minFlexible) return natural;
   if (room < natural) {
     return Math.max(Math.min(room, brokenWidth(table, column)), minFlexible, minColumnWidth(table, column, false));
@@ -228,7 +227,10 @@ function itemWidth(table: Table, column: number): number {
   return Math.max(0, ...table.rows.flatMap((row) => (row[column] ?? []).map((line) => widthOf(line.text))));
 }
 
-/** Renders a cell's lines side by side in aligned columns, as many as fit. Lines that are too long are wrapped. */
+/**
+ * Renders a table cell, and places as many of its lines side by side as fit in `width`. Lines that are too long are
+ * wrapped.
+ */
 function packCell(cell: Cell, item: number, width: number, style: TableStyle): string {
   if (item > width) return cell.map((line) => wrapLine(line, width, style)).join("\n");
   const perLine = Math.max(1, Math.floor((width + gap.length) / (item + gap.length)));

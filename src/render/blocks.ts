@@ -1,7 +1,10 @@
 import type { Board } from "./board/board.ts";
 import type { HeaderJoiner } from "./board/columns.ts";
 
-/** The outcome of a vote, which determines its colour: it won, it lost or had no effect, or it agrees. */
+/**
+ * The outcome of a vote, which determines its colour. `lost` also covers a vote that had no effect. `agreed` is a vote
+ * that matches the receiver's own vote.
+ */
 export type Tone = "won" | "lost" | "agreed";
 
 /** One line of text in a table cell. */
@@ -19,12 +22,15 @@ export type Cell = readonly CellLine[];
 export interface Table {
   readonly head: readonly string[];
   readonly rows: readonly (readonly Cell[])[];
-  /** Index of the column that adapts to the available width, by placing its lines side by side or wrapping them. */
+  /**
+   * The index of the column whose width adapts to the terminal. The lines of its cells are placed side by side or
+   * wrapped.
+   */
   readonly flexible: number | undefined;
   /**
-   * Two columns to merge if the table is too wide: the lines of `column` move to the top of column `into`, whose
-   * heading becomes `head`. Set `marked` if the lines of `into` start with a marker or a space, so that the moved lines
-   * are aligned with them.
+   * Two columns to merge if the table is too wide. The lines of `column` move to the top of the column `into`, and
+   * `head` becomes the merged heading. With `marked`, the moved lines are indented by one space, to align with lines
+   * that start with a marker.
    */
   readonly joins?: {
     readonly column: number;
@@ -38,7 +44,10 @@ export interface Table {
 export type Block =
   | { readonly kind: "title" | "heading" | "subheading"; readonly text: string; readonly note?: string }
   | { readonly kind: "line"; readonly text: string; readonly tone?: "strong" | "quiet" | "bad" }
-  /** An indented paragraph with an optional label on its left. A `whole` entry is a quotation and is never wrapped. */
+  /**
+   * An indented paragraph with an optional label on its left. If `whole` is set, the text is a quotation and is never
+   * wrapped.
+   */
   | {
       readonly kind: "entry";
       readonly label?: string;

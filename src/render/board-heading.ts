@@ -26,7 +26,10 @@ export function buildBoardHeading(
   ];
 }
 
-/** Describes the slow and cut links of a trace, and says if `check` chose its delays. Returns "" if neither applies. */
+/**
+ * Describes the slow and cut network links of a trace. For a trace from `zk-elect check`, adds that the search chose
+ * the message delays. Returns "" if there is nothing to describe.
+ */
 export function describeNetwork({ cluster, check }: Header, words: BoardMessages): string {
   const links = words.network(cluster["network"]);
   return check ? words.sentences([words.chosenDelays, links]).trim() : links;

@@ -35,8 +35,8 @@ interface Candidate {
 export function boardToText(board: Board, join: HeaderJoiner, style: TextStyle): string[] {
   const whole = dropShortOnlyRows(board);
   const { tight, narrow, short, shortest } = board.legends ?? {};
-  // Merge identical columns. A merged cell says only that each server votes for itself, so keep the extra rows that
-  // list the servers' numbers.
+  // Merge the columns of servers with identical cells. A merged cell omits each server's own values, so keep the extra
+  // rows that list those values.
   const neighbours = mergeEqualColumns(board, join, true);
   const alike = mergeEqualColumns(board, join, false);
   const shared = mergeEqualColumns(whole, join, false);
@@ -93,15 +93,15 @@ function shortestOf(candidates: readonly Candidate[], style: TextStyle): string[
 }
 
 /**
- * Returns the table's layout with the normal gap between columns, plus one with a narrow gap if the cells stay
- * distinguishable.
+ * Returns the possible layouts of an election table. The first has the normal gap between columns. A second layout with
+ * a narrow gap is added if its cells would not run together.
  */
 function withGapVariants(board: Board, legend?: string): Candidate[] {
   const widths = columnWidths({ board, gap: margin });
   const hasRoom = board.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
-      // A narrow gap works only if each `*` (changed vote) still has a space before it, and no cell has several words,
-      // which would run together.
+      // A narrow gap needs a space before each `*`, which marks a changed vote. It also rules out cells with several
+      // words, because neighbouring cells would run together.
       const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
       return isApart && (tight !== undefined || !text.includes(" "));
     }),
@@ -154,7 +154,7 @@ function indentOf({ within }: BoardRow): string {
 function drawCandidate(candidate: Candidate, { chalk, width }: TextStyle): string[] {
   const { board, gap, legend } = candidate;
   const widths = columnWidths(candidate);
-  // If a single column is too wide for the line, the line overflows and the labels stay readable.
+  // Keep the row labels at least `minLabelWidth` wide, even if the line then overflows.
   const labels = Math.min(labelWidth(board) + margin - gap, Math.max(minLabelWidth, width - bodyWidth(candidate)));
   const pad = (text: string, to: number) => text + " ".repeat(Math.max(0, to - widthOf(text)));
   const spaces = " ".repeat(gap);
@@ -167,9 +167,10 @@ function drawCandidate(candidate: Candidate, { chalk, width }: TextStyle): strin
   const body = board.rows.flatMap((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
-    // With a narrow gap, wrap the row label one column earlier, so that a `*` in the first cell does not touch it.
+    // With a narrow gap between columns, wrap the row label one character earlier. Otherwise the label could touch the
+    // `*` of the first cell.
     const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
-    // A label that would take many short lines gets one line above its cells instead.
+    // If the row label would wrap onto more than two lines, print it above the cells at full width instead.
     const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];
     const [first = "", ...rest] = above.length > 0 ? [] : wrapped;
     const cells = row.cells.map((cell, column) => {

@@ -16,8 +16,8 @@ export function buildTitleBlock({ cluster }: Header, messages: TableMessages, si
 }
 
 /**
- * Builds the title block of a scenario, with the strings in `said` joined into a note below it. If the scenario has no
- * title, the note becomes the title.
+ * Builds the title block of a scenario. The strings in `said` are joined into a note below the title. If the scenario
+ * has no title, the note becomes the title.
  */
 export function buildClusterTitleBlock(
   cluster: TraceCluster,
@@ -54,8 +54,8 @@ interface SectionStart {
 }
 
 /**
- * Builds the heading for one section of a trace's output: the scenario step or, if there is none, the time at which
- * servers started an election by themselves.
+ * Builds the heading for one section of a trace's output. The heading names the scenario step. If the section has no
+ * step, the heading is the time at which the servers started an election.
  *
  * @param number the step's position in the scenario
  */

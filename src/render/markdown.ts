@@ -26,7 +26,7 @@ function blockMarkdown(block: Block): string {
     case "entry": {
       if (block.step !== undefined) return `  ${block.step}. ${escapeMarkdown(block.text)}`;
       const label = block.label ? `**${escapeMarkdown(block.label)}** ` : "";
-      // Markdown shows a changed vote in bold instead of with a `*`, so drop the `*` from its reason too.
+      // Remove the leading `*` that refers to a changed vote. Markdown tables show such a vote in bold instead.
       return `- ${label}${escapeMarkdown(block.text.replace(/^\* /, ""))}${block.note === undefined ? "" : ` (${escapeMarkdown(block.note)})`}`;
     }
     case "command":

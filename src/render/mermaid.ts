@@ -27,7 +27,7 @@ export interface DiagramMessage extends ArrowLabel {
 
 interface DiagramOptions {
   readonly words: BoardMessages;
-  /** Whether to draw every message, however many there are. */
+  /** Whether to draw every message, without the limit of `maxArrows` per row. */
   readonly full: boolean;
 }
 
@@ -37,9 +37,12 @@ interface Arrow extends ArrowLabel {
   readonly to: number;
 }
 
-/** Maximum number of lanes. With more servers, those with identical cells share a lane. */
+/**
+ * The maximum number of participants in the diagram. With more servers, the servers that behave identically share one
+ * participant.
+ */
 const maxLanes = 9;
-/** Maximum number of arrows for one row of the board, unless all are asked for. */
+/** The maximum number of arrows for one row of the election table. `--full` removes the limit. */
 const maxArrows = 16;
 
 /**
@@ -79,26 +82,29 @@ export function blocksToMermaid(
   return `${lines.join("\n  ")}\n`;
 }
 
-/** Returns the sid in a column heading such as `S3`. Any other column belongs to the ZooKeeper service. */
+/** Returns the sid in a column heading such as `S3`, or "zookeeper" for the column of the ZooKeeper service. */
 function partyOf(heading: string): Party {
   return /^S\d+$/.test(heading) ? Number(heading.slice(1)) : "zookeeper";
 }
 
 /**
- * Returns the messages between the previous row and this one. If several rows end at the same line of the trace, the
- * messages belong to the row that counts votes.
+ * Returns the messages that the trace has between the previous table row and `row`. If several rows end at the same
+ * trace line, only the row with a vote count gets the messages.
  */
 function messagesOfRow({ rows }: Board, row: BoardRow, messages: readonly DiagramMessage[]): DiagramMessage[] {
   const { line = 0, cells } = row;
   const sameLine = rows.filter((other) => other.line === line);
   const owner = sameLine.find(({ count }) => count !== undefined) ?? sameLine[0];
-  // A row without cells can stand for steps that are left out.
+  // Draw no messages for a row without cells, because it may be a placeholder for omitted steps.
   if (row !== owner || cells.length === 0) return [];
   const after = rows.findLast((other) => other.line !== undefined && other.line < line)?.line ?? 0;
   return messages.filter((message) => message.line > after && message.line <= line);
 }
 
-/** Converts messages to arrows. A repeated message is drawn once, and a message within one lane is not drawn. */
+/**
+ * Converts messages to arrows, without duplicates. A message is skipped if its sender and receiver share a participant
+ * in the diagram.
+ */
 function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party | undefined, number>): Arrow[] {
   const arrows = messages.flatMap(({ line: _, ...message }): Arrow[] => {
     const [from, to] = [laneOf.get(message.from), laneOf.get(message.to)];
@@ -107,7 +113,7 @@ function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party
   return groupBy(arrows, renderArrow).map(([first]) => first);
 }
 
-/** Returns the lane of the next server that becomes the leader, in row `from` or later. */
+/** Returns the column of the first server that becomes the leader in row `from` or a later row. */
 function findNextLeader({ rows }: Board, from: number): number | undefined {
   const leads = (cell: BoardCell | undefined) => cell?.shape === "leads" || cell?.shape === "elected";
   for (let at = from; at < rows.length; at++) {
@@ -117,7 +123,10 @@ function findNextLeader({ rows }: Board, from: number): number | undefined {
   return undefined;
 }
 
-/** Selects the arrows to and from the next leader or, if there are none, those of the first sender. */
+/**
+ * Selects the arrows to draw if there are too many: those to and from the future leader. If that server has no arrows,
+ * the sender of the first arrow is used instead.
+ */
 function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[] {
   const lane = all.some(({ from, to }) => from === leader || to === leader) ? leader : all[0]?.from;
   const sent = all.filter(({ from }) => from === lane).slice(0, maxArrows / 2);
@@ -125,7 +134,10 @@ function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[
   return all.filter((arrow) => sent.includes(arrow) || received.includes(arrow));
 }
 
-/** Renders a row's label and its arrows. States that cause the messages come before them, and results after them. */
+/**
+ * Renders one row of the election table as Mermaid notes and arrows. State changes that cause the messages are listed
+ * above the arrows. State changes that result from the messages are listed below.
+ */
 function renderRow(board: Board, at: number, arrows: readonly Arrow[], omitted: readonly string[]): string[] {
   const row = board.rows[at];
   if (!row) return [];
@@ -144,7 +156,7 @@ function renderRow(board: Board, at: number, arrows: readonly Arrow[], omitted: 
   const { elected } = row;
   const width = noteWidth(board);
   return [
-    // The leader counts the votes itself, so the count is a note and not a message.
+    // Show the vote count as a note on the leader, not as an arrow, because counting votes sends no message.
     ...(elected ? [note(`s${elected.leader}`, [elected.count, ...elected.wait])] : []),
     ...noteOverAll([labelWithCount(row), ...packItems(describe(false), width)], board),
     ...arrows.map(renderArrow),
@@ -152,12 +164,18 @@ function renderRow(board: Board, at: number, arrows: readonly Arrow[], omitted: 
   ];
 }
 
-/** Checks whether a cell repeats the one above. A follower's cell names its leader only while there are two leaders. */
+/**
+ * Returns whether a cell shows the same state as the cell above. "FOLLOWING" equals "FOLLOWING S5", because the leader
+ * is named only while there are two leaders.
+ */
 function isSameState({ text, shape }: BoardCell, above: BoardCell | undefined): boolean {
   return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
 }
 
-/** The shapes of cells that show why a row's messages are sent: a server has stopped, or is looking for a leader. */
+/**
+ * The server states that cause messages rather than result from them: being down, or voting. They are listed above a
+ * row's arrows.
+ */
 const causes: readonly BoardCell["shape"][] = ["down", "off", "vote"];
 
 /** Returns the cells of the nearest row above that has any. */

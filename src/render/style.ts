@@ -20,7 +20,7 @@ export interface Symbols {
   readonly to: string;
   /** The character that histogram bars are drawn with. */
   readonly bar: string;
-  /** The names for the election epoch in ZooKeeper's logs and in Chinese articles. */
+  /** A hint that gives other names for the election epoch, such as "n.round in logs". */
   readonly electionEpoch: string;
 }
 

@@ -36,8 +36,8 @@ export function widestWord(text: string): number {
 }
 
 /**
- * Joins the words of `text`, given as `parts`, into lines of at most `width` columns. Keeps the spaces that `text` has
- * between them.
+ * Packs the words in `parts` into lines of at most `width` columns. Two words are separated by a space only if the
+ * original `text` has a space there.
  */
 function fillLines(text: string, parts: readonly string[], width: number): string[] {
   const lines: string[] = [];

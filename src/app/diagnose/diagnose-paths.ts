@@ -59,7 +59,10 @@ export function diagnoseInputs(
   ).finally(() => listener.end());
 }
 
-/** Returns whether a file may be the manifest of another program that only mentions ZooKeeper, such as Kafka. */
+/**
+ * Returns whether a YAML file is not named like a Compose or stack file. Such a file may belong to another program,
+ * such as Kafka, and only mention ZooKeeper.
+ */
 function isManifest(file: string): boolean {
   return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/]*$/i.test(file);
 }

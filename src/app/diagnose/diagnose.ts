@@ -180,8 +180,7 @@ async function diagnoseFiles(
   chosen.check();
   const groups = hasStream ? undefined : findMixedEnsembles(diagnoses, files);
   if (groups) {
-    // The files turned out to belong to several ensembles, which their first records did not show. Diagnose each group
-    // again.
+    // The diagnosis found that the files belong to several ensembles. Diagnose each ensemble's files separately.
     const silent = { warn: () => {}, skew: () => {} };
     const again = groups.map((group) =>
       diagnoseFiles(group, open, zone, silent, { ignored, since, until, guessed, isCut }),
@@ -206,8 +205,8 @@ async function diagnoseFiles(
       others: [...others, ...dataFileErrors],
       faults,
     };
-  // If nothing could be diagnosed, also report the files that were recognized but are useless without a log, such as
-  // saved `kubectl` output.
+  // If nothing could be diagnosed, also report the recognized files that are useless without a log. An example is saved
+  // `kubectl` output.
   const idle =
     others.length === 0 && hasNoDiagnosableInput(diagnosis) ? new Set(inputFiles.map(({ file }) => file)) : [];
   const faultOf = (file: string): ErrorCode => {
@@ -222,7 +221,10 @@ async function diagnoseFiles(
   };
 }
 
-/** Diagnoses ensembles that have only configurations, and combines them with the diagnosis of all other input. */
+/**
+ * Diagnoses each ensemble for which the input has only configuration files. Combines the results with `rest`, the
+ * diagnosis of the remaining input.
+ */
 function addConfiguredEnsembles(
   rest: Diagnosis,
   restFiles: readonly string[],
@@ -253,8 +255,8 @@ async function readScenario(text: string, file: string): Promise<unknown> {
 }
 
 /**
- * Changes a "healthy" verdict to "undecided" if the input had no logs or status output, and some of its files were not
- * understood.
+ * Changes a "healthy" verdict to "undecided" if some input files were not understood. This applies only to input
+ * without logs or status output.
  */
 function doubtIfFilesUnread(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
@@ -270,14 +272,17 @@ function hasNoDiagnosableInput({
   return logs + configs + myids + answers + dataFiles === 0;
 }
 
-/** Returns whether the input consists only of `count` snapshots and transaction logs, without even the epoch files. */
+/**
+ * Returns whether the input has nothing to diagnose except snapshots and transaction logs. `count` is the number of
+ * those files. Returns false if the input also has epoch files.
+ */
 function hasOnlyDataFiles({ looked }: Diagnosis, count: number): boolean {
   return looked.dataFiles === count && hasNoDiagnosableInput({ looked: { ...looked, dataFiles: 0 } });
 }
 
 /**
- * Returns the files grouped by ensemble if the verdict is undecided because they mix several ensembles. Returns
- * undefined otherwise, and for standard input, which cannot be read again.
+ * Groups the files by ensemble, if the diagnosis found a mix of several ensembles. Returns undefined if there is no
+ * mix, or if the input includes standard input, which cannot be read twice.
  */
 function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: readonly string[]): string[][] | undefined {
   if (!first || more.length > 0 || files.includes("-")) return undefined;

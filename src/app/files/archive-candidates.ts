@@ -12,8 +12,8 @@ import { findFilesRecursively, findMatchingFiles, toForwardSlashes } from "./fin
 import type { Io } from "./io.ts";
 
 /**
- * Lists possible archives. `named` has every file given as an argument. `found` has the files in directories that are
- * named like archives.
+ * Lists the files that may be archives. `named` has every file given as an argument. `found` has the files with an
+ * archive's name, such as logs.tgz, from the given directories.
  */
 export function findArchiveCandidates(names: readonly string[], io: Io) {
   const folders = names.filter((name) => existsAs("directory", name, io));
@@ -67,8 +67,8 @@ export function findSplitArchive(file: string, io: Io): ReturnType<typeof parseS
 const sniffBytes = 1 << 13;
 
 /**
- * Detects a file's archive type from its first bytes. If the input is a pipe and not an archive, the returned `io`
- * replays the bytes that were consumed.
+ * Detects a file's archive type from its first bytes. A pipe can be read only once. So for a pipe that is not an
+ * archive, the returned `io` delivers those first bytes again.
  */
 export async function sniffArchive(
   file: string,
@@ -104,8 +104,8 @@ export async function sniffArchive(
 }
 
 /**
- * Peeks at the start of a pipe, and returns it with a stream of all the bytes. For text, it waits only for the first
- * line.
+ * Returns the first bytes of a pipe, and a stream that still yields all of the pipe's bytes. If the pipe carries text,
+ * the function waits only for the first line.
  */
 async function peekStream(chunks: AsyncIterable<Uint8Array>) {
   const rest = chunks[Symbol.asyncIterator]();

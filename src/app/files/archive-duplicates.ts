@@ -23,12 +23,12 @@ export class ArchiveDuplicateFinder {
   readonly #logs: Log[] = [];
   readonly #servers = new Set<string | undefined>();
   /**
-   * The contents of the configuration files outside archives, keyed by the sid in their path, or by undefined if it has
-   * none.
+   * The contents of the configuration files outside archives. The key is the sid in the file's path, or undefined if
+   * the path has no sid.
    */
   readonly #configs = new Map<number | undefined, string[]>();
 
-  /** @param names the files and directories to index; glob patterns are not expanded */
+  /** Indexes the files and directories in `names`. Glob patterns are not expanded. */
   constructor(names: readonly string[], io: Io) {
     this.#io = io;
     for (const path of names.flatMap((name) => filesOf(name, io))) {
@@ -45,8 +45,10 @@ export class ArchiveDuplicateFinder {
   }
 
   /**
-   * Finds the archive members that are redundant. A log is redundant if a file outside starts the same and is at least
-   * as long. A configuration is redundant if the same server has one outside, unless the archive has logs of other
+   * Finds the files in an archive that also exist outside the archive.
+   *
+   * An archived log is redundant if an outside log has the same beginning and is at least as long. An archived
+   * configuration is redundant if the same server has an outside configuration, unless the archive has logs of other
    * servers.
    *
    * @returns the duplicates in `copies`, and the redundant configurations with different content in `older`

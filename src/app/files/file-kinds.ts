@@ -25,13 +25,13 @@ function isUninformativeName(name: string): boolean {
 }
 
 /**
- * How many characters of a .txt or .eml file are inspected to decide whether it is a log. Log lines further down may be
- * only a quotation.
+ * How many characters of a .txt or .eml file are inspected to decide whether the file is a log. The limit keeps a
+ * document that only quotes a log from being treated as a log.
  */
 const textHeadLength = 1000;
 /**
- * Matches the extensions of exports from tools such as Loki or Kibana. Their records are long, so more text is
- * inspected.
+ * Matches the extensions of log exports from tools such as Loki or Kibana. Exported records are long, so more of such a
+ * file is inspected to detect a log.
  */
 const exportExtension = /\.(?:jsonl?|ndjson|[ct]sv)$/i;
 const exportHeadLength = 4000;

@@ -14,7 +14,10 @@ import { type Io, NotTextError } from "./io.ts";
 import { isLogName } from "./recognize-logs.ts";
 import { urlErrorCode } from "./reject-url.ts";
 
-/** Decides from a file's name or first bytes whether to include it from a directory although it is not a log. */
+/**
+ * Decides whether a directory search also includes a file that is not a log, such as zoo.cfg. It gets the file's name
+ * and first bytes.
+ */
 export type CompanionFileFilter = (name: string, beginning: () => string) => boolean;
 
 /**
@@ -57,7 +60,7 @@ export function findLogsCollectingErrors(
       faults.push(...error.faults);
     }
   }
-  // With several arguments, search them together to remove duplicate files. With one, reuse its result.
+  // With several arguments, search all of them again in one call, which removes duplicate files.
   return {
     files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isCompanion),
     faults,
@@ -135,7 +138,8 @@ function filesOf(named: string, io: Io, isCompanion: CompanionFileFilter): strin
     const inUse = all.filter((file) => !isSampleName(file));
     const taken = inUse.length > 0 ? inUse : all;
     if (hasLog) return taken;
-    // No log was found, so also include text files, exports and unsupported archives, which may contain one.
+    // The directory has no log file. Also include text files, exports and unsupported archives, because they may
+    // contain logs.
     const known = new Set(taken);
     return findFilesRecursively(
       arg,

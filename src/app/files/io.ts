@@ -33,8 +33,9 @@ export interface Io extends Platform {
   /** The stream for notes and progress: standard error, or a stream that discards everything with `--quiet`. */
   readonly notes: Sink;
   /**
-   * Returns whether a path is an archive. `find` and `list` treat an open archive as a directory. Reading a closed one
-   * throws the reason why it could not be opened. This method is absent until archives are mounted.
+   * Returns "open" for a readable archive, "closed" for an archive that could not be opened, and undefined for other
+   * paths. `find` and `list` treat an open archive as a directory. Reading a closed archive throws the error from
+   * opening it. This method is absent until archives are mounted.
    */
   archive?(file: string): "open" | "closed" | undefined;
 }
@@ -47,8 +48,8 @@ export interface Platform {
   /** Whether standard input is a pipe or a file, rather than a terminal or /dev/null. */
   readonly stdinIsPiped: boolean;
   /**
-   * Waits for data or the end of standard input. Returns "silent" after `ms` if no other process is known to write to
-   * it, because a parent process may leave an unused pipe open.
+   * Waits until standard input has data or ends. Returns "silent" if nothing arrives within `ms` and no other process
+   * is known to write to standard input. The timeout exists because a parent process may leave an unused pipe open.
    */
   stdinBegins(ms: number): Promise<"text" | "end" | "silent">;
   /** Returns the time since the program started, in ms. Only progress output may depend on it. */
@@ -95,7 +96,7 @@ export interface Platform {
   create(file: string): OutputFile;
   /** Loads the network client and the wall clock, for `status`. */
   openNetwork(): Promise<Network>;
-  /** Tunes the runtime before an ensemble of this size is simulated. */
+  /** Tunes the garbage collector before a simulation with the given number of servers. */
   readonly prepareHeapFor?: (servers: number) => Promise<void>;
 }
 

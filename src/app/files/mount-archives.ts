@@ -22,7 +22,10 @@ import type { Io } from "./io.ts";
 
 type Warn = (warning: LogWarning) => void;
 
-/** Maps a path to its open archive, to the error from opening it, or to "file" if it is only named like an archive. */
+/**
+ * The result of opening each possible archive, keyed by path: the archive, an error, or "file" for an ordinary file
+ * with an archive's name.
+ */
 type Archives = Map<string, Archive | InputError | "file">;
 
 /**

@@ -1,4 +1,7 @@
-/** Cheap checks for logs. They import no log reader, so every command can use them without a slower start. */
+/**
+ * Recognizes log files by their name or first lines. This module imports no log parser, so it does not slow down the
+ * start of any command.
+ */
 
 /**
  * Returns whether a name is that of a log, possibly rotated or compressed: zookeeper.log, zookeeper.log.1.gz,

@@ -1,8 +1,8 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 
 /**
- * Returns an error for a URL or `host:port`, because the program never uses the network. Returns undefined for other
- * names.
+ * Returns an error if an input file name is really a URL or `host:port`, because input files are not downloaded.
+ * Returns undefined for other names.
  */
 export function urlErrorCode(name: string): ErrorCode | undefined {
   if (/^(?:https?|ftp):\/\/\S+$/i.test(name)) return ["isAddress", `curl -O ${name}`];

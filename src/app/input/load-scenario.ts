@@ -49,8 +49,8 @@ export function describesCluster({ seed, latency, loss, ...others }: ScenarioFla
 const pipeTimeoutMs = 2000;
 
 /**
- * Chooses the input: the named one, else a pipe, else the default example. Returns undefined if the flags describe the
- * cluster.
+ * Returns the name of the input to load. The `scenario` argument takes precedence, then piped standard input (`-`),
+ * then the default example. Returns undefined if flags such as `--servers` define the cluster.
  *
  * @param needsPipe read a pipe even if it is empty, so that a failure of the previous command is reported
  */
@@ -97,8 +97,8 @@ export async function loadDescription(name: string, io: Io): Promise<Description
 const scenarioExtensions: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
 /**
- * The error codes which show that an argument was meant as an inline scenario. They are reported instead of "unknown
- * scenario".
+ * A command-line argument that fails with one of these error codes was probably meant as an inline scenario. The user
+ * then sees that error instead of "unknown scenario".
  */
 const scenarioErrors: readonly ErrorCode[0][] = [
   "expected",
@@ -108,7 +108,9 @@ const scenarioErrors: readonly ErrorCode[0][] = [
   "whichUnsaid",
 ];
 
-/** Reads an argument that lists the servers itself, such as `S1 (1, 8), S2 (2, 9)`, or `servers: 3`. */
+/**
+ * Parses a scenario that is typed directly as a command-line argument, such as `S1 (1, 8), S2 (2, 9)` or `servers: 3`.
+ */
 async function readInlineScenario(name: string): Promise<Description | undefined> {
   if (!/[\s,;:=(，；：（？。、]|\p{Script=Han}{4}/u.test(name)) return undefined;
   // Remove the file, line and column from error locations, because they are useless for a command-line argument.

@@ -7,8 +7,8 @@ import type { Gap } from "../../trace/read/missing-lines.ts";
 /** Length of the prefix that is inspected to distinguish a trace from a scenario, in UTF-16 code units. */
 const headLength = 4096;
 /**
- * Matches JSON whose first object has a `type` field before any nested value, or starts with `cluster` (a header with
- * sorted keys). A scenario has neither field.
+ * Matches the start of a JSON trace. The first object must have a `type` field before any nested value. It may instead
+ * start with `cluster`, as a trace header does if its keys are sorted. A scenario has neither field.
  */
 const looksLikeTrace =
   /^\s*(?:\[\s*)?\{\s*(?:"cluster"\s*:|(?:"[^"]*"\s*:\s*(?:"[^"]*"|[^"{}[\],]*)\s*,\s*)*"type"\s*:)/;

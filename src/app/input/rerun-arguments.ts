@@ -12,8 +12,8 @@ import type { ProtocolOptions } from "../protocols/scenarios.ts";
 import { builtin, normalize } from "../protocols/scenarios.ts";
 
 /**
- * Returns command-line arguments that reproduce the cluster: a built-in scenario's name, or flags. If neither can,
- * returns the scenario as a JSON string.
+ * Returns command-line arguments that reproduce the cluster: a built-in scenario's name, or flags. If no arguments can
+ * express the cluster, returns the scenario as a JSON string.
  */
 export function clusterToArguments(cluster: Cluster): readonly string[] | string {
   const text = textOf(cluster);

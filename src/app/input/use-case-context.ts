@@ -1,6 +1,6 @@
 /**
- * The I/O and the callback for notices (notes to the user) that the functions in `app/` get from their caller. Notices
- * are data; the caller decides how to print them.
+ * Defines the context that the functions in `app/` get from their caller: an `Io` and a callback for notices. A notice
+ * is a note to the user, stored as data. The caller decides how to print it.
  */
 
 import type { LocatedError } from "../../errors/input-error.ts";
@@ -21,7 +21,7 @@ export type Notice =
   | { readonly kind: "trace-gap"; readonly gap: Gap }
   /** A trace ends early, at this line, so the scenario in its header is run again. */
   | { readonly kind: "truncated-trace-rerun"; readonly line: number }
-  /** `--server` was given without a scenario, so it applies to the default example. */
+  /** Tells the user that `--server` was applied to the default example, because no scenario was given. */
   | { readonly kind: "server-of-example"; readonly sids: readonly number[] };
 
 export type Notify = (notice: Notice) => void;

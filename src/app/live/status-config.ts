@@ -1,4 +1,7 @@
-/** Reads a zoo.cfg for `status`. It is a separate module, so that a connect string does not load the importers. */
+/**
+ * Reads a zoo.cfg for `status`. This is a separate module, so that the zoo.cfg parser is loaded only if the user passes
+ * a file.
+ */
 import type { Membership } from "../../live/membership.ts";
 import type { Target } from "../../live/targets.ts";
 import { hasTiming, readZooCfgTargets } from "../../live/zoo-cfg-targets.ts";
@@ -20,7 +23,8 @@ export async function readStatusConfig(
     membership: {
       members: servers,
       votersOnly: false,
-      // The default timing of a scenario must not be reported as the servers' timing.
+      // Include the timing only if zoo.cfg sets it. Otherwise the simulator's defaults would be reported as real
+      // settings.
       ...(hasTiming(text) && { timing: { tickTime, initLimit, syncLimit } }),
     },
   };

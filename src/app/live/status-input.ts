@@ -10,25 +10,31 @@ import { readInputText } from "../input/load-scenario.ts";
 export interface ConnectionOptions {
   readonly timeout: number;
   readonly tls?: true;
-  /** The paths of PEM files. Each implies `tls`. */
+  /** The path of the CA certificate, in PEM format. Setting `ca`, `cert` or `key` turns on TLS. */
   readonly ca?: string;
   readonly cert?: string;
   readonly key?: string;
 }
 
-/** All that is needed to ask an ensemble, once or repeatedly. */
+/** The server addresses and the network client that `status` needs to query an ensemble. */
 export interface StatusInput {
   readonly targets: readonly Target[];
-  /** The members in the first zoo.cfg among the arguments. */
+  /** The ensemble's members, from the first zoo.cfg that the user passed. Undefined if the user passed no zoo.cfg. */
   readonly configured: Membership | undefined;
   readonly send: Send;
   readonly network: Network;
 }
 
-/** The most addresses that are asked at once. Each takes up to five file descriptors. */
+/**
+ * The maximum number of server addresses that `status` queries at once. Each address needs up to five file descriptors.
+ */
 export const maxTargets = 100;
 
-/** @throws InputError for a malformed address or an unusable file, before any server is contacted */
+/**
+ * Parses the arguments of `status` into server addresses, and creates the network client.
+ *
+ * @throws InputError for a malformed address or an unusable file, before any server is contacted
+ */
 export async function openStatusInput(
   args: readonly string[],
   options: ConnectionOptions,
@@ -65,13 +71,16 @@ export async function openStatusInput(
   return { targets, configured, send, network };
 }
 
-/** Distinguishes a file from a connect string. A mistyped file name must not be looked up as a host. */
+/**
+ * Returns whether an argument names a configuration file rather than servers (`host:port`). A name such as `zoo.cfg`
+ * counts as a file even if it does not exist, so that it is never looked up as a host name.
+ */
 function isConfigFile(argument: string, io: Io): boolean {
   if (argument.includes("://")) return false;
   if (/^-$|^[./~]|^[^@]*\.(?:cfg|conf|properties|dynamic(?:\.\w+)?)$/i.test(argument)) return true;
   try {
     const kind = io.find(argument);
-    // A folder may have the name of a host, such as zk1.
+    // Treat a directory as a path only if the argument has a slash, because `zk1` can be both a folder and a host.
     return kind === "file" || (kind === "directory" && argument.includes("/"));
   } catch {
     return false;
@@ -87,7 +96,7 @@ async function readPemFiles({ ca, cert, key }: ConnectionOptions, io: Io): Promi
   };
   return {
     ...(ca !== undefined && { ca: await read(ca, "CERTIFICATE") }),
-    // Without --key, the key is in the certificate's file.
+    // Without `--key`, read the private key from the certificate file.
     ...(cert !== undefined && { cert: await read(cert, "CERTIFICATE"), key: await read(key ?? cert, "PRIVATE KEY") }),
   };
 }

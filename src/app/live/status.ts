@@ -1,4 +1,4 @@
-/** The use cases of `status`: ask an ensemble once, or watch it. */
+/** Implements `zk-elect status`: queries the servers of an ensemble once, or repeatedly with `--watch`. */
 import { assessEnsemble } from "../../live/assess.ts";
 import { ChangeTracker } from "../../live/change-tracker.ts";
 import { buildEnsembleView, type EnsembleView } from "../../live/ensemble-view.ts";
@@ -21,7 +21,10 @@ export async function queryStatus({ targets, configured, send }: StatusInput): P
   return { status: assessEnsemble(view), view };
 }
 
-/** Returns the ensemble as a scenario file, and the caveats about it. Returns undefined if too little is known. */
+/**
+ * Converts the state of a running ensemble to a YAML scenario, with warnings about what may be inaccurate. Returns
+ * undefined if the servers reported too little.
+ */
 export function formatStatusScenario(
   { status, view }: StatusResult,
   language: Language,
@@ -38,8 +41,8 @@ export function formatStatusScenario(
 }
 
 /**
- * Yields the status at once, and again whenever a server's state or the leader changes. It never ends. Each command adds
- * a line to a server's log, so a poll sends only `srvr` unless something has changed.
+ * Yields the ensemble's status immediately, and again whenever a server's state or the leader changes. The generator
+ * never ends. Every request adds a line to the server's log, so a poll sends only `srvr` unless something has changed.
  */
 export async function* watchStatus(input: StatusInput, intervalMs: number, io: Io): AsyncGenerator<StatusDocument> {
   const { configured, send, network } = input;
@@ -52,7 +55,7 @@ export async function* watchStatus(input: StatusInput, intervalMs: number, io: I
     if (isFirst || changes.length > 0) {
       const at = network.timestamp();
       const reports = await queryDetails(states, send);
-      // A server that stops serving no longer reports its sid.
+      // Remember each server's sid, because a server does not report its sid once it stops serving clients.
       targets = reports.map(({ target, sid }) => (sid === undefined ? target : { ...target, sid }));
       yield { ...assessEnsemble(buildEnsembleView(reports, configured)), at, changes };
     }

@@ -22,8 +22,8 @@ interface Ensemble extends KnownEnsemble {
 }
 
 /**
- * Finds the ensemble's configuration. It uses `--config` if given. Otherwise it uses the configurations among the
- * arguments or in the log folders, provided that they agree.
+ * Finds the ensemble's configuration. `--config` takes precedence. Otherwise the function uses the configuration files
+ * among the arguments or in the log folders, if they all list the same members.
  *
  * @param args the log arguments as the user typed them
  */
@@ -59,8 +59,8 @@ async function findCommonConfig(
     if (found.every(({ members }) => membersKey(members) === membersKey(first.members))) {
       return { members: first.members, timing: {}, zone, notice: { kind: "config-used", file: first.file } };
     }
-    // If only older versions of a dynamic configuration differ, the membership has changed. The logs then cover all
-    // members, and the latest version lists the current ones.
+    // The configuration files list different members. That is acceptable if only older versions of a dynamic
+    // configuration differ, because the membership has then changed over time.
     const [latest, ...others] = selectActiveConfigs(found);
     if (!others.every(({ members }) => membersKey(members) === membersKey(latest?.members ?? []))) {
       return { members: [], timing: {}, zone, notice: { kind: "configs-differ", folder } };

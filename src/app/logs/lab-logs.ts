@@ -7,11 +7,14 @@ import { openLogs } from "./open-logs.ts";
 import { type ElectionFilter, type ReplayTally, tallyElections, traceElections } from "./read-elections.ts";
 
 interface LabLogs {
-  /** The trace. It omits the election that set up the initial leader, unless `isOnlyPrelude` is true. */
+  /**
+   * The trace built from the servers' logs. It omits the election that set up the initial leader, unless the scenario
+   * caused no other election.
+   */
   readonly lines: readonly TraceLine[];
   /** True if the scenario has an initial leader, and its steps caused no election. */
   readonly isOnlyPrelude: boolean;
-  /** The check of all elections against the algorithm. */
+  /** The result of checking all logged elections against the election algorithm. */
   readonly tally: ReplayTally;
 }
 

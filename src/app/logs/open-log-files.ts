@@ -67,7 +67,8 @@ export async function openLogFiles(
     refused.add(error.file);
     listener.refuse(error);
   };
-  // Buffer the warnings until the logs are open. If the servers ran standalone, only that is reported.
+  // Buffer the warnings until the logs are open. If the servers turn out to have run standalone, the warnings are
+  // dropped.
   let early: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
     if (refused.has(warning.file)) return;
@@ -87,8 +88,8 @@ export async function openLogFiles(
   if (ensemble.notice) listener.notify(ensemble.notice);
   const silent = files.filter((file) => !refused.has(file));
   const isNothing = silent.length > 0 && logged.size === 0;
-  // Drop the warnings about unreadable files. If no log has any known message, also drop the warnings about that,
-  // because an error reports it below.
+  // Drop the warnings about unreadable files. If no log has a known message, also drop the "nothing" warnings, because
+  // the error below reports the same problem.
   const said = early.filter(({ file, kind }) => !refused.has(file) && !(isNothing && kind === "nothing"));
   for (const warning of said) listener.warn(warning);
   early = undefined;

@@ -31,7 +31,7 @@ export interface KnownEnsemble {
   /** The members in the newest version of a dynamic configuration, if there are several versions. */
   readonly latest?: readonly ConfiguredMember[];
   readonly timing: EnsembleInfo["timing"];
-  /** The time zone of timestamps that have none. */
+  /** The time zone to assume for log timestamps without a zone. */
   readonly zone: Zone;
 }
 
@@ -84,9 +84,9 @@ export async function openLogs(
 /**
  * Opens logs and groups them by ensemble.
  *
- * @param zone the time zone of timestamps that have none
- * @param knownOf returns the configuration of an ensemble, given its index, the files of every ensemble and, if there
- * are several ensembles, their first records
+ * @param zone the time zone to assume for timestamps without a zone
+ * @param knownOf returns the configuration of the ensemble with index `at`. `groups` has the files of each ensemble.
+ * `among` has the first log records, if there are several ensembles.
  */
 export async function openEnsembles(
   sources: readonly LogSource[],

@@ -40,8 +40,7 @@ export async function readElections(
     // Leave out the records of servers whose id is unknown (a negative sid), because they cannot be placed in an
     // election.
     const named = records.filter(({ record }) => record.sid >= 0);
-    // Add each record's server to the set of servers with a log, because a new one can appear at any time in a live
-    // log.
+    // Keep track of the servers that have a log. In a live log, a new server can appear at any time.
     for (const { record } of named) writing.add(record.sid);
     elections.add(named);
   };
@@ -55,7 +54,7 @@ export async function readElections(
   elections.finish();
 }
 
-/** Counts from converting logs to a trace. */
+/** Statistics about a conversion of logs to a trace. */
 export interface TracedElections {
   /** The number of elections in the logs. `shown` is the number included in the trace. */
   readonly elections: number;
@@ -69,9 +68,9 @@ export interface TracedElections {
  *
  * @param wanted a filter, null for the last elections, or `all` to stream every election
  * @param line called with the header, each event and the result
- * @param check called with the counts before the first line is emitted; may throw
- * @param paused called when a live log is idle. If given, the last elections are emitted then, and later ones are
- * streamed.
+ * @param check called with the election counts before the first line is emitted; may throw
+ * @param paused called when a live log is idle. With this callback, the last elections are emitted as soon as the log
+ * is idle, and later elections are streamed.
  */
 export async function traceElections(
   logs: OpenLogs,

@@ -32,7 +32,10 @@ export function builtin(name: string): Cluster | undefined {
   return description && normalize(description);
 }
 
-/** Returns the names of the built-in scenarios that contain the given words. An exact match is returned on its own. */
+/**
+ * Returns the built-in scenario names that contain the given words. If a name matches exactly, only that name is
+ * returned.
+ */
 export function findMatchingScenarios(words: string): readonly string[] {
   const names = builtinScenarios().map(({ name }) => name);
   if (names.includes(words)) return [words];
@@ -63,8 +66,8 @@ export function unknownScenarioErrorCode(name: string): ErrorCode {
 }
 
 /**
- * Wraps a function from `scenario/` so that its last argument, the scenario extensions of all registered protocols, is
- * passed automatically.
+ * Wraps a function from `scenario/` so that callers can omit its last argument. The wrapper passes the scenario
+ * extensions of all registered protocols.
  */
 function withExtensions<Arguments extends unknown[], Result>(
   read: (...given: [...Arguments, ProtocolExtensions]) => Result,

@@ -6,7 +6,7 @@ import type {
   TableOptions,
 } from "../../protocols/api/protocol-service.ts";
 
-/** Returns the given options that only some protocols support, such as `--why-not`. */
+/** Lists the protocol-specific options, such as `--why-not`, that the user has given. */
 export function findRequestedFeatures(
   options: { readonly [Option in keyof ExplainOptions | keyof TableOptions]?: unknown },
 ): ProtocolQueryOption[] {

@@ -1,4 +1,4 @@
-/** The use case of `zk-elect check`: validates the options, explores the election and formats the result. */
+/** Implements `zk-elect check`: validates the options, explores every order of messages and formats the result. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
@@ -24,7 +24,7 @@ export {
   waitRules,
 };
 
-/** Each fault multiplies the number of states by about four, so larger limits could not be searched. */
+/** The largest fault limit that `check` accepts. Each fault multiplies the number of states to search by about four. */
 export const maxFaults = 9;
 const limits = { slow: [0, 210], states: [1, 200_000_000], walks: [1, 1_000_000_000], seed: [0, 2 ** 32 - 1] } as const;
 
@@ -64,7 +64,9 @@ export function validateCheckSettings(given: { readonly [Name in keyof CheckSett
   return given as CheckSettings;
 }
 
-/** Formats the result of a check as text, Markdown or JSON. JSON is one line for `ndjson` and for random walks. */
+/**
+ * Formats the result of `check` as text, Markdown or JSON. The JSON is printed on one line for `ndjson` or `--walks`.
+ */
 export function formatCheck(result: CheckResult, cluster: Cluster, format: string, style: () => Style): string {
   if (format === "json" || format === "ndjson") {
     const document: CheckDocument = { ...result, violations: result.violations.map(({ trace, ...rest }) => rest) };

@@ -31,11 +31,11 @@ export interface ComparedProtocol extends MeasuredRuns {
 }
 
 /**
- * Loads the named protocols that can run the cluster.
+ * Loads the protocols in `names`, and skips those that cannot run the cluster.
  *
  * @param description the input that the cluster was built from
- * @param asked the protocols that must be able to run it
- * @param leftOut called with the reasons for each other protocol that cannot run it
+ * @param asked the protocols that must not be skipped
+ * @param leftOut called for each skipped protocol, with the reasons
  * @throws InputError if a protocol's settings are invalid, or a protocol in `asked` cannot run the cluster
  */
 export async function loadComparedProtocols(

@@ -44,8 +44,8 @@ const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
 /** Logs that have no election to explain. */
 export interface NoElection {
   /**
-   * The log records in which servers report that they run standalone. Empty if no log could be read; that error has
-   * already been printed.
+   * The log records in which servers report that they run standalone. Empty if no log could be read. In that case, the
+   * read error has already been printed.
    */
   readonly standalone: readonly LogRecord[];
 }

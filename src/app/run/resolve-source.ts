@@ -14,7 +14,7 @@ import type { ProtocolOptions } from "../protocols/scenarios.ts";
 import type { Source } from "./explain.ts";
 import type { NoElection } from "./logs-to-trace.ts";
 
-/** The opened input of `explain` or `quiz`, and the arguments that refer to it. */
+/** The opened input of `explain` or `quiz`, with the command-line arguments that name the input. */
 export interface ResolvedSource {
   readonly source: Source;
   /** The arguments that open the same input again, or undefined if it came from a pipe. */

@@ -1,4 +1,7 @@
-/** Builds the lessons by simulating their elections to get a board and questions. */
+/**
+ * Builds the lessons of `zk-elect learn`. Each lesson's election is simulated to get its table of votes and its
+ * questions.
+ */
 
 import type { Language } from "../../locales/languages.ts";
 import type { Block } from "../../render/blocks.ts";

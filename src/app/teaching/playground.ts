@@ -43,7 +43,7 @@ function lessonsIn(language: Language): Promise<PageLesson[]> {
   function pageLesson({ lines, shows, questions }: Lesson, heading: string): PageLesson {
     return {
       heading,
-      // Remove the "(*)" hint, because the page marks a changed vote with colour instead.
+      // Remove "(*)" from the lesson text. The terminal marks a changed vote with `*`, but the web page uses colour.
       lines: lines.map((line) => line.replace(/ ?[(（]\*[)）]/, "")),
       shows,
       questions: questions.map((question) => pageQuestion(question, language)),

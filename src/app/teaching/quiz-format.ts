@@ -25,7 +25,10 @@ export interface QuestionDocument extends Omit<QuizQuestion, "board" | "lines" |
   readonly events: readonly number[];
   /** The command that simulates the election in the question. */
   readonly command?: string;
-  /** The key given with `--answers`, or null if the question was skipped. `right` says whether it is correct. */
+  /**
+   * The letter of the user's answer from `--answers`, or null if the question was skipped. `right` says whether the
+   * answer is correct.
+   */
   readonly given?: string | null;
   readonly right?: boolean;
 }
@@ -35,7 +38,10 @@ export interface QuizDocument {
   readonly version: 1;
   readonly language: Language;
   readonly questions: readonly QuestionDocument[];
-  /** An open question: which change makes `server` the leader? `example` is the smallest such change. */
+  /**
+   * A question without choices, which asks for a change to the scenario that makes `server` the leader. `example` is
+   * the smallest such change.
+   */
   readonly open?: { readonly question: string; readonly server: number; readonly example: string };
 }
 
@@ -57,8 +63,8 @@ export class QuizFormatter {
   }
 
   /**
-   * Renders the feedback for an answer. For a random election (`isRandom`), a wrong answer also gets the command that
-   * explains it.
+   * Renders the feedback for a quiz answer. After a wrong answer about a random election (`isRandom`), the feedback
+   * includes the command that explains that election.
    */
   feedback(question: QuizQuestion, key: string | undefined, isRandom: boolean): Block[] {
     const { election } = question;

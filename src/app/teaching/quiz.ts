@@ -19,7 +19,7 @@ import { generateRandomElection } from "./random-election.ts";
 
 export type { RenderedQuestion };
 
-/** A question, with the `simulate` arguments that reproduce its election, or undefined if there are none. */
+/** A quiz question. `election` holds the `simulate` arguments that reproduce the election, if such arguments exist. */
 export interface QuizQuestion extends RenderedQuestion {
   readonly election: readonly string[] | undefined;
 }
@@ -27,9 +27,12 @@ export interface QuizQuestion extends RenderedQuestion {
 interface QuestionFilter {
   /** Keep only questions of these kinds. */
   readonly kinds?: readonly Question["kind"][];
-  /** Keep only questions that offer this mistake as a choice. */
+  /** Keep only the questions in which one of the wrong answers is based on this misunderstanding. */
   readonly mistake?: Mistake | undefined;
-  /** Counts of the questions already asked about other elections, used to vary the selection. */
+  /**
+   * How many questions have already been asked about earlier elections. The quiz uses these counts to vary its
+   * questions.
+   */
   readonly asked?: QuestionCounts;
 }
 

@@ -20,7 +20,8 @@ export function generateRandomElection(seed: number): ScenarioFlags {
       .sort((a, b) => a.at - b.at)
       .map(({ sid }) => sid);
   const hasEpochs = next() < 0.2;
-  // Votes that show epochs are too wide for five columns on a terminal.
+  // Use at most four servers if the epochs differ. Votes then include the epoch, and five would not fit on a terminal
+  // line.
   const count = hasEpochs ? among([3, 4]) : among([3, 4, 5, 5, 5]);
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const lowest = 5 + below(90);
@@ -28,7 +29,7 @@ export function generateRandomElection(seed: number): ScenarioFlags {
   const servers = String(count);
   if (!hasEpochs && next() < 0.6) {
     const leader = among(sids);
-    // An established leader always has the newest zxid.
+    // Give the initial leader the newest zxid, as in a real ensemble.
     zxids[leader - 1] = lowest + distinctZxids - 1;
     const others = shuffled(sids.filter((sid) => sid !== leader));
     const failed = [leader, ...others.slice(0, below(count > 3 ? 2 : 1))].sort((a, b) => a - b);

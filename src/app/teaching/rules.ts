@@ -11,7 +11,10 @@ import { buildRulesData, renderRulesPage, renderTermRules } from "../../zookeepe
 import { buildSourceTourData, renderSourceTour } from "../../zookeeper/teaching/glossary/source-tour.ts";
 import type { Entry } from "../../zookeeper/teaching/glossary/terms.ts";
 
-/** The subject that `zk-elect rules` prints: one term, the overview page, the misunderstandings, or the source tour. */
+/**
+ * What `zk-elect rules` prints: one term, the overview page, common misunderstandings, or a tour of ZooKeeper's source
+ * code.
+ */
 export type RulesSubject = { readonly term: string } | "page" | "myths" | "source";
 
 type RulesData = ReturnType<typeof buildRulesData>;
@@ -31,11 +34,11 @@ export interface RulesDocument extends Partial<RulesData> {
     readonly id: string;
     readonly group?: MythEntry["group"];
   })[];
-  /** For each ensemble size in the question: how many servers are needed, and how many may fail. */
+  /** For each ensemble size that the user's question mentions: the quorum size, and how many servers may fail. */
   readonly counted?: readonly Counted[];
   /** True if nothing answers the question exactly, so the other fields hold the closest matches. */
   readonly nearest?: true;
-  /** For a question: up to two further entries that match it, the better one first. */
+  /** Up to two more entries that match the user's question, with the better match first. */
   readonly related?: readonly RelatedEntry[];
   /** A tour of ZooKeeper's source code, method by method. */
   readonly source?: ReturnType<typeof buildSourceTourData>;

@@ -6,7 +6,7 @@ import { explain } from "../run/explain.ts";
 /** An open question: which change makes server `sid` the leader? The user's answer is checked by simulating it. */
 export interface WhatIfQuestion {
   readonly sid: number;
-  /** A different sid, used in the example that shows the syntax of a change. */
+  /** The sid of another server. The prompt uses it in an example of how to type a change. */
   readonly other: number;
   /** The smallest correct change, in the syntax of `explain --what-if`. */
   readonly smallest: string;
@@ -22,13 +22,16 @@ export interface WhatIfAttempt {
 
 type Tools = Pick<ExplainTools, "style">;
 
-/** Maximum number of servers to try. Each try simulates the election about ten times. */
+/**
+ * The maximum number of losing servers that are tried as the subject of a what-if question. Each try simulates the
+ * election about ten times.
+ */
 const maxRivals = 3;
 const maxServers = 50;
 
 /**
- * Creates a question that asks which change makes a losing server the leader. It picks the highest sid for which one
- * change is enough, and returns undefined if it finds none.
+ * Creates a question that asks which change to the scenario makes a losing server the leader. Picks the highest sid
+ * that can win with a single change. Returns undefined if no such server is found.
  */
 export async function createWhatIfQuestion(
   cluster: Cluster,

@@ -74,7 +74,8 @@ async function run(
   if (counterexample && options.property) {
     throw new InputError([{ path: "--property", fault: ["goesNotWith", "--counterexample"] }]);
   }
-  // With --walks, the seed is not passed to the scenario, so that all shards start from the same state.
+  // With `--walks`, the seed applies only to the random walks, not to the scenario. Runs with different seeds then
+  // start from the same state.
   const { seed, ...unseeded } = toScenarioFlags(options);
   const flags = walks === undefined ? toScenarioFlags(options) : unseeded;
   const settings = parseSettings(options, walks === undefined ? undefined : seed);
@@ -98,7 +99,7 @@ async function run(
 
 function parseSettings(options: CheckOptions, seed: string | undefined): CheckSettings {
   const { wait, slow, states, walks, faults = [], property, counterexample } = options;
-  // Anything but digits stays a string, and the validation reports it.
+  // Convert only digits to a number. Other input stays a string, which the validation then rejects.
   const toNumber = (text: string | undefined) => (text !== undefined && /^\d+$/.test(text) ? Number(text) : text);
   const limits = faults.map((item) => {
     const [kind, ...limit] = item.split("=");
@@ -132,7 +133,10 @@ function checkWithProgress(
   }
 }
 
-/** Prints the trace of the only selected property. If it has none, prints what was explored to standard error. */
+/**
+ * Prints a trace that violates the selected property. If no violation was found, prints a summary of the search to
+ * standard error.
+ */
 async function printCounterexample(result: CheckResult, options: CheckOptions, context: CommandContext): Promise<void> {
   const { io, language } = context;
   const trace = result.violations[0]?.trace;

@@ -68,7 +68,7 @@ async function run(
   { args }: Command,
 ): Promise<number> {
   const { io, language } = context;
-  // `compare zookeeper raft` names protocols instead of a scenario.
+  // The arguments may be protocol names instead of a scenario, as in `compare zookeeper raft`.
   const mayNameProtocols = first !== undefined && given.protocols === undefined && io.find(first) === undefined;
   const protocols = mayNameProtocols ? parseProtocolNames(args) : undefined;
   if (!protocols && args.length > 1) {

@@ -14,9 +14,10 @@ type Tools = Parameters<typeof explain>[2];
 const noWidth = 10_000;
 
 /**
- * Renders a page that plays the election and shows the explanation below it, in every language.
+ * Renders an HTML page that animates the election, with the explanation below the animation. The page contains every
+ * language.
  *
- * @param tools without `style`, because the page has its own
+ * @param tools has no `style`, because the page uses its own style
  */
 export async function renderExplanationPage(
   source: Source,

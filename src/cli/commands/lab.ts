@@ -57,14 +57,14 @@ function folderOption(name: string): Option {
 }
 
 async function run(scenario: string | undefined, options: LabOptions, context: CommandContext): Promise<number> {
-  // The trace comes from the logs, which have no steps.
+  // Reject `--step`, because the trace is built from server logs, which do not record scenario steps.
   if (options.step !== undefined) throw new InputError([{ path: "--step", fault: ["goesNotWith", "lab"] }]);
   const flags = toScenarioFlags(options);
   const cluster = await loadCluster(await resolveInputName(scenario, flags, context), flags, context, options);
   const notices = new LogNotices(context);
   try {
     const plan = planLab(cluster);
-    // Report bad output options now, and not after the run.
+    // Create a printer only to validate the output options before the servers start.
     await createTracePrinter(await loadProtocol(), options, { write: () => {} }, context);
     new Output(context.io, options.output).abandon();
     return await runOnServers(plan, options, context, notices);
@@ -84,7 +84,7 @@ async function runOnServers(plan: Plan, options: LabOptions, context: CommandCon
   const { io, language } = context;
   const { keep, zookeeper, stay } = options;
   const messages = labMessagesOf(language);
-  // Loaded late, because `--help` loads every command.
+  // Import the code that runs the servers only now, so that `--help`, which loads every command, stays fast.
   const { createEnsembleFor, runPlan } = await import("../../lab/node/run-plan.ts");
   const onWait = () => notices.progress.update(() => messages.waiting(Math.floor(io.elapsedMs() / 1000)));
   const ensemble = await createEnsembleFor(plan, { keep, zookeeper, env: io.env, onWait }).catch((error) => {
@@ -125,19 +125,22 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const intro = isOnlyPrelude && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
   const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
   const isBoard = options.format === "table";
-  // In other formats, standard output is only the trace. `--quiet` must not hide a negative verdict.
+  // Keep standard output for the trace alone, and print the verdict to standard error. `--quiet` hides only an
+  // agreement.
   if (!isBoard) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
-  // The verdict ends the board, where `| head` or `--output` would hide a contradiction.
+  // The verdict is printed below the table, where `| head` or `--output` could hide it. So also report a contradiction
+  // on standard error.
   else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
     notices.printError(messages.contradiction);
   }
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    // The board of the prelude would show zxids that are not in the scenario.
+    // Omit the table if the only election was the one that set up the initial leader. Its zxids are not those of the
+    // scenario.
     const isOmitted = isBoard && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isBoard) output.write(isOmitted ? report : `\n${report}`);
-    // This skips the pager, which would block the proxies between the servers.
+    // Flush the output to bypass the pager. An open pager would block the proxies that connect the running servers.
     if (options.stay) output.flush();
   });
   return { agreement: exitCode.done, contradiction: exitCode.negative, unfinished: exitCode.undecided }[verdict.kind];

@@ -148,7 +148,10 @@ async function teach(first: number | undefined, options: Options, context: Comma
   }
 }
 
-/** Returns the number of the lesson to continue with: the one in progress, or else the one after it. */
+/**
+ * Returns the number of the lesson to open next: the last started lesson if it is unfinished, otherwise the following
+ * lesson.
+ */
 function nextAfter({ at, done }: LessonProgress): number {
   const next = done[at] === undefined ? at : at + 1;
   return Math.min(Math.max(next, 1), lessonIds.length);
@@ -176,7 +179,10 @@ async function askForLesson(next: number, { screen, texts }: PromptSession): Pro
   }
 }
 
-/** Prints a lesson's text on one screen with its table. The legend moves below the table if there is no room above. */
+/**
+ * Prints a lesson's text and its table of votes on one screen. If the legend does not fit too, it is printed below the
+ * table.
+ */
 async function printLesson(text: string, board: string, screen: Screen): Promise<void> {
   const [legend = "", table = "", ...footer] = board.trimEnd().split("\n\n");
   const toText = (paragraphs: readonly string[]) => paragraphs.map((paragraph) => `\n${paragraph}\n`).join("");

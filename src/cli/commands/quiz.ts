@@ -62,7 +62,7 @@ export const quizCommand: CommandDefinition<string | undefined, QuizOptions> = {
   run,
 };
 
-/** The questions of a quiz. `of` is their number, or undefined if they never end. */
+/** The questions of a quiz. `of` is the number of questions, or undefined for an endless quiz. */
 interface QuizPlan {
   readonly questions: AsyncIterable<QuizQuestion> | readonly QuizQuestion[];
   readonly of: number | undefined;
@@ -96,7 +96,9 @@ async function run(scenario: string | undefined, options: QuizOptions, context: 
   return isRight ? exitCode.done : exitCode.negative;
 }
 
-/** Builds the questions about one election. Logs of standalone servers have none. */
+/**
+ * Builds a quiz about one election. Returns `NoElection` for the logs of standalone servers, which hold no elections.
+ */
 async function quizOnOneElection(
   scenario: string | undefined,
   options: QuizOptions,
@@ -108,8 +110,7 @@ async function quizOnOneElection(
   if ("standalone" in named) return named;
   const { source, arguments: words } = named;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
-  // Build the arguments with which the user can rerun the scenario. A trace has no scenario to simulate, so it gets
-  // none.
+  // Build the command-line arguments that rerun the scenario. They are undefined if the input is a trace.
   const again = cluster && (words ?? clusterToArguments(cluster));
   const style = resolveStyle(options, context);
   const look = { language: style.messages.language, ascii: style.ascii };
@@ -180,7 +181,7 @@ function parseAnswers(text: string, questions: readonly QuizQuestion[]): (string
 async function runSession({ questions, of, cluster, open }: QuizPlan, session: PromptSession, io: Io): Promise<void> {
   const { texts } = session;
   const { right, asked, stopped } = await askQuestions(questions, of, session);
-  // The score is printed directly, because the screen prints nothing after the user has quit.
+  // Write the score directly to standard output, because `Screen` ignores output after the user has quit.
   const score: Block = { kind: "line", text: texts.words.score(right, asked), tone: "strong" };
   if (asked > 0) io.stdout.write(`\n${renderBlocks([score], "text", session.style)}`);
   else if (!stopped) await printBlocks(session, [{ kind: "line", text: texts.words.nothing }]);

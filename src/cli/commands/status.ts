@@ -45,7 +45,10 @@ function parseTimeout(text: string): number {
   throw optionValueError("timeout", ["milliseconds", 1, maxTimeoutMs], text);
 }
 
-/** Parses the value of `--watch`. In `--watch zk1:2181`, the value is really a server. */
+/**
+ * Parses the optional value of `--watch`, an interval in seconds. A value such as `zk1:2181` is treated as a server
+ * address.
+ */
 function parseWatch(value: string | true): { readonly intervalMs: number; readonly servers: readonly string[] } {
   if (value === true) return { intervalMs: 1000, servers: [] };
   if (!/^-?\d*\.?\d+[a-z]{0,3}$/.test(value)) return { intervalMs: 1000, servers: [value] };
@@ -87,7 +90,7 @@ async function printScenario(
     io.stderr.write(`zk-elect: ${statusMessagesOf(language).yaml.impossible}\n`);
     return verdict === "problems" ? exitCode.negative : exitCode.undecided;
   }
-  // The file repeats the caveats as comments, but nobody sees those in a pipe.
+  // Also print the caveats to standard error. The YAML has them as comments, but the user does not see piped YAML.
   for (const caveat of scenario.caveats) io.notes.write(`zk-elect: ${caveat}\n`);
   await writeOutput(io, options.output, (output) => output.write(scenario.yaml));
   return verdictCode[verdict];

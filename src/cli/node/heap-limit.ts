@@ -1,5 +1,5 @@
 /**
- * Tunes V8's garbage collector for long logs and large ensembles. By default, V8 uses twice the memory and is no
+ * Tunes V8's garbage collector for long logs and large ensembles. Without tuning, V8 uses twice the memory and is no
  * faster.
  */
 
@@ -47,7 +47,7 @@ function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8):
 }
 
 /**
- * The garbage collector is tuned for a simulation with more servers than this, because such an election allocates very
+ * The number of servers above which the garbage collector is tuned. Simulating such a large election allocates very
  * many short-lived objects.
  */
 const largeEnsemble = 200;

@@ -1,4 +1,7 @@
-/** Time without data after which a stream counts as idle, in ms. A producer that is merely busy is usually faster. */
+/**
+ * A stream counts as idle after this many ms without data. A busy program that writes to the stream usually pauses for
+ * less.
+ */
 const idleMs = 1500;
 
 /**

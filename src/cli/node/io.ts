@@ -144,7 +144,7 @@ function isRegular(file: string): boolean {
 const maxNameBytes = 255;
 
 function find(file: string): "file" | "directory" | undefined {
-  // An inline scenario can be longer than any file name, which would make `stat` fail.
+  // The argument may be an inline scenario that is too long for a file name. Skip `stat`, which would throw for it.
   if (/\s/.test(file) && file.split(/[\\/]/).some((name) => Buffer.byteLength(name) > maxNameBytes)) return undefined;
   const found = fs.statSync(file, { throwIfNoEntry: false });
   if (!found) return undefined;
@@ -152,8 +152,9 @@ function find(file: string): "file" | "directory" | undefined {
 }
 
 /**
- * Creates a sink for standard output or standard error. It uses Node's stream only to get a terminal's width, because
- * opening the stream makes a pipe non-blocking. A width of 0, as under `script` or in a container, counts as unknown.
+ * Creates a sink for standard output or standard error. Node's stream is opened only for a terminal, to get the width,
+ * because opening the stream would make a pipe non-blocking. A width of 0, as under `script` or in a container, counts
+ * as unknown.
  */
 function createSink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
   const isTTY = isTerminal(fd);

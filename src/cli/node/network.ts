@@ -3,7 +3,10 @@ import { connect, isIP, type Socket } from "node:net";
 import type { SecureContext } from "node:tls";
 import type { ClientOptions, Network, Reply, Request, Send } from "../../live/network.ts";
 
-/** The longest accepted response. The longest real one, to `mntr`, is about 20 KB and grows with the top-level znodes. */
+/**
+ * The maximum size of a server's response, in bytes. The largest real response is that to `mntr`: about 20 KB, or more
+ * with many top-level znodes.
+ */
 export const maxResponseBytes = 1 << 20;
 
 export const nodeNetwork: Network = {
@@ -35,7 +38,8 @@ async function send(request: Request, timeoutMs: number, secureContext: SecureCo
       socket.on("data", (chunk) => exchange.add(chunk));
       socket.on("end", () => exchange.end());
       socket.on("error", (error) => exchange.fail(error));
-      // Nothing may follow the four letters: the server resets a connection that has unread bytes.
+      // Send only the four-letter command, without a newline. The server resets the connection if any bytes remain
+      // unread.
       socket.write(request.word);
       return;
     }
@@ -50,7 +54,10 @@ async function send(request: Request, timeoutMs: number, secureContext: SecureCo
   });
 }
 
-/** Collects one response within the limits of time and size, and classifies a failure by how far the connection got. */
+/**
+ * Reads one response from a server, with a timeout and a size limit. A failure is classified by the phase in which it
+ * occurs: connecting, TLS handshake or reading.
+ */
 class Exchange {
   #phase: "connecting" | "handshake" | "open" = "connecting";
   #bytes = 0;
@@ -88,7 +95,8 @@ class Exchange {
   fail(error: unknown): void {
     const code = errorCodeOf(error);
     if (this.#phase === "connecting") this.finish({ failure: "connect", code });
-    // With TLS 1.3, a server rejects the client's certificate after the client has finished the handshake.
+    // An SSL error after the handshake is a TLS failure too. With TLS 1.3, the server rejects a client certificate only
+    // then.
     else if (this.#phase === "handshake" || code.startsWith("ERR_SSL_")) this.finish({ failure: "tls", code });
     // The codes of Node's HTTP parser start with HPE.
     else if (code.startsWith("HPE_")) this.finish({ failure: "malformed" });

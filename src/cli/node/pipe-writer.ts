@@ -5,8 +5,9 @@ import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 const writeModeMask = 0o3;
 
 /**
- * Returns whether a process other than an ancestor has standard input open for writing, as `a` does in `a | zk-elect`.
- * A pipe that only an ancestor holds is probably unused. Returns false if /proc is not available.
+ * Returns whether another process writes to the pipe on standard input, as `cat` does in `cat file | zk-elect`.
+ * Ancestor processes are ignored, because they often leave an unused pipe open. Returns false if /proc is not
+ * available.
  */
 export function hasPipeWriter(): boolean {
   const pipe = linkOf("self", "0");
@@ -28,7 +29,8 @@ function parentOf(pid: string): string | undefined {
   return /^PPid:\s*(\d+)/m.exec(textOf(`/proc/${pid}/status`))?.[1];
 }
 
-// The helpers below ignore errors: a process can exit at any time, and other users' processes are not readable.
+// The functions below ignore errors from /proc: a process can exit at any time, and other users' processes are not
+// readable.
 
 function entries(folder: string): string[] {
   try {

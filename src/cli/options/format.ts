@@ -4,7 +4,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 
-/** The formats that a file extension can mean. `--format` accepts these extensions too. */
+/** The output formats for each file extension. `--format` also accepts an extension as a format name, such as `md`. */
 const formatsByExtension: Readonly<Record<string, readonly string[]>> = {
   svg: ["svg"],
   html: ["html"],
@@ -23,7 +23,7 @@ const formatsByExtension: Readonly<Record<string, readonly string[]>> = {
 export function resolveFormatName<T extends string>(typed: string, known: readonly T[]): T | undefined {
   const name = typed.toLowerCase();
   const others = Object.hasOwn(formatsByExtension, name) ? (formatsByExtension[name] ?? []) : [];
-  // "text" means "table" only for commands that have no text format.
+  // If the command has no "text" format, treat "text" and "txt" as "table".
   const meant = [name, ...others, ...(/^te?xt$/.test(name) ? ["text", "table"] : [])];
   return meant.flatMap((one) => known.find((each) => each === one) ?? [])[0];
 }

@@ -18,7 +18,8 @@ export function langOption(): Option {
     // Also accept a locale name such as zh_CN.UTF-8.
     const language = parseLanguageName(normalizeLanguageName(text));
     if (language) return language;
-    // Any two-letter code is close to every other, so list all languages instead of suggesting one.
+    // For a two-letter code, list all languages. A "did you mean" suggestion would be arbitrary, because all such codes
+    // look similar.
     const isShort = text.length <= 2;
     const fault: ErrorCode = isShort
       ? ["unknownOf", "language", quote(text), languages]

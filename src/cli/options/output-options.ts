@@ -71,8 +71,9 @@ export interface TextOptions<Format extends string> {
 }
 
 /**
- * Adds the `TextOptions` to a command. If both `--json` and `--format` are given, the last one wins. `--format
- * document` (JSON with `type` and `version`) is always accepted, and means `json` if it is not in `formats`.
+ * Adds the `TextOptions` to a command. If both `--json` and `--format` are given, the last one wins. Every command
+ * accepts the format `document` (JSON with `type` and `version`). If `formats` does not list that format, `json` is
+ * used instead.
  *
  * @param formats the supported formats; the first is the default
  */
@@ -144,7 +145,10 @@ export function parseSids(text: string): number[] {
 
 const pipeWidth = 80;
 
-/** Returns the output style. It adapts to a terminal, and is fixed for a pipe or a file. */
+/**
+ * Returns the output style: language, width, symbols and colour. The width and symbols adapt to a terminal, and are
+ * fixed for a pipe or a file.
+ */
 export function resolveStyle(
   options: Pick<TraceOutputOptions, "ascii" | "color" | "output">,
   { io, language }: { readonly io: Io; readonly language: Language },

@@ -20,7 +20,10 @@ const singleUseFlags = {
 
 type SingleUseFlag = keyof typeof singleUseFlags;
 
-/** The parsed scenario flags: all values given for each single-use flag, and the step flags in command-line order. */
+/**
+ * The scenario flags as Commander parses them. Each single-use flag keeps all its values, so that a repeated flag can
+ * be reported. `steps` holds flags such as `--fail`, in command-line order.
+ */
 export type ScenarioOptions = { readonly [Flag in SingleUseFlag]?: readonly string[] } & {
   readonly steps?: readonly StepFlag[];
 };

@@ -14,7 +14,7 @@ import type { CommandContext } from "./command-context.ts";
 import { formatLocatedError } from "./notices.ts";
 import { ProgressLine } from "./progress.ts";
 
-/** If many log files have the same warning, it is printed for this many of them. The rest are only counted. */
+/** The maximum number of log files for which the same warning is printed. Further files are only counted. */
 const maxFilesPerWarning = 10;
 
 /** Adds to a command's context the ability to print progress and warnings while logs are read. */
@@ -79,7 +79,7 @@ export class LogNotices implements LogListener {
     this.printError(formatLocatedError(error, this.#language));
   }
 
-  /** Prints a warning. If many files have the same one, only the first files are named. */
+  /** Prints a warning about a log file. The same warning is printed for at most `maxFilesPerWarning` files. */
   warn(warning: LogWarning): void {
     const { file, line, args } = warning;
     if (args[0] === "told") return;

@@ -16,7 +16,10 @@ import type { CommandContext } from "./command-context.ts";
 /** The parts of an election's result that decide which follow-up commands are suggested, such as `--why-not 4`. */
 export interface ElectionEnding {
   readonly leader: number | null;
-  /** The running voter with the highest sid, if it lost. Many users expect it to win. */
+  /**
+   * The highest sid among the running voters, if that server lost the election. Many users expect the highest sid to
+   * win.
+   */
   readonly rival: number | undefined;
   /** The highest sid among the voters that are down. */
   readonly absent: number | undefined;
@@ -54,7 +57,10 @@ interface Shown {
   readonly isZooKeeper: boolean;
   /** Whether the output already shows every message. */
   readonly messages: boolean;
-  /** The cluster, if the default example was run. The suggestions then show how to write it with flags. */
+  /**
+   * The cluster of the default example, if that example was run. The suggested commands then show the flags that define
+   * the same cluster.
+   */
   readonly fromFlags: Cluster | undefined;
 }
 

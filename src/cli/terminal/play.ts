@@ -34,9 +34,13 @@ export async function playBoard(text: string, language: Language, io: Io): Promi
   await screen.printParagraphs(`\n${parts.headline}${parts.footer}`);
 }
 
-/** Renders the board up to a row. If it is too tall, the legend is dropped first, and then the oldest rows. */
+/**
+ * Renders the first `shown` rows of the election table. If the result is taller than the screen, the legend is dropped
+ * first, and then the oldest rows.
+ */
 function renderFrame({ legend, columnHeadings, rows }: BoardParts, shown: number, screen: Screen): string {
-  // Enter adds a line. The frame must still be in view then, or it could not be erased.
+  // Leave one spare line for the user's Enter. Otherwise the top of the frame would scroll away and could not be
+  // erased.
   const fits = (frame: string) => screen.heightOf(frame) < screen.capacity;
   const from = (first: number) => columnHeadings + rows.slice(first, shown).join("");
   if (fits(legend + from(0))) return legend + from(0);
@@ -52,7 +56,7 @@ const colourEscape = /\p{Cc}\[[\d;]*m/gu;
 function splitBoard(text: string): BoardParts | undefined {
   const lines = text.split(/(?<=\n)/);
   const plain = lines.map((line) => line.replace(colourEscape, "").trimEnd());
-  // The column headings are indented by the width of the row labels.
+  // Find the line of column headings (S1, S2, …). Its indentation equals the width of the row labels.
   const head = plain.findIndex((line) => /^ {4,}S\d+/.test(line));
   if (head < 0) return undefined;
   const labelWidth = plain[head]?.search(/\S/) ?? 0;

@@ -20,7 +20,7 @@ export interface Score {
   readonly stopped: boolean;
 }
 
-/** Prints blocks, on one screen if they fit one. */
+/** Prints blocks of text, and keeps them together on one screen if possible. */
 export function printBlocks({ screen, style }: PromptSession, blocks: readonly Block[]): Promise<void> {
   return screen.print(blocksToText(blocks, style));
 }
@@ -49,7 +49,10 @@ export async function askQuestions(
   return { right, asked, stopped: false };
 }
 
-/** Returns the key that the user chose, "" to reveal the answer, or undefined to quit. */
+/**
+ * Prompts for an answer and returns its letter. Returns "" if the user only presses Enter, and undefined if the user
+ * quits.
+ */
 async function askForChoice({ choices }: QuizQuestion, session: PromptSession): Promise<string | undefined> {
   const { screen, texts } = session;
   const keys = choices.map(({ key }) => key);

@@ -6,7 +6,10 @@ import { widthOf } from "../../render/text-width.ts";
 /** A prompt takes two lines: an empty one, and the one on which the user types. */
 const promptHeight = 2;
 
-/** An interactive terminal. It waits for Enter before text that the user has not seen would scroll out of view. */
+/**
+ * An interactive terminal that prints one screenful at a time. It waits for Enter so that unread text does not scroll
+ * out of view.
+ */
 export class Screen {
   readonly #io: Io;
   readonly #language: Language;
@@ -40,7 +43,10 @@ export class Screen {
     return lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0);
   }
 
-  /** Prints whole lines, on one screen if they fit one. Prints nothing once the user has quit. */
+  /**
+   * Prints complete lines of text, and keeps them together on one screen if possible. Prints nothing once the user has
+   * quit.
+   */
   async print(text: string): Promise<void> {
     const height = this.heightOf(text);
     if (height > this.capacity) {
@@ -59,7 +65,7 @@ export class Screen {
     this.#used += height;
   }
 
-  /** Prints text that may continue on the next screen after any of its paragraphs. */
+  /** Prints text paragraph by paragraph, so that a new screen can start between any two paragraphs. */
   async printParagraphs(text: string): Promise<void> {
     for (const paragraph of splitIntoParagraphs(text)) await this.print(paragraph);
   }
@@ -76,7 +82,7 @@ export class Screen {
     return this.#hasQuit ? undefined : line;
   }
 
-  /** Erases the screen that the user has just replied to, so that the next one takes its place. */
+  /** Erases the text and the prompt that the user has just replied to, so that new output replaces them. */
   erase(): void {
     // Move the cursor up, and erase everything below it.
     this.#io.stdout.write(`\u001b[${this.#previous}A\u001b[J`);

@@ -46,7 +46,10 @@ export async function createTracePrinter(
   };
 }
 
-/** Creates a printer for the HTML page. The page of a simulated election can also run it again. */
+/**
+ * Creates a printer that renders a trace as an HTML page. For a simulated ZooKeeper election, the page includes the
+ * scenario, so that the browser can simulate it again.
+ */
 export async function createPagePrinter(
   system: ProtocolService,
   options: Omit<Partial<TraceOutputOptions>, "format">,

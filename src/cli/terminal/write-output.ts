@@ -19,7 +19,9 @@ export class Output {
    */
   #terminal: Terminal | undefined;
 
-  /** @param begins called before each write to standard output, for example to erase a progress line */
+  /**
+   * Opens the output. `begins` is called before each write to standard output, for example to erase a progress line.
+   */
   constructor(io: Io, file: string | undefined, begins: () => void = () => undefined) {
     const isPaged = io.stdout.rows !== undefined && io.env["ZK_ELECT_PAGER"] !== "";
     this.#terminal = isStdout(file) && isPaged ? io.stdout : undefined;
@@ -75,7 +77,7 @@ export class Output {
 /**
  * Runs an action that writes output. An output file is kept only if the action succeeds.
  *
- * @param begins see {@link Output}
+ * @param begins called before each write to standard output
  */
 export async function writeOutput<T>(
   io: Io,

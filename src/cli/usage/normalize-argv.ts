@@ -65,7 +65,9 @@ export function moveCommandFirst(typed: readonly string[]): {
   return { argv: [command, ...argv.slice(0, length), ...rest], isQuiet, env };
 }
 
-/** Groups of option names that are interchangeable. Each command defines one name of a group. */
+/**
+ * Groups of interchangeable option names. A command defines one name from a group, and the other names work as aliases.
+ */
 const synonyms: readonly (readonly string[])[] = [
   ["--round", "--rounds"],
   ["--protocol", "--protocols"],

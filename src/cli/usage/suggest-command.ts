@@ -10,16 +10,16 @@ import { resolveStyle } from "../options/output-options.ts";
 import { addSuggestion } from "./suggest-option.ts";
 
 /**
- * Improves a usage error with a suggestion. For an unknown command, it suggests a command that accepts those words as
- * input.
+ * Adds a suggestion to a usage error. If the user typed a term or question instead of a command, suggests the command
+ * that can answer it.
  */
 export async function addCommandSuggestion(error: unknown, argv: readonly string[], io: Io): Promise<unknown> {
   const end = argv.findIndex((word) => word.startsWith("-"));
   const words = end === -1 ? argv : argv.slice(0, end);
   const known = addSuggestion(error, argv, io);
   const isUnknown = error instanceof CommanderError && error.code === "commander.unknownCommand";
-  // Keep the ordinary error unless the command is unknown. For one or two words, also keep a "did you mean" suggestion
-  // if there is one.
+  // Look for a matching command only after an "unknown command" error. For one or two words, a "did you mean"
+  // suggestion takes precedence.
   if (!isUnknown || (known !== error && words.length < 3)) return known;
   const command = await findCommandFor(words, io);
   if (!command) return known;

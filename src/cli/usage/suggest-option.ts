@@ -58,7 +58,10 @@ function detectFileAsFormat({ faults }: InputError, argv: readonly string[], io:
   return file !== undefined && isFile(file, io) ? suggestFileArgument(file, argv) : undefined;
 }
 
-/** Patterns for the options that take a list, each with a pattern for one value. */
+/**
+ * The options that take a comma-separated list. Each pair has a pattern for the option's name and a pattern for one
+ * list item.
+ */
 const listOptions: readonly (readonly [option: RegExp, value: RegExp])[] = [
   [
     /^--(?:servers?|zxid|epoch|observers|down|start|fail|restart|pause|resume|wipe|partition)$/,

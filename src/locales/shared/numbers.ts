@@ -28,8 +28,8 @@ const maxQuarters = 104;
 const maxDriftMs = 5000;
 
 /**
- * Formats a clock offset as a time zone difference, such as "5 h 30 min". Zones differ by whole quarter hours, so any
- * other offset means a wrong clock and returns undefined.
+ * Formats a clock offset as a time zone difference, such as "5 h 30 min". Returns undefined unless the offset is close
+ * to a whole number of quarter hours, because only then can a time zone explain it.
  */
 export function formatZoneDifference(ms: number): string | undefined {
   const quarters = Math.round(Math.abs(ms) / quarterMs);

@@ -23,16 +23,15 @@ export interface OutagePhaseMessages {
 
 /** A summary of the outages that lasted until a scenario step restored servers or the network. */
 export interface RevivedOutages {
-  /** The servers whose start, restart or resume ended the outage. Empty if several outages ended that way. */
+  /** The servers whose start, restart or resume ended the outage. Empty if this summary covers several outages. */
   readonly sids: readonly number[];
   /**
-   * True if every outage that a scenario step ended was ended by bringing back servers, rather than by repairing the
-   * network.
+   * True if all of these outages ended because servers came back. False if any ended because the network was repaired.
    */
   readonly isServers: boolean;
   /**
-   * The longest time from the scenario step that restored servers or the network until service resumed, in ms, already
-   * formatted.
+   * The longest time that service took to resume after the servers or the network were restored. It is in ms, and
+   * already formatted.
    */
   readonly ms: string;
   readonly times: number;
@@ -40,8 +39,8 @@ export interface RevivedOutages {
 }
 
 /**
- * Splits outages into those that the ensemble ended by itself (`timed`), and a summary of those that lasted until a
- * scenario step restored servers or the network (`revived`).
+ * Splits outages into two kinds. `timed` lists the outages from which the ensemble recovered by itself. `revived`
+ * summarizes the outages that lasted until a scenario step restored servers or the network.
  */
 export function splitOutages(outages: readonly Outage[]) {
   return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };
@@ -68,8 +67,8 @@ export interface OutageTotal {
   readonly times: number;
   readonly isEach: boolean;
   /**
-   * True if the outages' duration is only a lower bound, because one began an unknown time before its timeout was
-   * reported.
+   * True if `ms` is only a lower bound. This happens if an outage was noticed through a timeout, and its real start is
+   * unknown.
    */
   readonly isMore: boolean;
 }

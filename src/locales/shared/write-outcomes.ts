@@ -3,8 +3,8 @@ import type { Difference, Group } from "../../compare/difference-types.ts";
 type Fate = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
 
 /**
- * For `compare`: splits the protocols into groups by what happened to uncommitted writes, and a list of those that lost
- * committed writes. The report has one sentence for each.
+ * Splits the compared protocols by what happened to a write. `committed` lists the protocols that lost a committed
+ * write. `uncommitted` groups the other protocols by what happened to an uncommitted write.
  */
 export function splitWriteOutcomes(groups: readonly Group<Fate>[]) {
   const uncommitted = groups.filter(

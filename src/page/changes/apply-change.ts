@@ -1,4 +1,4 @@
-/** Applies a user's change to a scenario, so that everything before the change's moment stays as it was. */
+/** Applies a user's change to a scenario. The simulation up to the time of the change stays the same. */
 import { pathToLocation } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
@@ -20,8 +20,8 @@ export function toCluster(description: unknown): Cluster | undefined {
 }
 
 /**
- * Returns the changed cluster, or undefined if the change is impossible. The title, the source and the expected leader
- * are dropped, because they may no longer hold.
+ * Returns the cluster with a user's change applied, or undefined if the change is impossible. The scenario's `title`,
+ * `source` and `expect` are dropped, because the change may make them wrong.
  */
 export function applyChange(original: Cluster, change: Change): Cluster | undefined {
   const { title: _title, source: _source, expect: _expect, ...cluster } = original;
@@ -29,7 +29,10 @@ export function applyChange(original: Cluster, change: Change): Cluster | undefi
   return changed && toCluster(serializeCluster(changed));
 }
 
-/** A plain number is a counter in the epoch of the server's zxid, because the page usually shows only the counter. */
+/**
+ * Returns the cluster with a new zxid for one server. A plain number such as `9` replaces only the counter and keeps
+ * the epoch, because the page usually shows only the counter.
+ */
 function withZxid(cluster: Cluster, { sid, zxid: text }: ChangedZxid): Cluster | undefined {
   const server = cluster.servers.find((one) => one.sid === sid);
   const isNumber = /^\d+$/.test(text);
@@ -42,7 +45,10 @@ function withZxid(cluster: Cluster, { sid, zxid: text }: ChangedZxid): Cluster |
   return { ...cluster, servers: cluster.servers.map((one) => (one === server ? changed : one)) };
 }
 
-/** Ends the running step at the change's moment, inserts the new step, and keeps the later steps that remain possible. */
+/**
+ * Inserts a user's step into the scenario. The step that is running at that time is cut short. Later steps are kept if
+ * they are still possible.
+ */
 function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   const { steps: count, ms } = change.at;
   const action = actionOf(change);
@@ -58,7 +64,8 @@ function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   if (!isPossible) return undefined;
   for (const step of cluster.steps.slice(count)) {
     const skipped = new Set<unknown>();
-    // The last part of an error's path is the position of the server in the step.
+    // Find the servers to which this step no longer applies. Each error's path ends with the server's index in the
+    // step.
     checkStepPreconditions(conditions, [step], {}, ({ path }) => skipped.add(path.at(-1)));
     const later =
       "sids" in step.action
@@ -86,7 +93,10 @@ function actionOf({ kind, sids }: InsertedStep): Action | undefined {
   };
 }
 
-/** A `wait` step runs for its own length even if `for` is shorter, so its length is reduced too. */
+/**
+ * Returns a step that ends after `ms`. A `wait` step also gets a shorter wait, because it would otherwise run past that
+ * limit.
+ */
 function endAfter({ action }: Step, ms: number): Step {
   return { action: action.kind === "wait" ? { ...action, ms: Math.min(action.ms, ms) } : action, forMs: ms };
 }

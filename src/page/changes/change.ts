@@ -1,18 +1,21 @@
-/** The changes that a user can make to a scenario on the page, and their form in the address. */
+/** Defines the changes that a user can make to a scenario on the page, and how they are written in the URL. */
 import type { Moment, Scene } from "../../render/animation/animation.ts";
 import type { Presence } from "../../trace/trackers/server-status.ts";
 
 const serverActions = ["start", "fail", "restart", "pause", "resume"] as const;
 export type ServerAction = (typeof serverActions)[number];
 
-/** A step that the user inserts. `sids` is one server, both ends of a cut link, one side of a split, or empty. */
+/**
+ * A scenario step that the user inserts. `sids` holds the affected server, both ends of a `cut`, or one side of a
+ * `split`. It is empty for `heal`.
+ */
 export interface InsertedStep {
   readonly kind: ServerAction | "cut" | "split" | "heal";
   readonly sids: readonly number[];
   readonly at: Moment;
 }
 
-/** A different zxid for a server before the first step, as the user typed it. */
+/** A change to a server's initial zxid. `zxid` is the text that the user typed. */
 export interface ChangedZxid {
   readonly kind: "zxid";
   readonly sid: number;
@@ -21,7 +24,10 @@ export interface ChangedZxid {
 
 export type Change = InsertedStep | ChangedZxid;
 
-/** The steps that are possible for a server. `stopped` means that it refuses to start with the data on its disk. */
+/**
+ * The actions that are possible for a server in each state. A `stopped` server refuses to start with the data on its
+ * disk, so no action is possible.
+ */
 export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
   off: ["start"],
   up: ["fail", "pause"],
@@ -30,7 +36,10 @@ export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
   stopped: [],
 };
 
-/** Adds a change. The user's steps that come later in the run are dropped, because they were made for another past. */
+/**
+ * Adds a change to the user's list of changes. A new step removes the user's later steps, because they may no longer
+ * make sense.
+ */
 export function addChange(changes: readonly Change[], added: Change): Change[] {
   const stays = (old: Change) =>
     added.kind === "zxid"
@@ -46,7 +55,10 @@ export function findSceneAfter(scenes: readonly Scene[], change: Change): number
   return index < 0 ? scenes.length - 1 : index;
 }
 
-/** Returns the index of the last scene at or before the moment of a change, in the run without that change. */
+/**
+ * Returns the index of the last scene at or before the time of a change. `scenes` must come from the run without that
+ * change.
+ */
 export function findSceneBefore(scenes: readonly Scene[], change: Change): number {
   if (change.kind === "zxid") return 0;
   const { steps, ms = Number.POSITIVE_INFINITY } = change.at;
@@ -56,7 +68,10 @@ export function findSceneBefore(scenes: readonly Scene[], change: Change): numbe
   return Math.max(0, scenes.findLastIndex(isEarlier));
 }
 
-/** Formats changes for the address, as in `zxid-4-9,fail-5@1,cut-1-2@2-1ms`. The number after `@` counts steps. */
+/**
+ * Formats the user's changes for the URL, as in `zxid-4-9,fail-5@1,cut-1-2@2-1ms`. The number after `@` is the number
+ * of scenario steps that precede the change.
+ */
 export function formatChanges(changes: readonly Change[]): string {
   const format = (change: Change) => {
     if (change.kind === "zxid") return `zxid-${change.sid}-${change.zxid}`;

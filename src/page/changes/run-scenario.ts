@@ -15,12 +15,15 @@ interface Trace {
 
 export interface SimulatedRun {
   readonly cluster: Cluster;
-  /** The requested changes that were possible. */
+  /** The user's changes that were applied. Impossible changes are left out. */
   readonly changes: readonly Change[];
   trace(): Trace;
 }
 
-/** Skips each change that is impossible or exceeds a limit. Returns undefined if the scenario itself is invalid. */
+/**
+ * Simulates a scenario with the user's changes. A change is skipped if it is impossible or makes the simulation exceed
+ * a limit. Returns undefined if the scenario itself is invalid.
+ */
 export function runScenario(description: unknown, requested: readonly Change[]): SimulatedRun | undefined {
   const original = toCluster(description);
   if (!original) return undefined;
@@ -30,7 +33,8 @@ export function runScenario(description: unknown, requested: readonly Change[]):
     cluster = changed ?? cluster;
     return changed !== undefined;
   });
-  // The page may already have the animation of the unchanged scenario, so a large one should not delay its start.
+  // Without changes, simulate only on demand. The page may already have the animation, and a large simulation would
+  // delay its start.
   if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
   try {
     const trace = recordTrace(cluster);

@@ -1,4 +1,7 @@
-/** Writes a cluster as a scenario file. The page has no room for a YAML library, and needs only flow style. */
+/**
+ * Writes a cluster as a YAML scenario file. It uses no YAML library, to keep the page small, and writes nested values
+ * in flow style (`{ sid: 1 }`).
+ */
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { serializeCluster } from "../../scenario/normalize/serialize.ts";
 import { readZxid, shortZxid } from "../../zxid.ts";

@@ -1,6 +1,7 @@
 /**
- * The drawing of the cluster: servers, links, splits and travelling votes. The attributes describe the finished picture,
- * and page.css only animates the way to it. So reduced motion and the PNG show the same facts.
+ * Draws the cluster: servers, links, network partitions and votes in transit. The SVG attributes describe the final
+ * picture, and page.css only adds the transitions. The picture is therefore also complete without animations, and when
+ * saved as a PNG.
  */
 import { useMemo } from "preact/hooks";
 import { type Animation, maxLinkedServers, type Scene } from "../../render/animation/animation.ts";
@@ -17,7 +18,7 @@ import { useSize } from "./use-size.ts";
 interface Props {
   readonly animation: Animation;
   readonly scene: Scene;
-  /** The scene whose states are drawn. It is the previous one while votes are on their way. */
+  /** The scene from which the servers' states are drawn. While votes are still moving, this is the previous scene. */
   readonly shown: Scene;
   readonly messages: PageMessages;
   /** The columns of the selected servers. */
@@ -63,7 +64,7 @@ export function ClusterView({ animation, scene, shown, messages, marked, canPick
   );
 }
 
-/** Shades each side of a split, and draws a zigzag between neighbouring sides. */
+/** Shades each side of a network partition, and draws a zigzag between adjacent sides. */
 function Sides({ layout: { sides } }: { readonly layout: ClusterLayout }) {
   return (
     <g>
@@ -111,7 +112,10 @@ function Links({ scene, layout }: { readonly scene: Scene; readonly layout: Clus
   );
 }
 
-/** A link that is cut in one direction has an arrowhead in that direction. */
+/**
+ * Draws a cut network link as a dashed line with a cross. If only one direction is cut, an arrowhead shows that
+ * direction.
+ */
 function Cut({ cut, layout }: { readonly cut: CutLink; readonly layout: ClusterLayout }) {
   const [start, end] = lineBetween(layout, cut.from, cut.to);
   const { x, y } = along(start, end, 0.5);

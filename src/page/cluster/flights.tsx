@@ -1,4 +1,7 @@
-/** Draws the messages of a scene. Each has a trail from its sender, and a label that travels along the trail. */
+/**
+ * Draws the messages of a scene. Each message has a line from its sender (the "trail"), and a label that moves along
+ * that line.
+ */
 import { useMemo } from "preact/hooks";
 import type { Fate, Scene } from "../../render/animation/animation.ts";
 import type { PageMessages } from "../../render/animation/page-data.ts";
@@ -17,13 +20,16 @@ import {
 
 interface Look {
   readonly colour: Colour;
-  /** The colour of the text on a filled label. Without it, the label is outlined. */
+  /** The text colour of a message's label, if the label is filled. If absent, the label is only outlined. */
   readonly onColour?: Colour;
-  /** The mark at the end of the trail. Without one, the trail ends at the label. */
+  /** The symbol at the end of a message's line. If absent, the line ends at the message's label. */
   readonly end?: "arrow" | "bar" | "cross";
 }
 
-/** Each fate differs in shape too, so colour is never the only signal. */
+/**
+ * How a message is drawn for each outcome. The outcomes differ in shape as well as in colour, for readers who cannot
+ * distinguish the colours.
+ */
 const looks: Readonly<Record<Fate, Look>> = {
   sent: { colour: "text" },
   adopted: { colour: "changed", onColour: "onChanged", end: "arrow" },
@@ -89,7 +95,7 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
   const { colour, onColour } = looks[fate];
   const isFilled = onColour !== undefined || text === "";
   return (
-    // The dot of a lost message vanishes at its cross.
+    // Hide a lost message that is drawn as a dot once it reaches the cross that marks the loss.
     <g
       class="flight"
       opacity={fate === "lost" && text === "" ? 0 : 1}
@@ -114,11 +120,12 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
   );
 }
 
-/** Names the kinds of message in the scene. */
+/** The legend that explains the line styles of the scene's messages, such as adopted or lost. */
 export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
   const { flights = [] } = scene;
   const fates = [...new Set(flights.map(({ fate }) => fate))];
-  // Other protocols name the kind of message, which has no short form and may not fit on a label.
+  // For protocols other than ZooKeeper, show the message type in the legend, because it may not fit on the message's
+  // label.
   const kind = flights.find(({ short }) => short === undefined)?.text;
   return (
     <p class="legend quiet">

@@ -24,19 +24,25 @@ export interface ClusterLayout {
 }
 
 const maxRadius = 48;
-/** The space between a server and the edge of its area. It holds the selection ring and the label of the log. */
+/**
+ * The margin between a server and the edge of the drawing area. It leaves room for the selection ring and the label
+ * with the server's last write.
+ */
 const padding = 13;
 /** The space between two sides of a split. */
 const sideGap = 22;
 
-/** Puts each side of the network on a ring of its own, with the largest servers that leave room for messages. */
+/**
+ * Computes the positions and size of the servers. Each side of a network partition gets its own ring of servers. The
+ * servers are drawn as large as possible while leaving room for messages.
+ */
 export function layOutCluster(
   count: number,
   sides: readonly (readonly number[])[],
   size: Pick<Box, "width" | "height">,
 ): ClusterLayout {
   const groups = sides.length > 0 ? sides : [Array.from({ length: count }, (_, column) => column)];
-  // One or two servers need a single column. A ring needs more width, the more servers it has.
+  // Divide the width among the sides. One or two servers need a single column, and a larger ring needs more width.
   const weights = groups.map(({ length }) => (length <= 2 ? 1 : Math.sqrt(length)));
   const unit = Math.max(0, size.width - sideGap * (groups.length - 1)) / weights.reduce((sum, weight) => sum + weight);
   let left = 0;
@@ -49,7 +55,8 @@ export function layOutCluster(
     const rings = areas.map((area, at) =>
       placeServers(groups[at]?.length ?? 0, area, radius, count > maxLinkedServers),
     );
-    // The distance between neighbours, in radii. Servers give up room for messages only when they are small already.
+    // The minimum distance between neighbouring servers, in radii. Large servers need a larger distance, so the servers
+    // shrink before the room for messages does.
     const spacing = count > maxLinkedServers ? 2.3 : radius > 36 ? 3.4 : 2.8;
     const fitsWidth = areas.every(({ width }) => width >= 2 * radius + 8);
     if (radius > 4 && !(fitsWidth && rings.every((ring) => hasRoom(ring, spacing * radius)))) continue;
@@ -61,7 +68,10 @@ export function layOutCluster(
   }
 }
 
-/** Neighbours in the list are the closest pairs, both on a ring and in a grid. */
+/**
+ * Returns whether all points are at least `minDistance` apart. Only neighbouring points are compared, because they are
+ * the closest pairs in a ring or a grid.
+ */
 function hasRoom(points: readonly Point[], minDistance: number): boolean {
   const below = points.find(({ x, y }) => x === points[0]?.x && y !== points[0].y);
   const pairs = points.map((point, at) => [point, points[(at + 1) % points.length]] as const);
@@ -71,7 +81,8 @@ function hasRoom(points: readonly Point[], minDistance: number): boolean {
 }
 
 function placeServers(count: number, area: Box, radius: number, isGrid: boolean): Point[] {
-  // In a tall area, a triangle has more room if it points sideways. It points away from the split.
+  // In a tall area, rotate a triangle of three servers to point sideways, away from the partition. That gives the
+  // servers more room.
   const isLeftmost = area.x <= area.width / 2;
   const turn = count === 3 && area.height > area.width ? (isLeftmost ? -Math.PI / 2 : -Math.PI / 6) : 0;
   const width = Math.max(0, area.width - 2 * (radius + padding));
@@ -83,7 +94,7 @@ function placeServers(count: number, area: Box, radius: number, isGrid: boolean)
     const angle = (2 * Math.PI * at) / count + turn;
     return { x: Math.sin(angle), y: -Math.cos(angle) };
   });
-  // A ring may be stretched a little to fill its area.
+  // Stretch the ring of servers a little, to fill its area.
   const xs = spread(
     shape.map(({ x }) => x),
     area.x,
@@ -112,7 +123,10 @@ export function along(a: Point, b: Point, fraction: number): Point {
   return { x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction };
 }
 
-/** Returns the ends of the line between the rims of two servers, shifted to the right of its direction by `offset`. */
+/**
+ * Returns the start and end of the line between the edges of two servers' circles. `offset` shifts the line to the
+ * right, as seen from `from`.
+ */
 export function lineBetween({ centres, radius }: ClusterLayout, from: number, to: number, offset = 0): [Point, Point] {
   const [a = { x: 0, y: 0 }, b = a] = [centres[from], centres[to]];
   const length = distance(a, b) || 1;
@@ -124,29 +138,37 @@ export function lineBetween({ centres, radius }: ClusterLayout, from: number, to
   return [shift(along(a, b, rim)), shift(along(a, b, 1 - rim))];
 }
 
-/** A message with its path and the place where its label comes to rest. */
+/** A message in the cluster drawing, with its path and the final position of its label. */
 export interface PlacedFlight {
   readonly flight: Flight;
   readonly start: Point;
-  /** The receiver's rim, or the place where a lost message stops. */
+  /** The end of the message's path: the edge of the receiver's circle, or the point at which a lost message stops. */
   readonly end: Point;
   readonly box: Box;
-  /** The label. Empty if there is room only for a dot. */
+  /** The text of the message's label. Empty if the text does not fit, and the message is drawn as a dot. */
   readonly text: string;
 }
 
 export const flightFontSize = 14;
 
-/** The places to try for a label, as fractions of its path. A vote on its way stays nearer to its sender. */
+/**
+ * The positions to try for a message's label, as fractions of the way from sender to receiver. A message that has not
+ * arrived yet is placed nearer to its sender.
+ */
 const restingPlaces = {
   sent: [0.25, 0.18, 0.33, 0.12, 0.42, 0.5, 0.6, 0.7],
   arrived: [0.66, 0.58, 0.5, 0.74, 0.42, 0.34, 0.26, 0.18],
 };
 
-/** More messages than this are a crowd: they have thin trails, and all labels have the same form. */
+/**
+ * If a scene has more messages than this, their lines are drawn thin, and all labels are abbreviated in the same way.
+ */
 export const maxSingleFlights = 12;
 
-/** Places each label in the longest form in which it covers neither another label nor a server: full, short or a dot. */
+/**
+ * Places the label of each message so that it covers no server and no other label. The full text is tried first, then
+ * the short text, and then a dot.
+ */
 export function placeFlights(
   flights: readonly Flight[],
   cuts: readonly CutLink[],
@@ -159,9 +181,9 @@ export function placeFlights(
     const [start, rim] = lineBetween(layout, flight.from, flight.to, offset);
     return { flight, start, end: flight.fate === "lost" ? findBreak(start, rim, layout) : rim };
   });
-  // Lost messages get the places that the others leave.
+  // Place the labels of lost messages last, so that the other messages get the best positions.
   paths.sort((a, b) => Number(a.flight.fate === "lost") - Number(b.flight.fate === "lost"));
-  // Labels must not hide a split, a cut or the cross of a lost message.
+  // Collect the symbols that labels must not cover: partition lines, cut links, and the crosses of lost messages.
   const marks = [
     ...layout.sides.slice(1).map((side) => ({ ...side, x: side.x - (side.width + sideGap) / 2, width: sideGap / 2 })),
     ...cuts.map(({ from, to }) => ({ ...along(...lineBetween(layout, from, to), 0.5), width: 24, height: 24 })),
@@ -194,7 +216,10 @@ function labelBox(text: string, { x, y }: Point): Box {
   return { x, y, height, width: Math.max(height, emWidth(text, true) * flightFontSize + (text.length > 1 ? 12 : 0)) };
 }
 
-/** Returns the point at which a lost message stops: the edge of its side of a split, or else halfway. */
+/**
+ * Returns the point at which a lost message stops. A message across a partition stops at the edge of the sender's side.
+ * Any other message stops halfway.
+ */
 function findBreak(start: Point, end: Point, { sides }: ClusterLayout): Point {
   const own = sides.find(({ x, width }) => Math.abs(start.x - x) <= width / 2);
   if (!own || Math.abs(end.x - own.x) <= own.width / 2) return along(start, end, 0.5);
@@ -211,7 +236,10 @@ function isFree(box: Box, taken: readonly Box[], { centres, radius, width }: Clu
   return Math.abs(box.x - width / 2) <= (width - box.width) / 2 && !taken.some(overlaps) && !centres.some(coversServer);
 }
 
-/** Returns the largest area of the label with a server's last write, which lies on its lower rim. */
+/**
+ * Returns the largest box for the label that shows a server's last write. The label sits on the bottom edge of the
+ * server's circle.
+ */
 export function logLabelBox({ x, y }: Point, radius: number): Box {
   return { x, y: y + radius - 1, width: radius * 1.7, height: 17 };
 }

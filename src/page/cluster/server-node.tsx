@@ -15,11 +15,11 @@ interface Props {
   /** Whether the server waits for a better vote. */
   readonly isWaiting: boolean;
   readonly isMarked: boolean;
-  /** Absent if the server cannot be picked now. */
+  /** Called when the user clicks the server. Undefined if the server cannot be clicked now. */
   readonly onPick: (() => void) | undefined;
 }
 
-/** The smallest radius, in px, at which a server has room for each of its texts. */
+/** The minimum radius of a server's circle, in px, at which its name, its state and its last write are each shown. */
 const minRadius = { name: 12, state: 20, log: 31 };
 
 /** One server of the cluster drawing: a circle with its name and its state or vote. It is also a button. */
@@ -119,7 +119,7 @@ interface Look {
   readonly dashes?: string;
 }
 
-/** Returns the colours of a server. They are those of its cell on the board. */
+/** Returns the colours and outline of a server's circle. The colours match the server's cell in the election table. */
 function lookOf(cell: BoardCell): Look {
   switch (shapeOf(cell)) {
     case "leads":

@@ -7,7 +7,10 @@ interface Props {
   readonly messages: PageMessages;
 }
 
-/** The strip above the cluster: the votes that fill up toward the quorum, and the wait that runs down. */
+/**
+ * The progress bars above the cluster. They show each candidate's votes compared with the quorum, and a countdown while
+ * a server waits for a better vote.
+ */
 export function VoteMeter({ tallies, scene: { wait }, messages }: Props) {
   return (
     <div class="meters">

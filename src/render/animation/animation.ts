@@ -1,15 +1,21 @@
-/** An election as an animation. Each scene makes one point, and shows the cluster and the board up to that moment. */
+/**
+ * The types of an election's animation on the HTML page. An animation is a list of scenes. Each scene has a caption,
+ * and shows the servers and the election table at one moment.
+ */
 import type { Presence } from "../../trace/trackers/server-status.ts";
 import type { BoardCell, BoardRow, NetworkState } from "../board/board.ts";
 
 export interface Animation {
-  /** The heading without the result. Absent if the scenario has no title and no single cause. */
+  /**
+   * The animation's heading without the election result, such as the scenario's title. Absent if the scenario has no
+   * title and the election has no single cause.
+   */
   readonly subject?: string | undefined;
-  /** The subject and the result. */
+  /** The animation's full heading: `subject`, followed by the election result. */
   readonly title: string;
   /** The election rule: what a vote is, and how many votes are needed. It does not reveal the result. */
   readonly rule: string;
-  /** The column headings: the servers, followed by any extra column. */
+  /** The column headings of the election table: one per server, and possibly one for the ZooKeeper service. */
   readonly columns: readonly string[];
   readonly rows: readonly BoardRow[];
   readonly scenes: readonly Scene[];
@@ -17,43 +23,55 @@ export interface Animation {
 
 export interface Scene {
   readonly caption: string;
-  /** The current state of each column. */
+  /** The state or vote of each server in this scene, with one cell per column of the election table. */
   readonly cells: readonly BoardCell[];
   /** The number of board rows that are visible. */
   readonly rowCount: number;
   /** The step's label, if this scene starts a step. The page lets the user jump to such scenes. */
   readonly begins?: string;
-  /** Set if nothing more happens after this scene, so the heading may name the result. */
+  /** Set if nothing more happens after this scene. The page's heading may then reveal the election result. */
   readonly isOver?: true;
   readonly network?: NetworkState | undefined;
   readonly flights?: readonly Flight[];
-  /** Pairs of columns: a server, and the leader that it follows. */
+  /** Which server follows which leader. Both are given as column indexes of the election table. */
   readonly follows?: readonly (readonly [follower: number, leader: number])[];
   readonly tallies?: readonly Tally[];
-  /** The server in this column waits for a better vote. `text` is the length of the wait, such as "200 ms". */
+  /**
+   * Set while a server waits for a better vote. `column` identifies the server. `text` is the length of the wait, such
+   * as "200 ms".
+   */
   readonly wait?: { readonly column: number; readonly text: string };
   readonly focus?: Focus;
   /** A comparison of two votes, with the fields in the order in which they are compared. */
   readonly compared?: readonly ComparedField[];
-  /** The votes that each server has received, by column. */
+  /** For each server, in column order, the votes that it has received. */
   readonly known?: readonly (readonly KnownVote[])[];
-  /** The place in the real system's source code that this scene corresponds to. */
+  /** The place in the protocol's real source code that implements what this scene shows. */
   readonly source?: string;
-  /** Each server's last write, or "" to show none. Only simulations of ZooKeeper have this field and the next two. */
+  /**
+   * The label of each server's last write, or "" to show no label. `writes`, `presence` and `moment` are set only for
+   * simulations of ZooKeeper.
+   */
   readonly writes?: readonly string[];
   readonly presence?: readonly Presence[];
   readonly moment?: Moment;
 }
 
-/** A point in a simulated run, between two milliseconds, at which another step can be inserted. */
+/** A point in time in a simulated run at which the user can insert another scenario step. */
 export interface Moment {
-  /** The number of steps that have begun. */
+  /** The number of scenario steps that have started by this moment. */
   readonly steps: number;
-  /** How long the last of these steps has run, in ms. Absent if it has settled, or if there is none. */
+  /**
+   * How long the current scenario step has been running, in ms. Absent if the cluster has settled since that step, or
+   * if no step has started.
+   */
   readonly ms?: number | undefined;
 }
 
-/** The vote that a scene is about. `taken`: it is adopted. `refused`: it is not. `counted`: it elects a leader. */
+/**
+ * The vote that a scene highlights. `kind` says whether the servers adopt the vote (`taken`), reject it (`refused`), or
+ * elect a leader with it (`counted`).
+ */
 export interface Focus {
   readonly kind: "taken" | "refused" | "counted";
   /** The columns of the servers that handle the vote. */
@@ -62,22 +80,22 @@ export interface Focus {
 }
 
 /**
- * The outcome of a message. `sent`: it is still on its way. `counted`: it agrees with the receiver's vote. `reply`: it
- * names an existing leader. `lost`: it does not arrive.
+ * What happens to a message in an animation. A `sent` message is still on its way, and a `lost` message never arrives.
+ * A `counted` message agrees with the receiver's vote. A `reply` names an existing leader.
  */
 export type Fate = "sent" | "adopted" | "rejected" | "counted" | "reply" | "lost";
 
-/** A message that travels from one column to another. */
+/** A message that is animated from one server to another. `from` and `to` are column indexes of the election table. */
 export interface Flight {
   readonly from: number;
   readonly to: number;
   readonly fate: Fate;
   readonly text: string;
-  /** Replaces `text` if there is too little room. */
+  /** A shorter label for the message, used if `text` does not fit. */
   readonly short?: string;
 }
 
-/** The number of servers or groups that hold the same vote. */
+/** The vote count of one candidate. It counts servers or, with hierarchical quorums, groups of servers. */
 export interface Tally {
   /** The name of the candidate. Absent if several candidates have one vote each. */
   readonly candidate?: string;

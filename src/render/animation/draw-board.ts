@@ -1,4 +1,4 @@
-/** Draws the board of the page as SVG, at any width. */
+/** Draws the election table (the "board") of the HTML page as SVG, at any width. */
 
 import { type BoardCell, type BoardRow, labelWithCount } from "../board/board.ts";
 import { drawElectionArrows, drawVoteArrows } from "../picture/arrows.ts";
@@ -9,29 +9,43 @@ import { emWidth, svgElement, wrapToEmWidth } from "../picture/svg.ts";
 import { drawCentredText, drawText, fitText } from "../picture/text.ts";
 import type { Animation } from "./animation.ts";
 
-/** The markup of a board, in two parts so that the headings can stay in view. Sizes are in px. */
+/**
+ * The SVG markup of an election table. The headings are separate from the rows, so that they stay visible while the
+ * rows scroll. Sizes are in px.
+ */
 export interface BoardDrawing {
   readonly width: number;
   readonly headings: { readonly markup: string; readonly height: number };
   readonly rows: { readonly markup: string; readonly height: number };
 }
 
-/** All sizes are in px. */
+/** The height of a row of cells. This size and the following sizes are in px. */
 const rowHeight = 33;
 const gaps = { plain: 10, taken: 46, elected: 54 };
 const labels = { width: 150, size: 13, lineHeight: 16 };
-/** With narrower lanes, each label is drawn above its row instead of to the left. */
+/**
+ * The minimum width of a server's column at which row labels are drawn to the left of the rows. Below this width, each
+ * label is drawn above its row.
+ */
 const minLaneBesideLabels = 88;
-/** With narrower lanes, only one comparison is drawn per row. */
+/**
+ * The minimum width of a server's column at which every vote comparison, such as `zxid 8 > 7`, is drawn. Below this
+ * width, each row shows only one comparison.
+ */
 const minLaneWithComparisons = 62;
-/** If the lanes do not fit, the board is wider than its panel and scrolls. */
+/**
+ * The minimum width of a server's column. If the columns need more room than the panel has, the table scrolls sideways.
+ */
 const minLane = 36;
 const minFontSize = 10;
 
-/** Returns the longest form of a cell's text that is legible in `width` px, or else the shortest. */
+/**
+ * Returns the longest abbreviation of a cell's text that is legible in `width` px. If none fits, returns the shortest
+ * abbreviation.
+ */
 export function chooseCellText({ text, tight, short, shortest, shape }: BoardCell, width: number): string {
   const forms = [text, tight, short, shortest].filter((form) => form !== undefined);
-  // "FOLLOWING S5" may take two lines, but a vote may not.
+  // A state such as "FOLLOWING S5" may wrap onto two lines. A vote must stay on one line.
   const linesOf = (form: string) => (shape === "follows" ? form.split(" ") : [form]);
   return (
     forms.find((form) => linesOf(form).every((line) => emWidth(line, shape === "leads") * minFontSize <= width)) ??
@@ -41,6 +55,8 @@ export function chooseCellText({ text, tight, short, shortest, shape }: BoardCel
 }
 
 /**
+ * Draws an animation's election table as SVG.
+ *
  * @param rows the visible rows
  * @param available the width of the panel in px
  */
@@ -62,7 +78,8 @@ export function drawBoard(animation: Animation, rows: readonly BoardRow[], avail
     const gap = arrows + heightOfCuts(cuts);
     const isBeside = left > 0 && row.cells.length > 0;
     const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
-    // Lines and arrows end above a label that has a line of its own, so they never cross its text.
+    // If the row's label is drawn above the row, end the lines and arrows above the label, so that they do not cross
+    // its text.
     const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
     const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
     const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
@@ -102,9 +119,9 @@ function drawArrows({ taken = [], elected }: BoardRow, place: RowPosition, layou
   const isNarrow = width < minLaneWithComparisons;
   const closest = taken.findLast((vote) => vote.closest);
   const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
-  // A single comparison in a row may be wider than its lane.
+  // With narrow columns, a row shows only one vote comparison, so that label may be wider than its column.
   const roomy = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
-  // In narrow lanes, the label of the row above already has the count.
+  // With narrow columns, omit the vote count from the arrow. The label of the row above already shows the count.
   const count = width < minLaneBesideLabels ? "" : (elected?.count ?? "");
   return [
     ...drawVoteArrows(shown, place, roomy),
@@ -114,7 +131,10 @@ function drawArrows({ taken = [], elected }: BoardRow, place: RowPosition, layou
 
 const minLaneWidths = new WeakMap<Animation, number>();
 
-/** Returns the lane width at which the shortest form of every cell is legible, on two lines if it has a space. */
+/**
+ * Returns the minimum column width, in px, at which every cell's shortest text is legible. A text with a space may wrap
+ * onto two lines.
+ */
 function minLaneWidthOf(animation: Animation): number {
   const known = minLaneWidths.get(animation);
   if (known !== undefined) return known;

@@ -9,7 +9,10 @@ import { buildSlide } from "../picture/slide.ts";
 import type { Animation, Flight, Scene } from "./animation.ts";
 import { splitIntoCaptions } from "./captions.ts";
 
-/** Returns undefined if the blocks contain no board. `subject` is the scenario's title. */
+/**
+ * Builds an animation from the election table in `blocks`, with one scene per row. Returns undefined if there is no
+ * table. `subject` is the scenario's title.
+ */
 export function animateBoard(
   blocks: readonly Block[],
   messages: readonly DiagramMessage[],
@@ -39,7 +42,7 @@ export function animateBoard(
   return { subject, title: slide.title, rule, columns, rows, scenes: [...scenes, ...ending] };
 }
 
-/** Describes the cells that changed from the row above, for example "S1: stands" and "S2, S4: votes S1". */
+/** Describes the servers whose state differs from the row above, for example "S2, S4: votes S1". */
 function describeChanges(row: BoardRow, above: BoardRow | undefined, columns: readonly string[]): string[] {
   const changed = row.cells.flatMap(({ text }, column) =>
     text === above?.cells[column]?.text ? [] : [{ text, name: columns[column] ?? "" }],
@@ -49,14 +52,17 @@ function describeChanges(row: BoardRow, above: BoardRow | undefined, columns: re
   );
 }
 
-/** Returns the first kind of request in a row, such as Raft's RequestVote, once per link. */
+/**
+ * Returns the messages to animate for a table row. Only requests of the same kind as the row's first request, such as
+ * Raft's RequestVote, are included, once per sender and receiver.
+ */
 function findFirstRequests(
   row: BoardRow,
   above: BoardRow | undefined,
   columns: readonly string[],
   messages: readonly DiagramMessage[],
 ): Flight[] {
-  // A last column that is not a server stands for the ZooKeeper service.
+  // If the last column is not a server (S1, S2, …), it represents the ZooKeeper service.
   const service = /^S\d/.test(columns.at(-1) ?? "") ? -1 : columns.length - 1;
   const columnOf = (party: Party) => (party === "zookeeper" ? service : columns.indexOf(`S${party}`));
   const requests = messages.filter(

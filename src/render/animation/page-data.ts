@@ -6,10 +6,10 @@ export type { PageMessages };
 /** The data embedded in a web page, with all text in every language. */
 export interface PageData {
   readonly language: string;
-  /** The animation by language. Empty if the page simulates its scenarios itself. */
+  /** The pre-rendered animation, keyed by language. Empty if the page runs the simulation in the browser. */
   readonly animations: Readonly<Record<string, Animation>>;
   readonly messages: Readonly<Record<string, PageMessages>>;
-  /** The scenario, if the page can simulate it again. */
+  /** The scenario's definition. It is included only if the page can simulate the scenario in the browser. */
   readonly description?: unknown;
   /** The explanation of the whole run, by language and without line wrapping. */
   readonly why?: Readonly<Record<string, string>>;

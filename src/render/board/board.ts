@@ -20,34 +20,41 @@ export type CellForm = "tight" | "narrow" | "short" | "shortest";
 
 export interface BoardRow {
   readonly label: string;
-  /** Whether the row is indented under the row of a scenario step, as a round of votes is. */
+  /** Whether the row is indented below the row of its scenario step. For example, each round of votes is indented. */
   readonly within?: boolean;
   /** The row's cells, one per server column. Empty if the row has only a label, such as a network partition. */
   readonly cells: readonly BoardCell[];
   readonly count?: string;
   /** A shorter text for the row's vote count, used if the table's cells are abbreviated. */
   readonly shortCount?: string;
-  /** Whether to show this row only if the cells are abbreviated, to supply the values that they omit. */
+  /**
+   * If true, the row is shown only when the cells are abbreviated. It lists the values that the abbreviated cells omit.
+   */
   readonly onlyShort?: boolean;
   /** Whether the row's vote count is enough to decide the election. */
   readonly decides?: boolean;
   /** The votes that were adopted since the row above. Pictures draw them as arrows. */
   readonly taken?: readonly AdoptedVote[];
-  /** The votes in the row above that elected a leader. Pictures draw them as arrows. */
+  /** Set if a leader was elected between the row above and this row. Pictures draw the deciding votes as arrows. */
   readonly elected?: ElectedBy;
   /** The last trace line that belongs to this row. The header is line 1. */
   readonly line?: number;
-  /** The splits and cut links at this moment, if there are any. Only pictures have this field. */
+  /**
+   * The network partitions and cut links at the time of this row, if there are any. Set only if the table is drawn as a
+   * picture.
+   */
   readonly network?: NetworkState;
 }
 
-/** The broken parts of a network. Servers are given by column. */
+/** The partitions and cut links of the network. Servers are identified by their column index in the election table. */
 export interface NetworkState {
-  /** The sides of a split. Empty if the network is not split. */
+  /** The groups of servers into which the network is partitioned. Empty if there is no partition. */
   readonly sides: readonly (readonly number[])[];
-  /** The cut links between servers on the same side. */
+  /** The links that are cut between servers on the same side of the partition. */
   readonly cuts: readonly CutLink[];
-  /** Whether a step caused some of these faults, so that a `heal` step would end them. */
+  /**
+   * Whether a `heal` step would repair any of these network faults. It repairs only faults that a scenario step caused.
+   */
   readonly canHeal: boolean;
 }
 
@@ -65,8 +72,8 @@ export interface AdoptedVote {
   /** The comparison that decided between the two votes, such as `zxid 8 > 7`. */
   readonly why: string;
   /**
-   * True if this server's vote came closest to winning, among the votes that lost on the same field (epoch, zxid or
-   * sid).
+   * Whether the replaced vote was the best among the votes that lost on the same field (epoch, zxid or sid). Pictures
+   * highlight this comparison.
    */
   readonly closest: boolean;
 }
@@ -78,8 +85,8 @@ export interface ElectedBy {
   /** The vote count as text, such as `3 of 5 votes`. */
   readonly count: string;
   /**
-   * One or two lines of text that describe how the leader waited for a better vote before it decided. `waitMs` is the
-   * length of the wait, or 0 if there was none.
+   * One or two lines of text about the leader's final wait for a better vote. `waitMs` is the length of that wait, or 0
+   * if the leader did not wait.
    */
   readonly wait: readonly string[];
   readonly waitMs: number;
@@ -99,9 +106,9 @@ export interface BoardCell {
   /** Whether the server changed its vote since the row above. */
   readonly changed?: boolean;
   readonly tone?: "leads" | "gone" | "same";
-  /** How the cell is drawn in an SVG picture. By default it follows from `tone`, or else is `vote`. */
+  /** How the cell is drawn in an SVG picture. If absent, the shape is derived from `tone`, and defaults to `vote`. */
   readonly shape?: CellShape;
-  /** The number of the last trace line that is reflected in this cell's server state. The trace's header is line 1. */
+  /** The number of the last trace line that this cell takes into account. The trace's header is line 1. */
   readonly line?: number;
 }
 

@@ -4,16 +4,16 @@
 export const maxSlideRows = 9;
 
 /**
- * The functions that measure and shorten one protocol's election table. They work on "chapters": a scenario step with
- * its rows.
+ * The protocol-specific functions that measure and shorten an election table. The type `C` is a "chapter", which is one
+ * scenario step with its table rows.
  */
 export interface Folding<C> {
   readonly countRows: (chapter: C) => number;
   readonly electsLeader: (chapter: C) => boolean;
   readonly toOneRow: (chapter: C) => C;
   /**
-   * Omits some scenario steps from the table, if it is too long even with one row per step. `last` is the index of the
-   * step with the last election, or -1.
+   * Omits some scenario steps from the table. It is called if the table is still too long with one row per step. `last`
+   * is the index of the step with the last election, or -1.
    */
   readonly leaveOut: (chapters: readonly C[], last: number) => readonly C[];
 }

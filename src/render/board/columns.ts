@@ -54,8 +54,8 @@ export function mergeEqualColumns(board: Board, join: HeaderJoiner, neighbours: 
 }
 
 /**
- * Updates the column numbers in a row's vote arrows after identical columns have been merged. The row's network is
- * dropped, because a merged column may span several sides of a split.
+ * Updates the column indexes of a row's vote arrows after identical columns have been merged. The row's `network` field
+ * is dropped, because a merged column may contain servers from both sides of a partition.
  */
 function remapArrows({ network: _, ...row }: BoardRow, placeOf: (column: number) => number): BoardRow {
   const { taken, elected } = row;

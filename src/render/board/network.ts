@@ -1,14 +1,21 @@
-/** Reads the splits and cut links of a trace, in terms of a board's columns. */
+/** Extracts the network partitions and cut links from a trace, for drawing them on the election table. */
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import type { AnyEvent } from "../../trace/format/protocol-events.ts";
 import { NetworkSplit } from "../../trace/trackers/network-split.ts";
 import type { TraceView } from "../../trace/view/trace-view.ts";
 import type { Board, BoardCell, CutLink, NetworkState } from "./board.ts";
 
-/** Returns the network at the moment that some cells show, or undefined if it is intact then. */
+/**
+ * Returns the network faults at the time of a table row, given the row's cells. Returns undefined if the network is
+ * intact at that time.
+ */
 export type NetworkLookup = (cells: readonly BoardCell[]) => NetworkState | undefined;
 
-/** @param hasZooKeeper whether the board has a last column for the ZooKeeper service, which the servers use as clients */
+/**
+ * Follows the steps of a trace, and returns a function that looks up the network faults for a table row.
+ *
+ * @param hasZooKeeper whether the table's last column is the ZooKeeper service, which the servers use as clients
+ */
 export function trackNetwork<E extends AnyEvent>(view: TraceView<E>, hasZooKeeper = false): NetworkLookup {
   const { cluster } = view.trace.header;
   const sids = sidsOf(cluster.servers);
@@ -26,7 +33,7 @@ export function trackNetwork<E extends AnyEvent>(view: TraceView<E>, hasZooKeepe
   };
 }
 
-/** Returns the board with the state of the network in each row that has a split or a cut link. */
+/** Returns a copy of the election table in which `network` is set on each row that has a partition or a cut link. */
 export function addNetwork(board: Board, networkAt: NetworkLookup): Board {
   const rows = board.rows.map((row) => {
     const network = networkAt(row.cells);
@@ -44,7 +51,10 @@ export function isLinked(network: NetworkState | undefined, from: number, to: nu
   return !isSplit && !network.cuts.some(blocks);
 }
 
-/** The groups of a partition may overlap. Such groups form one side, and the missing links in it are cuts. */
+/**
+ * Converts a network partition to the sides and cut links that a picture draws. Overlapping groups are merged into one
+ * side. Servers on that side that cannot reach each other get a cut link.
+ */
 function describeNetwork(
   split: NetworkSplit,
   sids: readonly number[],

@@ -22,7 +22,7 @@ export function buildComparisonBlocks(comparison: Comparison, words: ComparisonC
     ...stepTexts(header, words.tables).map((text): Block => ({ kind: "line", text })),
     outcomeTable(rows, compare),
     ...outcomeLegend(rows, compare),
-    // The differences matter most, so they come early enough to appear on the first screen.
+    // Print the differences between the protocols early, so that they appear on the first screen.
     ...differenceBlocks(differences, compare, several ? compare.withSeed(comparison.seeds[0]) : undefined),
     ...ruleBlocks(rows, words),
     ...paperTimeoutBlocks(comparison, compare),
@@ -48,7 +48,7 @@ function outcomeLegend(rows: readonly Row[], { columns, meaning, ...words }: Com
   ];
 }
 
-/** Returns the sorted numbers of the steps that ended an outage or an overlap of leaders. */
+/** Returns the sorted numbers of the scenario steps that ended an outage, or a period with two leaders. */
 function referencedSteps(rows: readonly Row[]): number[] {
   const named = rows.flatMap(({ withoutServiceUntil, twoLeadersUntil }) => [withoutServiceUntil, twoLeadersUntil]);
   return sortUnique(named.filter((step) => typeof step === "number"));
@@ -121,7 +121,7 @@ function costLegend(rows: readonly Row[], { compare: { columns, meaning } }: Com
   ];
 }
 
-/** Whether the row has a write outcome to report. */
+/** Returns whether a protocol's row has anything to show in the column about writes. */
 function hasWrites({ write }: Row): boolean {
   return write !== "none" && write !== "outside";
 }
@@ -147,7 +147,7 @@ function differenceBlocks(
   ];
 }
 
-/** Returns the sentence for a difference, or "" if the tables already show it. */
+/** Returns a sentence about one difference between protocols. Returns "" if the tables already show that difference. */
 export function formatDifference(difference: Difference, { difference: texts }: CompareMessages): string {
   if (!needsSentence(difference)) return "";
   // TypeScript cannot correlate the message function with the difference's kind, so a cast is needed.
@@ -155,7 +155,10 @@ export function formatDifference(difference: Difference, { difference: texts }: 
   return text(difference);
 }
 
-/** Says which election timeout Raft uses, unless Raft is not compared or the scenario sets the timeout. */
+/**
+ * Builds a note on Raft's default election timeout and how to change it. Returns nothing if Raft is not compared, or if
+ * the scenario sets the timeout.
+ */
 function paperTimeoutBlocks({ header, rows }: Comparison, { paperTimeout }: CompareMessages): Block[] {
   const options = header.cluster["raft"] as { readonly electionTimeout?: unknown } | undefined;
   if (!rows.some(({ protocol }) => protocol === "raft") || options?.electionTimeout !== undefined) return [];

@@ -20,7 +20,10 @@ const columns = [
 const numbers = ["withoutLeaderMs", "twoLeadersMs", "twoLeadersUntil", "messages", "attempts"] as const;
 const runColumns = ["runs", "leaders", "writes", ...numbers.map(medianName), ...numbers.map(worstName)];
 
-/** The columns about time without service. They come last, so that the older columns keep their positions. */
+/**
+ * The CSV columns about the time without service. They come last, so that the columns of earlier releases keep their
+ * positions.
+ */
 const service = ["withoutServiceMs", "withoutServiceUntil"] as const;
 
 /** Renders a comparison as CSV (RFC 4180), one line per protocol. Several runs add median and worst-case columns. */

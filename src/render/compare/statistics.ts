@@ -8,8 +8,8 @@ import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime,
 type WithRuns = Row & { readonly runs: Runs };
 
 /**
- * Renders the statistics of many runs: a table of medians and worst cases. Each protocol whose results vary also gets a
- * count of wins per leader and a histogram of the time without a leader.
+ * Renders the statistics of many runs as a table of medians and worst cases. If a protocol's results vary between runs,
+ * the output also shows how often each server won, and a histogram of the time without a leader.
  */
 export function buildStatisticsBlocks(
   { rows, count, seeds }: Comparison,

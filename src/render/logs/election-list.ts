@@ -115,7 +115,10 @@ function table(rows: readonly (readonly string[])[], width?: number, fixed?: rea
     .join("");
 }
 
-/** Divides the remaining width between the LOOKING and outcome columns. */
+/**
+ * Returns column widths that fit the list of elections into `width`. Only two columns shrink: the servers that were
+ * LOOKING, and the outcome.
+ */
 function fitColumns(
   [number = 0, when = 0, looking = 0, outcome = 0, took = 0]: readonly number[],
   width: number,

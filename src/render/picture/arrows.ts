@@ -1,4 +1,7 @@
-/** Arrows between two rows: a horizontal line from the sender, with a branch down to each receiver. */
+/**
+ * Draws the vote arrows between two rows of the election table. Each sender gets a horizontal line, with a branch down
+ * to each receiver.
+ */
 import type { AdoptedVote, ElectedBy } from "../board/board.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
 import type { Layout, RowPosition } from "./layout.ts";
@@ -32,7 +35,10 @@ export function drawVoteArrows(
   });
 }
 
-/** Draws blue arrows for the votes that elected a leader, with their count. A wait is shown as a break in each lane. */
+/**
+ * Draws blue arrows for the votes that elected a leader, with the vote count. If the leader waited before deciding,
+ * slashes across each voter's column show that time passed.
+ */
 export function drawElectionArrows(
   { leader, voters, count, wait }: ElectedBy,
   { top, gap }: RowPosition,
@@ -79,7 +85,7 @@ function slashes(x: number, y: number): string {
 interface Badge {
   readonly x: number;
   readonly y: number;
-  /** The maximum width in px. `high` is the maximum height. */
+  /** The maximum width of the badge in px. `high` is its maximum height. */
   readonly room: number;
   readonly high: number;
   readonly colour: "changed" | "leader";

@@ -5,7 +5,7 @@ import type { Layout, RowPosition } from "./layout.ts";
 import { svgElement, wrapToEmWidth } from "./svg.ts";
 import { drawCentredText, drawText, fitText } from "./text.ts";
 
-/** Draws a vertical line between two rows for each server that is up in both. */
+/** Draws a vertical line from `above` to `row` for each server that is running in both rows. */
 export function drawLifelines(above: BoardRow, row: BoardRow, place: RowPosition, { lane }: Layout): string[] {
   const isUp = (cell: BoardCell | undefined) => cell !== undefined && !["down", "off"].includes(shapeOf(cell));
   return row.cells.flatMap((cell, column) => {
@@ -18,7 +18,7 @@ export function drawLifelines(above: BoardRow, row: BoardRow, place: RowPosition
 
 interface LabelSpace {
   readonly left: number;
-  /** The maximum width in px. */
+  /** The maximum width of the label, in px. */
   readonly room: number;
   readonly height: number;
   readonly size: number;
@@ -27,7 +27,10 @@ interface LabelSpace {
 /** The font scale factors to try before a label is truncated. */
 const labelScales = [1, 0.9, 0.8, 0.72];
 
-/** Draws the label to the left of a row. Rows within a step get a smaller label. */
+/**
+ * Draws the label to the left of a row. The rows that belong to a scenario step, such as rounds of votes, get a smaller
+ * font.
+ */
 export function drawRowLabel(
   { label, within }: BoardRow,
   middle: number,
@@ -98,7 +101,7 @@ function shapeAttributes({ changed }: BoardCell, shape: CellShape, isEnd: boolea
   }
 }
 
-/** Returns the cell's shape, deriving it from the tone if it is not set. */
+/** Returns `cell.shape`. If the cell has no shape, derives one from `cell.tone`. */
 export function shapeOf({ shape, tone }: BoardCell): CellShape {
   return shape ?? (tone === "leads" ? "leads" : tone === "gone" ? "down" : "vote");
 }

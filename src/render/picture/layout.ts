@@ -8,13 +8,19 @@ export const margin = 48;
 export const labelWidth = 216;
 /** Width of the column with the vote counts, if the board has one. */
 export const countWidth = 120;
-/** Vertical gaps in px between rows: with no arrows, with adopted votes, and with the electing votes. */
+/**
+ * The vertical gap above a row, in px. It depends on the arrows in the gap: none, adopted votes, or the votes that
+ * elect a leader.
+ */
 const gaps = { plain: 10, taken: 54, elected: 78 };
 const maxRowHeight = 56;
 const minRowHeight = 34;
-/** Maximum factor by which spare height may enlarge the gaps. */
+/** If a slide has spare height, the gaps between its rows are enlarged by at most this factor. */
 const maxGapScale = 1.62;
-/** The row height and gap factor of the compact layout, which is used only if it makes the slide fit. */
+/**
+ * The compact layout: the row height in px, and a scale factor for the gaps. It is used only if the rows then fit on
+ * the slide.
+ */
 const tight = { row: 28, gap: 0.6 };
 
 /** The positions of a picture's lanes and rows, in px. */
@@ -33,7 +39,7 @@ export interface RowPosition {
   readonly gap: number;
 }
 
-/** Returns the maximum height of a row's label that does not overlap the neighbouring labels. */
+/** Returns how tall the label of row `at` can be without overlapping the labels above and below. */
 export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): number {
   const place = rows[at];
   const gaps = [place, rows[at + 1]].flatMap((one) => (one && one.gap > 0 ? one.gap : []));

@@ -1,4 +1,4 @@
-/** Draws network faults on a board: a zigzag between the sides of a split, and a crossed-out line for a cut link. */
+/** Draws network faults on the election table: a zigzag for a partition, and a crossed-out line for a cut link. */
 import type { BoardRow, CutLink } from "../board/board.ts";
 import { paintAttributes } from "./colours.ts";
 import { svgElement } from "./svg.ts";
@@ -30,7 +30,10 @@ export function crossPath(x: number, y: number, size: number): string {
   return `M${left} ${top}l${full} ${full}m0 ${-full}l${-full} ${full}`;
 }
 
-/** Draws a zigzag between neighbours on different sides. Every second side is shaded, as its lanes may lie apart. */
+/**
+ * Draws a network partition, with a zigzag between adjacent columns that are on different sides. Every second side is
+ * shaded, because the columns of one side need not be adjacent.
+ */
 export function drawSplit({ network }: BoardRow, span: Span, { lane }: Lanes): string[] {
   const sideOf = new Map(network?.sides.flatMap((side, at) => side.map((column) => [column, at] as const)));
   const width = lane(1) - lane(0);
@@ -64,7 +67,7 @@ export function drawCuts(cuts: readonly CutLink[], { top, bottom }: Span, { lane
     const [start, end] = [lane(from), lane(to)];
     const direction = Math.sign(end - start);
     const dot = (cx: number) => svgElement("circle", { cx, cy: y, r: 4, ...paintAttributes("fault") });
-    // The cross lies between two lanes, so that it does not seem to belong to a third server.
+    // Place the cross between two columns, so that it does not seem to belong to a server that the line passes.
     const cross = (start + lane(from + direction)) / 2;
     return [
       faultPath(`M${start} ${y}H${cross - 10 * direction}M${cross + 10 * direction} ${y}H${end}`, 2, "5 4"),

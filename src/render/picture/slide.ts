@@ -14,7 +14,9 @@ import { drawCuts, drawSplit, findNewCuts, heightOfCuts } from "./network.ts";
 import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
 import { drawCentredText, drawText, fitText } from "./text.ts";
 
-/** Maximum number of readable lanes. With more, servers with identical cells share a lane. */
+/**
+ * The maximum number of server columns on a slide. With more servers, the servers with identical cells share a column.
+ */
 const maxLanes = 9;
 
 /** The content of a slide. */
@@ -77,14 +79,20 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
   return `${svgElement("svg", attributes, ...content)}\n`;
 }
 
-/** Returns the links that are still cut in the last row, unless that row already shows them being cut. */
+/**
+ * Returns the network links that are cut in the table's last row. Returns an empty list if all of them were cut in that
+ * row, because they are then drawn already.
+ */
 function findLastingCuts({ rows }: Board): readonly CutLink[] {
   const [above, last] = [rows.at(-2), rows.at(-1)];
   const cuts = last?.network?.cuts ?? [];
   return last && above && findNewCuts(last, above).length === cuts.length ? [] : cuts;
 }
 
-/** Explains why some leaders and comparisons are filled, if the board also has outlined ones. Otherwise returns "". */
+/**
+ * Returns a legend that explains the filled shapes in the picture. Returns "" unless the picture has both filled and
+ * outlined leaders or vote comparisons.
+ */
 function describeFills({ rows }: Board, language: Language): string {
   const { filled, sentences } = boardMessagesOf(language);
   const leads = ({ cells }: BoardRow) => cells.some((cell) => shapeOf(cell) === "leads");
@@ -93,7 +101,10 @@ function describeFills({ rows }: Board, language: Language): string {
   return sentences([...(hasBothLeaders ? [filled.leader] : []), ...(hasBothComparisons ? [filled.comparison] : [])]);
 }
 
-/** Draws the legend at the left and the command at the right of the last line. The legend is the first to be omitted. */
+/**
+ * Draws the slide's bottom line, with the legend on the left and the command on the right. If both do not fit, the
+ * legend is omitted.
+ */
 function drawSmallPrint(legend: string, command: string, y: number): string[] {
   const look = { y, size: 14, colour: "quiet" } as const;
   const room = (width - 2 * margin) / look.size;
@@ -104,7 +115,10 @@ function drawSmallPrint(legend: string, command: string, y: number): string[] {
   ];
 }
 
-/** Wraps a title to at most two lines. If it is too long, the subject is truncated so that the result stays visible. */
+/**
+ * Wraps a title of the form "subject: result" onto at most two lines. If the title is too long, the subject is
+ * truncated so that the result stays visible.
+ */
 function titleLines(title: string): string[] {
   // A slightly smaller font is better than a second line with one word.
   if (emWidth(title, true) <= (width - 2 * margin) / 24) return [title];
@@ -122,14 +136,14 @@ function heads({ columns }: Board, { lane, cellWidth }: Layout, top: number): st
   });
 }
 
-/** More lanes than these need the width that the column of vote counts would take. */
+/** The maximum number of server columns that still leaves room for the column of vote counts. */
 const maxLanesWithCounts = 7;
 
 function withoutCounts({ counts: _, rows, ...board }: Board): Board {
   return { ...board, rows: rows.map(({ count: _, ...row }) => row) };
 }
 
-/** Draws a text in the column of the vote counts. */
+/** Draws a row's vote count in the last column. A count that decides the election is highlighted. */
 function drawCount(text: string, y: number, decides: boolean): string {
   const fit = fitText(text, { width: countWidth - 4, height: 26, most: 18, isBold: true });
   const look = decides ? ({ weight: 700, colour: "leader" } as const) : ({ weight: 500, colour: "quiet" } as const);
@@ -167,6 +181,6 @@ function describe({ rule, why, board }: Slide): string {
       "; ",
     );
   });
-  // Rows need a full stop, but the sentences already have one, so remove the duplicates.
+  // Join the parts with full stops, and remove the second full stop where a part already ends with one.
   return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");
 }

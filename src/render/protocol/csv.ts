@@ -12,7 +12,8 @@ const namesIn = (text: string) => text.split(/\s+/);
 /**
  * Returns a protocol's CSV columns, which are the same for every run.
  *
- * @param own the whitespace-separated fields of its events and messages (such as `content.term`), which come first
+ * @param own the protocol's own column names, such as `content.term`, separated by whitespace. They precede the shared
+ * columns.
  */
 export function buildCsvColumns(own: string): readonly string[] {
   return [...new Set(["t", "type", "index", ...namesIn(own), ...namesIn(shared)])];

@@ -22,7 +22,7 @@ export interface FullExplanationText {
     readonly told: readonly (TextWithEvidence & { readonly label?: string })[];
   }[];
   readonly today: readonly string[];
-  /** The number of the last usable line, if the trace is truncated. */
+  /** If the trace is truncated, the number of its last usable line. */
   readonly cutAfter: number | undefined;
   /** The expected and the actual leader. Undefined unless the scenario's expectation failed. */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
@@ -37,8 +37,8 @@ interface Frame {
 }
 
 /**
- * Lays out the output of `explain --full`: the answer, one section per part, and the notes on how current releases
- * differ.
+ * Lays out the output of `explain --full`. It has the election result, one section for each entry of `parts`, and notes
+ * on how the protocol's current releases differ.
  */
 export function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
