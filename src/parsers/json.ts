@@ -18,7 +18,10 @@ class ValueOffsets {
   readonly #names: (string | number)[] = [];
   readonly #offsets: number[] = [];
   readonly #keyOffsets: (number | undefined)[] = [];
-  /** For each JSON value, in text order: the index of the first later value that is not nested inside it. */
+  /**
+   * For each JSON value, in text order: the index just past its last nested value. It is used to skip from a value to
+   * its next sibling.
+   */
   readonly #ends: number[] = [];
 
   /** Records where a JSON value starts, and returns the index to pass to `close` when the value ends. */
@@ -44,7 +47,10 @@ class ValueOffsets {
     return (field === undefined ? undefined : this.#keyOffsets[field]) ?? this.#offsets[index] ?? 0;
   }
 
-  /** Returns the index of a field or list item. If a field is given twice, the last one counts. */
+  /**
+   * Returns the index under which the field or list item `name` of `parent` was recorded. If a field appears twice, the
+   * last one is returned.
+   */
   #childOf(parent: number, name: string | number): number | undefined {
     const end = this.#ends[parent] ?? 0;
     let found: number | undefined;
@@ -62,7 +68,8 @@ export interface ParsedJson {
    */
   data: unknown;
   /**
-   * Returns the offset of the value at `path`, or of its field name `key`. Falls back to the nearest enclosing value.
+   * Returns the offset in the text of the value at `path`. With `key`, returns the offset of that field's name within
+   * the value. If the path does not exist, returns the offset of its nearest existing parent.
    */
   offset(path: Path, key?: string): number;
   /** The duplicate keys, each with the offset of its repetition. */
@@ -169,7 +176,8 @@ class JsonReader {
   }
 
   private object(): Record<string, unknown> {
-    // Object.create(null) would make a hash table, which takes several times the memory.
+    // Create an object without a prototype. Object.create(null) is avoided, because V8 stores its result as a hash
+    // table, which takes several times the memory.
     const object = Object.setPrototypeOf({}, null) as Record<string, unknown>;
     this.items("}", () => {
       const offset = this.at;

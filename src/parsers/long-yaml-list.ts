@@ -1,6 +1,6 @@
 /**
- * Counts the items of a very long YAML list without the YAML parser, which needs several seconds for a megabyte of
- * them.
+ * A very long YAML list that was counted without the YAML parser. The parser needs several seconds for a megabyte of
+ * list items.
  */
 
 interface LongList {
@@ -16,8 +16,9 @@ interface Extent {
 }
 
 /**
- * Replaces the items of the YAML list under a top-level field with spaces if there are more than `maxItems`, so that
- * parsing is fast. Returns undefined if the list is shorter, or cannot be measured without the parser.
+ * Removes an overlong list from a YAML text, so that the rest can be parsed quickly. If the top-level field `field` has
+ * more than `maxItems` items, they are replaced with spaces. Returns undefined if the list is shorter, or if its items
+ * cannot be counted without the YAML parser.
  *
  * @param field the field's name, which must consist of letters only
  */
@@ -38,7 +39,8 @@ function measureBlockList(text: string, start: number): Extent | undefined {
   const lineStart = text.lastIndexOf("\n", start) + 1;
   const indent = text.slice(lineStart, start);
   if (indent.trim() !== "") return undefined;
-  // Matches the lines that are not blank, not comments, and not indented further than the dashes.
+  // Matches a line that starts a new list item or ends the list. Such a line is indented no further than the list's
+  // dashes, and is not blank or a comment.
   const outerLine = new RegExp(`^( {0,${indent.length}})(?:(-)(?!\\S)|[^\\s#])`, "gm");
   outerLine.lastIndex = lineStart;
   let count = 0;
@@ -54,7 +56,8 @@ function measureFlowList(text: string, start: number): Extent | undefined {
   token.lastIndex = start;
   let [count, depth] = [1, 0];
   for (let found = token.exec(text)?.[0]; found !== undefined; found = token.exec(text)?.[0]) {
-    // Give up at a comment or a string that the token pattern cannot skip, because it may contain commas and brackets.
+    // Stop counting at a comment, a single-quoted string or a string with escapes. Commas and brackets inside them
+    // would make the count wrong.
     if (found === '"' || found === "'" || found === "#") return undefined;
     if (found === "[" || found === "{") depth++;
     else if (found === "," && depth === 1) count++;

@@ -3,15 +3,21 @@
 export type ServerRole = "leader" | "follower" | "observer" | "standalone" | "read-only";
 
 /**
- * A server's state according to its response to a status command: its role, or "not-serving", "refused" (the command is
- * not whitelisted), or "alive" (it runs, but its role is not shown).
+ * A server's state, according to its response to a status command such as `srvr`. Besides the roles, there are three
+ * values:
+ * - "not-serving": the server runs but does not serve requests
+ * - "refused": the command is not whitelisted
+ * - "alive": the server runs, but the response does not show its role
  */
 export type ServerMode = ServerRole | "not-serving" | "refused" | "alive";
 
 const roles = "(leader|follower|observer|standalone|read-only)";
 const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
 
-/** The patterns that show the mode of a server. For "role", the matched group is the mode. */
+/**
+ * Patterns that recognize a server's state in a line of its status response. Each is paired with the state that it
+ * means. "role" means that the pattern captures the state, such as "leader".
+ */
 const modes: readonly (readonly [ServerMode | "role", RegExp])[] = [
   ["not-serving", /This ZooKeeper instance is not currently serving requests/],
   ["role", new RegExp(`^(?:Mode ?: ?|zk_server_state\\s+)${roles}\\b|"server_state" ?: ?"${roles}"`)],

@@ -1,6 +1,4 @@
-/**
- * The parts of shell syntax that can be evaluated without running anything: words, variables, and loops over a list.
- */
+/** Interprets a small part of shell syntax without running anything: words, variables, and `for` loops over a list. */
 
 /** Maximum number of loop iterations. No ensemble has more servers. */
 const maxItems = 100;
@@ -9,8 +7,8 @@ const assignment = /^\s*(?:export +|local +|readonly +)?(\w+)=(?:"([^"$`]*)"|'([
 const loop = /\bfor (\w+) in ([^;]+?) *(?:; *do\b.*)?$/;
 
 /**
- * Expands the shell command in lines `from` to `to`: returns one copy per iteration of the `for` loop around it, with
- * the variables assigned above filled in.
+ * Substitutes shell variables in the command on lines `from` to `to`, using the assignments on earlier lines. If the
+ * command is inside a `for` loop, returns one copy of it for each iteration.
  */
 export function unrollLoop(lines: readonly string[], from: number, to: number): string[][] {
   const own = lines.slice(from, to + 1);
@@ -39,7 +37,10 @@ function expandLine(line: string, values: readonly (readonly [string, string])[]
   });
 }
 
-/** Expands `1 2 3`, `zk{1..3}`, `zk{1,2}` or `$(seq 0 4)`. Returns no items if only a shell could compute them. */
+/**
+ * Returns the items of a shell `for` list such as `1 2 3`, `zk{1..3}`, `zk{1,2}` or `$(seq 0 4)`. Returns an empty list
+ * for any other syntax.
+ */
 export function expandLoopItems(written: string): string[] {
   const [, from = "1", to] = /^[`$(\s]*seq (?:(\d+) )?(\d+)[`)\s]*$/.exec(written) ?? [];
   const items =

@@ -35,7 +35,10 @@ export interface Row {
   readonly isSeparated: boolean;
 }
 
-/** Builds a table row from values that were parsed from other text. All cells get the position of offset `at`. */
+/**
+ * Builds a table row from the given cell values, for input that is not laid out as a table. Errors about any of the
+ * cells will point to offset `at` in `text`.
+ */
 export function rowFromCells(text: string, at: number, cells: readonly string[]): Row {
   const place = positionAt(text, at);
   return { cells: cells.map((cell) => ({ text: cell, ...place })), line: place.line, isSeparated: true };
@@ -70,7 +73,10 @@ export function parseRow(written: string, number: number, { pattern, isFrame }: 
   return { cells, line: number, isSeparated };
 }
 
-/** Strips quotes, Markdown emphasis and code marks, and the `=` or `'` with which spreadsheets mark a cell as text. */
+/**
+ * Removes the markup around a table cell: quotes, Markdown emphasis and backticks. Also removes the leading `=` or `'`
+ * that marks a spreadsheet cell as text.
+ */
 function stripCellMarkup(cell: string): string {
   return (
     cell

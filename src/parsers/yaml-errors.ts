@@ -1,4 +1,7 @@
-/** Turns YAML mistakes into clear errors. The parser's own messages use grammar terms, often several for one typo. */
+/**
+ * Turns YAML syntax errors into clear error messages. The YAML parser's own messages use grammar terms, and it often
+ * reports several errors for one typo.
+ */
 import type { YAMLError } from "yaml";
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { escapeControlCharacters, quote } from "../errors/quote-value.ts";
@@ -107,7 +110,8 @@ function noField(offset: number, line: string): YamlProblem {
 }
 
 /**
- * Returns the error for an alias without an anchor. Most likely it is a string that starts with `*` and needs quotes.
+ * Returns the error for a YAML alias (`*name`) that has no matching anchor. The user probably wrote a string that
+ * starts with `*` and needs quotes.
  */
 export function unknownAliasProblem(text: string, name: string): YamlProblem {
   return { offset: Math.max(text.indexOf(`*${name}`), 0), fault: ["yamlSign", "*"] };

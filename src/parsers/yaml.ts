@@ -12,7 +12,8 @@ export interface ParsedYaml {
   /** Set if the text is not valid YAML syntax, which may mean that it was never meant as YAML. */
   isBroken?: true;
   /**
-   * Returns the offset of the value at `path`, or of its field name `key`. Falls back to the nearest enclosing value.
+   * Returns the offset in the text of the value at `path`. With `key`, returns the offset of that field's name within
+   * the value. If the path does not exist, returns the offset of its nearest existing parent.
    */
   offset(path: Path, key?: string): number;
 }
@@ -30,8 +31,8 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
     intAsBigInt: true,
     merge: true,
     stringKeys: true,
-    // Turn off the parser's check for duplicate keys, which is quadratic and takes seconds for a few thousand.
-    // `repeatedFields` checks them instead.
+    // Turn off the YAML parser's check for duplicate keys. It takes quadratic time, which means seconds for a few
+    // thousand keys. `repeatedFields` finds the duplicates instead.
     uniqueKeys: false,
     prettyErrors: false,
     logLevel: "error",
@@ -41,8 +42,8 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
   if (syntaxErrors.length > 0) return { ...failed(...syntaxErrors), isBroken: true };
   try {
     const data = toPlainData(document.toJS({ maxAliasCount: maxAliases }));
-    // Check the depth of the parsed value too, because aliases and quoted brackets can hide nesting from the check of
-    // the text.
+    // Check the nesting depth again, on the parsed value. The earlier check of the raw text can miss nesting that is
+    // hidden by aliases or by brackets in strings.
     if (isValueTooDeep(data)) return failed({ offset: 0, fault: ["deepYaml", maxDepth] });
     return { data, errors: [], offset: (path, key) => nearestOffset(yaml, document, path, key) };
   } catch (error) {
@@ -72,7 +73,10 @@ function repeatedFields(yaml: Yaml, node: unknown): YamlProblem[] {
   });
 }
 
-/** Returns the offset at which brackets, `- - -` or indentation nest deeper than `maxDepth`. Quoting is ignored. */
+/**
+ * Returns the offset at which a YAML text is nested deeper than `maxDepth`, or undefined if it never is. Brackets,
+ * repeated list dashes and indentation all count, even inside quotes.
+ */
 function tooDeep(text: string): number | undefined {
   const dashes = text.search(new RegExp(`(?:[-?:][ \\t]+){${maxDepth + 1}}`));
   if (dashes !== -1) return dashes;

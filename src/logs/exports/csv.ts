@@ -1,7 +1,10 @@
 /** Converts logs exported as CSV or TSV into one line of JSON per row. */
 import { parseShallowJson } from "../../text/json-depth.ts";
 
-/** The message and time column names in exports from Kibana, Grafana, CloudWatch, Splunk, Datadog and Azure. */
+/**
+ * Patterns for the names of the message column and the time column in a CSV log export. They cover Kibana, Grafana,
+ * CloudWatch, Splunk, Datadog and Azure.
+ */
 const textNames =
   /^(?:@?message|_raw|line|log|msg|text|content|body|logmessage|logentry|textpayload|event\.original)$/i;
 const timeNames = /^(?:@?timestamp|_?time|date|datetime|timegenerated|timestamp ?\[?utc\]?)$/i;
@@ -81,7 +84,9 @@ function rowsIn(text: string, separator: string): Row[] {
   return rows;
 }
 
-/** Returns the offset of the closing quote: the first quote that is not doubled. */
+/**
+ * Returns the offset of the quote that closes a CSV cell. A doubled quote (`""`) is an escaped quote and is skipped.
+ */
 function endOfQuote(text: string, from: number): number {
   for (let at = text.indexOf('"', from); at >= 0; at = text.indexOf('"', at + 2)) if (text[at + 1] !== '"') return at;
   return text.length;

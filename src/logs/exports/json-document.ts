@@ -25,7 +25,10 @@ export interface ExportedRecords {
   readonly numbers: readonly number[];
 }
 
-/** Buffers a stream up to `maxLength`. If it is longer, `isWhole` is false and `rest` yields the remaining chunks. */
+/**
+ * Reads a stream into one buffer, up to `maxLength` bytes. For a longer stream, the result has `isWhole` set to false,
+ * and its `rest` yields the unread chunks.
+ */
 export async function readWholeText(
   chunks: AsyncIterable<Uint8Array>,
 ): Promise<{ readonly held: Buffer; readonly isWhole: boolean; readonly rest: AsyncIterator<Uint8Array> }> {
@@ -79,9 +82,9 @@ interface Found {
 }
 
 /**
- * Yields the log records in a JSON value.
+ * Yields the log records that are nested anywhere in a JSON value.
  *
- * @param around fields inherited from enclosing objects, such as a stream's labels
+ * @param around the fields of the enclosing JSON objects, which are copied into each record
  */
 function* walk(value: unknown, around: Fields, depth: number): Generator<Found> {
   if (typeof value !== "object" || value === null || depth > maxNesting) return;
@@ -99,7 +102,8 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
   const fields = value as Fields;
   const table = parseAzureRows(fields);
   const entries = Object.entries(table ? { rows: table } : fields);
-  // A wrapper around records may have its own message, such as "success", so look for nested records first.
+  // Look for log records nested in this object before treating the object itself as a record. An API response may wrap
+  // the records and have its own `message` field, such as "success".
   const labels = Object.fromEntries(entries.filter(([, each]) => !containsRecords(each)));
   const within = entries
     .filter(([, each]) => containsRecords(each))
@@ -111,7 +115,10 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
   }
 }
 
-/** Checks whether a value is, or contains, a list of objects or lists. */
+/**
+ * Checks whether a JSON value may hold log records: true if it has, at any depth, an array with an object or array in
+ * it.
+ */
 function containsRecords(value: unknown): boolean {
   if (Array.isArray(value)) return value.some((each) => typeof each === "object" && each !== null);
   return typeof value === "object" && value !== null && Object.values(value).some(containsRecords);

@@ -9,7 +9,10 @@ const key = /^( *)((?:- +)*)(?:'([^']*)'|"([^"]*)"|([A-Za-z@_][^\s:'"{}[\]]*)):(
 const textKey = /^ *(?:- +)?["']?(?:textPayload|message|@message|MESSAGE|log|line|text|msg|body)["']?: +\S/m;
 const timeKey = /^ *(?:- +)?["']?(?:@?timestamp|time|ts|eventTime|receiveTimestamp)["']?: +["']?\d/im;
 
-/** Checks whether the input starts with a YAML field or list, and has message and time fields. */
+/**
+ * Checks whether the start of a file looks like a log exported as YAML. The first line must be a YAML field, and the
+ * text must have both a message field and a time field.
+ */
 export function isYamlExport(head: string): boolean {
   const begin = /^(?:\xef\xbb\xbf)?\s*(?:---\s*\n\s*)?([^\n]*)/.exec(head)?.[1] ?? "";
   return key.test(begin.replace(/\r$/, "")) && textKey.test(head) && timeKey.test(head);
@@ -54,7 +57,8 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
     if (value === "" && key.test(lines[at] ?? "")) continue;
     const from = at;
     const more: string[] = [];
-    // The value continues on lines that are indented further than its key, and on empty lines between them.
+    // Collect the remaining lines of a multi-line YAML value. These are the lines that are empty or indented further
+    // than the key.
     while (at < lines.length && (/^\s*$/.test(lines[at] ?? "") || indentOf(lines[at] ?? "") > indent)) {
       more.push(lines[at++] ?? "");
     }
@@ -88,7 +92,8 @@ function scalar(begin: string, more: readonly string[]): string {
 }
 
 /**
- * Joins folded lines with spaces. An empty line becomes a line break, and a trailing backslash joins without a space.
+ * Joins the lines of a multi-line YAML string with spaces. An empty line becomes a line break. A line that ends in a
+ * backslash is joined without a space.
  */
 function joinFoldedLines(lines: readonly string[]): string {
   let text = lines[0] ?? "";

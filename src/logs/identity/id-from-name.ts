@@ -1,6 +1,9 @@
 /** Derives server ids from the names of files, hosts, containers and pods. */
 
-/** Checks whether the file names number servers from 0, as logs saved from Kubernetes pods do. */
+/**
+ * Checks whether the server numbers in the file names start at 0, as in `zk-0.log`. Kubernetes numbers its pods that
+ * way.
+ */
 export function areNamesZeroBased(files: readonly string[]): boolean {
   return files.some((file) => sidFromName(file, false) === 0);
 }
@@ -17,8 +20,7 @@ const numberedName =
  * convention a pod's sid is its number plus one.
  */
 export function sidFromName(name: string, pod: boolean): number | undefined {
-  // Split the name of a Docker Swarm task, SERVICE.SLOT.ID. If the service name has no server number, the slot is the
-  // sid.
+  // Parse the name as a Docker Swarm task name, SERVICE.SLOT.ID. The sid is the number in SERVICE, or else SLOT.
   const [, service, task] = /^(.+)\.(\d{1,3})\.[a-z\d]{20,}(?:@.*)?$/.exec(name) ?? [];
   if (service !== undefined) return sidFromName(service, pod) ?? Number(task);
   for (const part of name.split(/[/\\]/).reverse()) {
@@ -28,12 +30,12 @@ export function sidFromName(name: string, pod: boolean): number | undefined {
   return undefined;
 }
 
-/** Matches the uid in a log collector's name for a pod's file, such as "kafka_zk-0_5f0c…". */
+/** Matches the pod UID that a log collector appends to a file name, such as "_5f0c…" in "kafka_zk-0_5f0c…". */
 const collectorUid = /_[\da-f]{8}-?[\da-f]{4,}/;
 
 /**
- * Returns the file, folder, host, container or pod name in which {@link sidFromName} finds the sid, for display.
- * Returns undefined if there is no usable name.
+ * Returns a short server name to show to the user, such as "zk1" for "logs/zk1/zookeeper.log". This is the part of
+ * `name` that has the server's number. Returns undefined if there is no such part.
  */
 export function serverLabelFromName(name: string): string | undefined {
   const [task = name] = /^.+\.\d{1,3}(?=\.[a-z\d]{20,}(?:@.*)?$)/.exec(name) ?? [];

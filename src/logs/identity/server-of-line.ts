@@ -7,8 +7,8 @@ import type { Zone } from "../time/zone.ts";
 import { serverLabelFromName, sidFromName } from "./id-from-name.ts";
 
 /**
- * The maximum number of servers tracked in one log. If there seem to be more, the line prefixes are not real server
- * names.
+ * The maximum number of servers tracked in one log. The limit is reached only if text at the start of the lines was
+ * mistaken for server names.
  */
 export const maxServersPerLog = 1000;
 
@@ -19,11 +19,14 @@ export interface LineTime {
   readonly tickMs: number;
 }
 
-/** The state kept for one server that writes lines to a log. The same object is used after the server restarts. */
+/**
+ * What the log reader knows about one of the servers that write to a log file. A restart of the server does not create
+ * a new object.
+ */
 export interface LoggingServer {
   /**
-   * A number that identifies this server's lines in this log (`LogRecord.stream`). Undefined while the lines may still
-   * turn out to be from the server that wrote the preceding lines.
+   * A number that identifies this server's lines in this log (`LogRecord.stream`). Undefined until it is certain that a
+   * different server wrote these lines than the lines before them.
    */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
@@ -32,59 +35,65 @@ export interface LoggingServer {
   /** The time of this server's last log line that had a timestamp. */
   last: LineTime | undefined;
   /**
-   * True if this server's log lines have a header (level, thread or class). A line without one then continues the
-   * previous log message.
+   * True if this server's log lines have a header (level, thread or class). In such a log, a line without a header
+   * continues the previous log message.
    */
   headed: boolean;
   /** The latest timestamp seen so far in this server's log lines, in ms since 1970. */
   latestMs: number;
-  /** The sids that this server failed to connect to while its own id was unknown. Its own id cannot be one of them. */
+  /**
+   * The sids of the peers that this server failed to connect to. They help to find the server's own id, because a
+   * server never connects to itself. Collected only while that id is unknown.
+   */
   readonly called: Set<number>;
-  /** This server's first log lines. If one of them appears again, a second copy of the log begins there. */
+  /**
+   * The first few log lines of this server. If one of these lines appears again later, the file contains the same log
+   * twice.
+   */
   readonly early: Set<string>;
   /**
-   * This server's log lines up to this time (ms since 1970) have already been read once, and are skipped as duplicates.
+   * Used if the file contains the same log twice: the time of the first copy's last line, in ms since 1970. Later lines
+   * with a time up to this one are skipped as duplicates.
    */
   repeatedMs: number;
   /**
-   * The server that wrote the preceding lines, if this server's lines began at a process start or where two logs were
-   * concatenated.
+   * The server that wrote the log lines just before this server's first line. Set if another server's log may begin
+   * there, because a process starts or the time jumps backwards.
    */
   readonly before: LoggingServer | undefined;
   /**
-   * True if this server cannot be the one that wrote the preceding lines, because its process started before the last
-   * of those lines.
+   * True if this server is certainly not the server that wrote the preceding log lines. This is the case if its startup
+   * message has an earlier time than those lines.
    */
   readonly isOther: boolean;
-  /**
-   * Set once lines from an unidentified server turn out to come from an already known server: points to that server.
-   */
+  /** Set if this object turns out to be a duplicate: the already known server that really wrote these log lines. */
   same: LoggingServer | undefined;
 }
 
 /**
- * The servers whose lines in a log have the same prefix, such as a container name. `current` wrote the most recent
- * line.
+ * A group of servers whose log lines start with the same prefix, such as a container name. `current` is the server that
+ * wrote the group's most recent line.
  */
 interface PrefixGroup {
   readonly prefix: string;
   readonly pod: boolean;
   readonly servers: LoggingServer[];
   current: LoggingServer;
-  /** The servers with this line prefix that appeared later in the log and whose id is still unknown. */
+  /** The servers in this group whose id is still unknown. One is added wherever another server's log may begin. */
   nameless: LoggingServer[];
 }
 
 /**
- * Matches a server stating its own id: "My id = 1", "my id = 5", "myId: 1", "(myId:1 --> sid:3)", "myid=1", "3 (myid)",
- * "Zookeeper ID 3" or "EXISTING_ID=3".
+ * Matches a log message in which a server states its own id: "My id = 1", "my id = 5", "myId: 1", "(myId:1 --> sid:3)",
+ * "myid=1", "3 (myid)", "Zookeeper ID 3" or "EXISTING_ID=3".
  */
 const ownIdMessage =
   /\b(?:my ?id ?[=:] {0,2}|Detected Zookeeper ID |EXISTING_ID=)(\d{1,16})\b|\b(\d{1,16}) (?:\(myid\)|is accepting connections now)/i;
 /**
- * Search keywords for log lines that are not otherwise parsed, but show which server writes the log: they contain its
- * id, or give the server and time for the exception below them. Keep each at least as long as the shortest message
- * keyword, because a shorter one slows the search.
+ * Search keywords for log lines that are read only to learn which server wrote the log. Most of these lines contain the
+ * server's id. The others supply the server and the time for an exception below them.
+ *
+ * A short keyword slows the whole search, so keep these at least as long as the shortest keyword in `logs/messages/`.
  */
 export const idKeywords: readonly string[] = [
   "my id = ",
@@ -99,8 +108,8 @@ export const idKeywords: readonly string[] = [
 /** The first message that a server logs, before it knows its id (QuorumPeerConfig.parse). */
 const firstMessage = "Reading configuration from: ";
 /**
- * A log's timestamps must step back by more than this many ms to count as a clock change, because threads log slightly
- * out of order.
+ * If a log's time jumps back by more than this many ms, the server's clock was changed. Smaller jumps are normal,
+ * because threads log slightly out of order.
  */
 export const maxClockJitterMs = 1000;
 /** Matches the heading that `head` and `tail` print before each file: "==> zk1/zookeeper.log <==". */
@@ -128,8 +137,8 @@ export class ServerAttribution {
   }
 
   /**
-   * Returns the server that wrote a log line: the one whose id the line shows, or else the one that wrote the last line
-   * with the same prefix. Lines before the first id are attributed to the server with that id.
+   * Returns the server that wrote a log line. If the line shows no server id, returns the server of the previous line
+   * with the same prefix (such as a container name). Lines at the start of a log belong to the first id that appears.
    */
   of(line: Line): LoggingServer {
     const group = this.groupOf(line);
@@ -148,9 +157,9 @@ export class ServerAttribution {
   }
 
   /**
-   * Detects that another server's log may begin at this line, because a process starts or the time goes backwards, as
-   * in concatenated logs. If so, returns a new server without an id; a later line shows whether it really is another
-   * server. Otherwise returns `server`.
+   * Handles files in which the logs of several servers were concatenated. If a process starts at this line or the time
+   * jumps backwards, another server's log may begin here. In that case, returns a new server whose id is still unknown.
+   * Otherwise returns `server`.
    *
    * @param server the result of `of` for this line
    * @param ms the line's time, if it has one
@@ -180,8 +189,8 @@ export class ServerAttribution {
   }
 
   /**
-   * Gives `sid` to the so far unidentified server that wrote the latest lines. If a known server has that sid, merges
-   * the two.
+   * Assigns `sid` to the server that wrote the latest log lines, whose id was unknown until now. If the group already
+   * has a server with that sid, the two are merged.
    */
   private name(group: PrefixGroup, sid: number): void {
     const { current } = group;
@@ -204,20 +213,20 @@ export class ServerAttribution {
   private unite(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.same = known;
     known.last = server.last;
-    // If the server's clock was set back, continue from the new time.
+    // Update the server's latest timestamp. If the server's clock was set back, use the new, earlier time.
     known.latestMs = known === server.before ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.repeatedMs = Math.max(known.repeatedMs, server.repeatedMs);
     if (group.current === server) group.current = known;
   }
 
   /**
-   * Attributes lines whose server is still unidentified to the server that wrote the preceding lines, unless the two
-   * must be different servers.
+   * Decides who wrote the log lines whose server id never appeared. By default, the server that wrote the lines before
+   * them is assumed. If the log rules that out, they count as a separate server.
    */
   settle(): void {
     for (const group of this.groups.values()) this.settleIn(group);
     const all = [...this.groups.values()].flatMap(({ servers }) => servers).filter((server) => server !== this.loose);
-    // If the log has only one server, the unattributed lines belong to it.
+    // If the log has only one server, that server also wrote the lines that could not be attributed.
     if (this.loose && all.length === 1) this.loose.same = all[0];
   }
 
@@ -232,14 +241,15 @@ export class ServerAttribution {
   }
 
   /**
-   * As a last resort, derives the server ids that are still unknown from file names and line prefixes.
+   * Guesses the ids of servers whose log lines never show one. The id is taken from the file name or the line prefix,
+   * such as "zk2".
    *
    * @param file the name of the log
-   * @param isFromZero true if the logs' names number servers from 0, as pod names do
+   * @param isFromZero true if the server numbers in the file names start at 0, as in pod names
    * @param pods the names that are known to be pods
-   * @param unnamed the fallback id if the name has no number
-   * @param said the servers that have parsed records; all other servers are skipped
-   * @returns each name tried and the sid derived from it, which is undefined if there is none
+   * @param unnamed the id to use if the name has no number
+   * @param said the servers that wrote a recognized message; all other servers are skipped
+   * @returns each name that was tried, with the sid found in it, if any
    */
   resolve(
     file: string,
@@ -257,12 +267,12 @@ export class ServerAttribution {
       const name = prefix === "" ? file : prefix;
       const isPod = pods.has(serverLabelFromName(name) ?? "");
       const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || isZero));
-      // A server never connects to itself. If it dials the number in its own name, the names must be numbered from 0.
+      // Detect names that are numbered from 0. If "zk-1" tries to connect to sid 1, its own sid must be 2, because a
+      // server never connects to itself.
       const isNext = shown !== undefined && current.called.has(shown) && !current.called.has(shown + 1);
       const isCalled = shown !== undefined && current.called.has(shown);
       const sid = isNext ? shown + 1 : isCalled ? undefined : shown;
-      // A file name identifies only one of the servers in the file, so use its sid only if no other server there has
-      // it.
+      // Use the sid from the file name only if no other server in this file already has that sid.
       const isFree = !servers.some((server) => server.sid === sid);
       current.sid = isFree ? (sid ?? unnamed) : unnamed;
       resolved.push({ name, sid: isFree ? sid : undefined });
@@ -303,7 +313,7 @@ export class ServerAttribution {
   }
 }
 
-/** The maximum number of sids recorded as failed connection targets of one server. No real ensemble is larger. */
+/** The maximum number of unreachable peers that are remembered for one server. No real ensemble is larger. */
 const maxFailedTargets = 100;
 
 function recordFailedConnection({ called }: LoggingServer, message: string): void {
@@ -313,7 +323,7 @@ function recordFailedConnection({ called }: LoggingServer, message: string): voi
   if (to && called.size < maxFailedTargets) called.add(Number(to));
 }
 
-/** Returns the sid in the name of the SyncThread. A standalone server's "SyncThread:0" is ignored. */
+/** Returns the sid in a thread name such as "SyncThread:2". A standalone server's "SyncThread:0" is ignored. */
 function idOfThread(text: string): number | undefined {
   const digits = /\bSyncThread:([1-9]\d{0,15})\b/.exec(text)?.[1];
   return digits ? parseSid(digits) : undefined;

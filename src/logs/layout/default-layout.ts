@@ -7,8 +7,8 @@ const composeName = /^([\w.@-]+) +$/;
 /** The text after the timestamp in ZooKeeper's default layout, since 3.5. */
 const idBefore = " [myid:";
 /**
- * The text between the timestamp and the thread name for the two most common log levels. It is checked before the
- * slower pattern for all levels.
+ * The text between the timestamp and the thread name in INFO and WARN log lines. Comparing these two strings first is
+ * faster than the regular expression that covers all levels.
  */
 const commonLevels = [" - INFO  [", " - WARN  ["];
 const level = / - (?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +\[/y;
@@ -21,7 +21,7 @@ const timeLength = 23;
 const maxLineLength = 2000;
 const knownName = memoize((text) => composeName.exec(text)?.[1]);
 
-/** The last date parsed, cached because consecutive lines usually have the same one. */
+/** The date of the last log line parsed. It is cached because consecutive lines usually have the same date. */
 let day = { date: "", ms: 0 };
 
 /**
@@ -49,7 +49,7 @@ export function parseDefaultLayout(text: string): Line | undefined {
   const to = text.indexOf("] - ", from);
   if (to < 0) return undefined;
   const place = text.slice(from, to);
-  // A second bracketed field follows the thread, so leave the line to the general parser.
+  // The line has a second bracketed field after the thread name. This fast parser does not support that layout.
   if (place.includes("][")) return undefined;
   const colon = place.lastIndexOf(":");
   classAtEnd.lastIndex = colon;
@@ -67,7 +67,7 @@ export function parseDefaultLayout(text: string): Line | undefined {
   };
 }
 
-/** Parses the digits in a range as an id. Returns undefined if there are other characters or too many digits. */
+/** Parses the text between `from` and `to` as a server id. Returns undefined unless that text is at most 15 digits. */
 function idAt(text: string, from: number, to: number): number | undefined {
   if (to - from > 15) return undefined;
   let id = 0;
@@ -78,7 +78,10 @@ function idAt(text: string, from: number, to: number): number | undefined {
   return id;
 }
 
-/** Returns the offset of the thread name after the level at `at`, or -1 if there is no level there. */
+/**
+ * Returns the offset of the thread name in a log line. `at` is where the log level (" - INFO  [") should begin. Returns
+ * -1 if no level is there.
+ */
 function threadOffset(text: string, at: number): number {
   for (const each of commonLevels) if (text.startsWith(each, at)) return at + each.length;
   level.lastIndex = at;
@@ -105,7 +108,7 @@ function isTime(text: string, from: number): boolean {
   return true;
 }
 
-/** The character code at each position of a timestamp, or 0 for a digit. */
+/** The expected character code at each position of a timestamp. 0 stands for any digit. */
 const timestampTemplate = Array.from("0000-00-00 00:00:00,000", (sign) => (sign === "0" ? 0 : sign.charCodeAt(0)));
 
 function stampAt(text: string, from: number): Line["stamp"] {
@@ -117,8 +120,8 @@ function stampAt(text: string, from: number): Line["stamp"] {
   const two = (at: number) => text.charCodeAt(from + at) * 10 + text.charCodeAt(from + at + 1) - 528;
   const seconds = (two(11) * 60 + two(14)) * 60 + two(17);
   const ms = day.ms + seconds * 1000 + (text.charCodeAt(from + 20) - 48) * 100 + two(21);
-  // Build the timestamp text from two short strings. In V8, a slice of more than 12 characters would keep the whole
-  // line in memory, and timestamps are kept for a long time.
+  // Join the timestamp from two short strings instead of slicing it from the line. In V8, a slice of more than 12
+  // characters keeps the whole line in memory, and timestamps are stored for a long time.
   const at = day.date + text.slice(from + 11, from + timeLength);
   return { at, local: ms, offset: undefined, yearless: undefined, tickMs: 1 };
 }

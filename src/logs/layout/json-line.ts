@@ -4,7 +4,8 @@ import { completeTimestamp, findTimestamps, type Timestamp, timestampFromEpochMs
 /** The fields extracted from a JSON log line. */
 export interface JsonLine {
   /**
-   * The first line of the message in a JSON log record. It is usually a complete log line in the server's own layout.
+   * The first line of the JSON record's message. It is usually a complete ZooKeeper log line, with its own time and
+   * level.
    */
   readonly text: string;
   readonly below: readonly string[];
@@ -19,8 +20,8 @@ export interface JsonLine {
 type Leaf = readonly [path: string, value: string | number];
 
 /**
- * Patterns that recognize the fields of a JSON log record (message, time, thread and so on) by the end of their dotted
- * path.
+ * Patterns for the field names in a JSON log record (message, time, thread and so on). A nested field has a dotted name
+ * such as `kubernetes.pod_name`, and the patterns match the end of that name.
  */
 const fields = {
   text: /(?:^|\.)(?:log|MESSAGE|message|@message|msg|line|textPayload|event\.original|full_message|short_message|_raw|LogMessage|LogEntry|body|content|text)$/,
@@ -28,10 +29,7 @@ const fields = {
   thread: /(?:^|\.)(?:thread|thread[._]?name)$/i,
   logger: /(?:^|\.)(?:logger|logger_?name|log\.logger|class|category)$/i,
   myid: /(?:^|\.)myid$/i,
-  /**
-   * Matches the field with an exception's class. Elastic Common Schema stores it and the exception's text separately
-   * from the log message.
-   */
+  /** Matches the name of the field that holds an exception's class, such as `error.type` in Elastic Common Schema. */
   errorType: /(?:^|\.)(?:error|err|exception)\.(?:type|class|class_?name)$/i,
   errorText: /(?:^|\.)(?:error|err|exception|thrown|cause)\.(?:localized)?(?:message|msg)$/i,
   stack: /(?:stack_?trace|extendedStackTrace|\bexception|thrown\.\w+|throwable)$/i,
@@ -39,7 +37,7 @@ const fields = {
   name: /(?:^|[._])(?:container[._]?name|hostname|host|host\.name|_HOSTNAME|instance|node|source_host|tag|@?log_?stream(?:_?name)?)$/i,
 };
 
-/** Matches the keys with which OpenTelemetry wraps a value. */
+/** Matches `stringValue` and `intValue`. OpenTelemetry wraps each value in an object with such a key. */
 const typedValue = /^(?:string|int)Value$/;
 
 const maxNesting = 6;
@@ -97,7 +95,9 @@ function tryParseJson(text: string): unknown {
   }
 }
 
-/** Flattens a value into its strings and numbers, each with its dotted path. */
+/**
+ * Flattens nested JSON into a list of (dotted path, value) pairs. For example, `{ a: { b: 1 } }` gives `["a.b", 1]`.
+ */
 function leavesOf(value: unknown, path: string, depth: number): Leaf[] {
   if (typeof value === "string" || typeof value === "number") return [[path, value]];
   if (typeof value !== "object" || value === null || depth > maxNesting) return [];

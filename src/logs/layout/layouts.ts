@@ -23,7 +23,10 @@ export function sanitizeLine(text: string): string {
   return /[^\0-\x7f]/.test(shown) ? translateOsMessages(shown) : shown;
 }
 
-/** Returns the docker compose prefix of a line. Returns undefined if it has none or contains JSON. */
+/**
+ * Returns the container name that docker compose puts before a log line, such as "zk1" in "zk1 | …". Returns undefined
+ * if the line has no such name or contains JSON.
+ */
 export function composePrefixOf(text: string): string | undefined {
   const name = matchAt(compose, text, 0)?.[1];
   return name === undefined || text.includes('{"') ? undefined : name;
@@ -46,7 +49,10 @@ const syslog =
 const syslogTag = / (\S+) [\w./-]+\[\d+\]: ?/y;
 const date =
   /\[?((\d{4})[-/](\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(?: ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)(?![\w-]))?)\]? ?/y;
-/** Matches the stream name and the full/partial flag that containerd and CRI-O write after the timestamp. */
+/**
+ * Matches text such as "stdout F ", which containerd and CRI-O write after their timestamp. F marks a full line and P a
+ * partial one.
+ */
 const cri = /(?:stdout|stderr) [FP](?::\S*)? /y;
 /** Matches a timestamp without a year. */
 const monthDay = /\[?((\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?)\]? /y;
@@ -64,21 +70,22 @@ const apacheLayout = new RegExp(
 const levelFirstLayout = new RegExp(` *(?:\\[myid[:=](\\d*)\\])?[ -]*(?:\\[(.*?)\\] +)?\\[?${levels}\\]?:? +`, "y");
 const threadFirst = /\[(.*?)\] +/y;
 /**
- * Matches a possibly abbreviated class name. Its dots or capitals distinguish it from a message like "Notification: ".
+ * Matches a Java class name before a log message, such as "o.a.z.QuorumPeer - ". Apart from a few known classes, the
+ * name must have dots or inner capitals, so that "Notification: " does not match.
  */
 const classFirst =
   /(?![A-Z]+ )((?:[\w$]+\.)+[A-Z][\w$]*|[A-Z][a-z\d_$]*[A-Z][\w$]*|Leader|Learner|Follower|Observer)(?<!Exception|Error)(?::\d+)?(?: -|:) /y;
 const classLast = / \(((?:[\w$]+\.)*[A-Z][\w$]*)(?::\d+)?\)(?: \[(.*)\])?$/;
 /**
- * How many characters at the end of a log line are searched for a class and thread name. The limit bounds the matching
- * time.
+ * Some log layouts put the class and thread name after the message. To save time, only this many characters at the end
+ * of a line are searched for them.
  */
 const maxTrailingClassLength = 1000;
 const threadId = /\[myid=(\d+)\]/;
 
 /**
- * Parses a log line. If it has no known layout, the whole line is the message. That applies to stack traces and to
- * configuration printed by a start script.
+ * Parses a log line. If the line has no known layout, the whole line becomes the message. Examples are stack trace
+ * lines and settings printed by a start script.
  *
  * @param text a line that has been passed through {@link sanitizeLine}
  */
@@ -115,7 +122,10 @@ export function parseSid(digits: string): number | undefined {
   return Number.isSafeInteger(sid) ? sid : undefined;
 }
 
-/** Parses the prefixes and timestamps at the start of a line. ZooKeeper's own timestamp overrides a forwarder's. */
+/**
+ * Parses the container, pod or host name and the timestamps at the start of a log line. If both ZooKeeper and a log
+ * forwarder such as syslog wrote a timestamp, ZooKeeper's is used.
+ */
 function parsePrefixes(text: string): { at: number; prefix: string; isPod: boolean; stamp: Timestamp | undefined } {
   let [at, prefix, isPod] = [0, "", false];
   let stamp: Timestamp | undefined;
@@ -157,7 +167,10 @@ function parsePrefixes(text: string): { at: number; prefix: string; isPod: boole
   }
 }
 
-/** Parses the level, thread and class, before or after the message. Returns undefined if no layout matches. */
+/**
+ * Extracts the thread name, server id and message from the part of a log line after the timestamp. Returns undefined if
+ * no known layout matches.
+ */
 function parseHeader(
   text: string,
   from: number,

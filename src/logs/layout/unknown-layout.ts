@@ -14,8 +14,8 @@ const maxContextLength = 2000;
 /** The maximum length of a class or thread name. */
 const maxName = 200;
 /**
- * In a log line with an unknown layout, the maximum number of positions tried as the start of the message, and as its
- * end.
+ * If a log line's layout is unknown, the parser has to guess where the message starts and ends. These are the maximum
+ * numbers of start and end positions that it tries.
  */
 const maxStarts = 16;
 const maxEnds = 48;
@@ -23,7 +23,10 @@ const maxEnds = 48;
 /** Matches a search command such as grep that was copied along with its output. */
 const searchCommand = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/;
 
-/** Matches a line of a shell script up to a position inside the text that the script would print. */
+/**
+ * Matches text that ends inside the argument of `echo` or `printf`. A ZooKeeper message at that position is part of a
+ * shell script, not of a log.
+ */
 const printCommand = /(?:^|[\s;&({"'])(?:echo|printf) +(?:(?:-[neE]+|>&2) +)*(?:"[^"]*|'[^']*|[^"'|;&>]*)$/;
 
 /**
@@ -47,21 +50,27 @@ export class MessageFinder {
   readonly #patterns: readonly Pattern[];
   readonly #others: readonly string[];
 
-  /** @param others search keywords for log messages that are not parsed but reveal the server's id */
+  /**
+   * Creates a finder for the messages in `patterns`.
+   *
+   * @param others keywords of further log lines, which are read only for the server id that they contain
+   */
   constructor(patterns: readonly Pattern[], others: readonly string[]) {
     this.#patterns = patterns;
     this.#others = others;
   }
 
   /**
-   * Returns the known message in a line, or undefined if there is none.
+   * Returns the known ZooKeeper message in a log line, or undefined if there is none.
    *
    * @param text a sanitized line
-   * @param patterns the patterns to try
-   * @param thread pass the thread name if `text` is known to start with the message; id-only messages are then ignored
+   * @param patterns the message patterns to try
+   * @param thread the thread name. Pass it only if the line's header is already parsed, so that `text` starts with the
+   * message.
    */
   find(text: string, patterns: readonly Pattern[], thread?: string): FoundMessage | undefined {
-    // Skip copied search commands. If the layout is known, a line with only an id needs no search either.
+    // Return early if the line is a copied command such as `grep LOOKING`. Also return if the header is already parsed
+    // and there is no pattern to try.
     if (thread === undefined ? searchCommand.test(text) : patterns.length === 0) return undefined;
     let first = Number.POSITIVE_INFINITY;
     let [longest, reach]: [FoundMessage | undefined, number] = [undefined, 0];
@@ -72,8 +81,8 @@ export class MessageFinder {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
         // One message can be a prefix of another, so the longest match wins.
         if (!("entry" in found) || end <= reach) continue;
-        // Accept a bare state (LOOKING) or a `server.N=` line only directly after a log header. Any sentence may
-        // contain a state's name, and `server.N=` may be part of a list such as ZOO_SERVERS.
+        // Accept a state name (LOOKING) or a `server.N=` setting as a message only if it directly follows a log header.
+        // Otherwise the state name may be part of a sentence, and the setting part of a list such as ZOO_SERVERS.
         const { kind } = found.entry;
         if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
         [longest, reach] = [found, end];
@@ -85,13 +94,16 @@ export class MessageFinder {
     return longest;
   }
 
-  /** Checks whether the text contains the keyword of any pattern. */
+  /** Checks whether the text contains a search keyword of any known ZooKeeper message. */
   knows(text: string): boolean {
     for (const { pattern } of this.#hits(text, this.#patterns)) return pattern !== undefined;
     return false;
   }
 
-  /** Yields the position of each known message's keyword in the text, in the order of `patterns`. */
+  /**
+   * Searches the text for the keywords of known log messages, and yields the position of each one found. The results
+   * are in the order of `patterns`.
+   */
   *#hits(text: string, patterns: readonly Pattern[]): Generator<Hit> {
     let isKnown = false;
     for (const pattern of patterns) {
@@ -99,7 +111,7 @@ export class MessageFinder {
         const at = findKeyword(word, text);
         if (at < 0 || at >= maxContextLength) continue;
         isKnown = true;
-        // Leading non-word characters of a keyword are not part of the message.
+        // A keyword may begin with spaces or punctuation that precede the message. Skip those characters.
         yield { at: at + Math.max(0, word.search(/\w/)), pattern };
       }
     }
@@ -122,13 +134,17 @@ function onlyId(text: string, at: number): FoundMessage {
   return { line: lineAround(text, at, text.length), entry: undefined, cause: undefined };
 }
 
-/** Yields the possible starts of a message with a keyword at `at`: that position, then each earlier word. */
+/**
+ * Yields the offsets at which a log message may start, given that one of its keywords is at offset `at`. The first is
+ * `at` itself, followed by the start of each earlier word.
+ */
 function* startsBefore(text: string, at: number): Generator<number> {
   yield at;
   let count = 1;
   for (let from = at - 1; from >= 0 && count < maxStarts && at - from < maxContextLength; from--) {
     const next = text[from + 1] as string;
-    // A name such as docker-entrypoint.sh counts as one word.
+    // Check whether a word ends at this character. The hyphen in a name such as docker-entrypoint.sh does not end a
+    // word.
     const isParted =
       /[\s"'`|>:\])]/.test(text[from] as string) ||
       (text[from] === "-" && !/[a-z]/.test(text[from - 1] ?? "")) ||
@@ -143,7 +159,8 @@ function* startsBefore(text: string, at: number): Generator<number> {
 }
 
 /**
- * Matches the start of text that may follow a message: a class, thread, time, quote, escaped line break or exception.
+ * Matches a position where a log message may end, because something else begins there: a class, thread, time, quote,
+ * escaped line break or exception.
  */
 const afterMessage =
   /\s+(?=\d{4}-\d\d-\d\d[T ]\d\d:)|\s+[([{]|\s{2,}|["'`<|,;)\]}]|\\[nrtu]|\s*(?=(?:javax?|org|com|io|sun|jdk)\.[\w.$]*(?:Exception|Error)\b)|\s+(?=[\w.-]+=)/g;
@@ -167,7 +184,8 @@ function messageFrom(
 }
 
 /**
- * Yields the possible ends of a message at the start of `text`: before a trailing class, then from longest to shortest.
+ * Yields the offsets at which a log message may end, given that `text` starts with the message. The first is the end of
+ * the line, not counting a trailing class name. The others follow in descending order.
  */
 function* endsOf(text: string): Generator<number> {
   yield text.length - (trailingClass.exec(text.slice(-maxContextLength))?.[0].length ?? 0);
@@ -180,7 +198,7 @@ function* endsOf(text: string): Generator<number> {
 const level = "(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE|NOTICE)";
 const levels = new RegExp(`\\b${level}\\b`, "i");
 const onlyLevel = new RegExp(`^\\W*${level}\\W*$`, "i");
-/** Matches a class name, which has a package or inner capitals, and an optional source line number. */
+/** Matches a Java class name with an optional line number, such as `org.apache.Foo` or `QuorumPeer@1200`. */
 const classes =
   /(?:\b(?:[a-z][\w-]*\.)+[A-Z][\w$]*|\b(?=\w*[a-z])[A-Z]\w*[A-Z][\w$]*|\b(?:Leader|Learner|Listener|Follower|Observer|Login)\b)(?:\.java)?(?:[@:]\d+)?/;
 const onlyClass = new RegExp(`^${classes.source}:?$`);
@@ -201,7 +219,7 @@ function endsLikeHeader(before: string): boolean {
   // `pod=zk-0`.
   const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
   if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
-  // Also accept a class followed by a method name, which some log layouts put before the message.
+  // The text also ends like a log header if its last two words are a class and a method name.
   return onlyClass.test(said) && /^[a-z]\w*$/.test(last);
 }
 
@@ -234,7 +252,10 @@ function blankOutTimestamps(text: string, stamps: readonly { readonly from: numb
   return rest;
 }
 
-/** Returns the bracketed thread name in the text, which may contain nested brackets, or else a class name. */
+/**
+ * Returns the thread name in a part of a log line. The name is in square brackets, which may be nested. If there is no
+ * thread name, returns a class name instead.
+ */
 function threadIn(text: string): string | undefined {
   const bracketed = [...groupsIn(text)].filter((group) => !/^\W*$|^\s*[\d:.,\s/-]+$/.test(group) && !isLabel(group));
   const thread = bracketed.find((group) => /myid=/.test(group)) ?? bracketed.at(-1);
@@ -243,7 +264,7 @@ function threadIn(text: string): string | undefined {
   return found?.trim().replace(/:[\w.$]+[@:][\d?]+$/, "");
 }
 
-/** Checks whether bracketed text is a level, an id or a pod name. */
+/** Checks whether text in square brackets is a log level, a server id or a pod name, and so is not a thread name. */
 function isLabel(group: string): boolean {
   return /^\s*(?:myid[:=]\d*|pod\/.*)\s*$/i.test(group) || onlyLevel.test(group);
 }
@@ -257,7 +278,7 @@ function* groupsIn(text: string): Generator<string> {
   }
 }
 
-/** The maximum number of words from the start of a log line that are used as the name of its server. */
+/** The text before a log message may name the server. At most this many of its words are used as the name. */
 const maxNames = 4;
 
 /** Words that often precede a message but do not identify a server. */
@@ -265,14 +286,15 @@ const commonWords =
   /^(?:stdout|stderr|main|java|caused|by|suppressed|exception|error|in|log|msg|message|level|trace|debug|info|warn|warning|error|fatal|time|timestamp|ts|logger|thread|app|utc|gmt|[a-z]?[ecmpj][sde]?t|mon|tue|wed|thu|fri|sat|sun|[周星期]*[一二三四五六日]|f|p|n|v\d+)$/i;
 
 /**
- * Returns the server, container or file name before a message. It is the text that remains after removing times, level,
- * thread, class and numbers.
+ * Extracts the server, container or file name from the start of a log line. The name is what remains after the times,
+ * level, thread, class and numbers are removed.
  *
- * @param text the text before the message, with its timestamps blanked out
- * @param time the offset of the first timestamp; brackets before it hold a name, and brackets after it a thread
+ * @param text the text before the message, with its timestamps replaced by spaces
+ * @param time the offset of the first timestamp. Bracketed text before that offset is a name, and after it a thread.
  */
 function nameIn(text: string, time: number): string {
-  // Stack trace lines have no timestamp. There, only bracketed text that ends in a digit counts as a name.
+  // Choose the pattern for a server name in brackets. If no timestamp follows the name, as in a stack trace, the name
+  // must end in a digit: `[zk1]`.
   const inBrackets = time > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
   const named = /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(time > 0 ? text.slice(0, time) : text);
   if (named?.[1] && !onlyLevel.test(named[1]) && !onlyClass.test(named[1])) return named[1];
@@ -288,8 +310,8 @@ function nameIn(text: string, time: number): string {
 }
 
 /**
- * Returns the offset at which the server or container name in a log line's prefix must end: the first level, bracket or
- * class.
+ * Returns the offset of the first log level, bracket or class name in a log line. A server or container name can only
+ * come before that offset.
  */
 function endOfName(text: string): number {
   const at = text.search(/\[(?!\d+\])|\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/);
@@ -300,7 +322,7 @@ function endOfName(text: string): number {
 const exceptions =
   /(?:^|[\s|:,=+>"\])])(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*?)?(?:Exception|Error)\b(?:: [^"\\]*)?)/;
 
-/** Returns the exception in the text with its message, or undefined if there is none. */
+/** Finds a Java exception in the text, and returns its class name and message. Returns undefined if there is none. */
 export function findException(text: string): string | undefined {
   const said = exceptions
     .exec(text.slice(0, maxContextLength))?.[1]

@@ -1,16 +1,21 @@
 import type { Entry } from "../model/record.ts";
 
-/** A LOOKING server has tried all its peers within this time, in ms, although each attempt may take 5 s. */
+/**
+ * How long a LOOKING server needs, at most, to try to connect to all its peers, in ms. A single attempt can take 5 s.
+ */
 const connectAllMs = 10_000;
 
-/** The maximum number of sids to keep, because a corrupt log can name any number. */
+/** The maximum number of peers to remember. It limits memory use if a corrupt log contains very many different sids. */
 const maxSids = 1000;
 
-/** Tracks the peers that a server contacts after a reconfiguration, which closes all its election connections. */
+/**
+ * Tracks which peers a server contacts after a reconfiguration. A reconfiguration closes all election connections, so
+ * the server has to connect to each peer again.
+ */
 export class DialledPeerTracker {
   /**
    * The sids of the peers that the server has heard from or tried to connect to since its last reconfiguration.
-   * Undefined if there has been none.
+   * Undefined if no reconfiguration has happened since the server started.
    */
   #met: Set<number> | undefined;
 
@@ -25,8 +30,8 @@ export class DialledPeerTracker {
   }
 
   /**
-   * Returns the peers that the server has not contacted since a reconfiguration, although it would have if they were
-   * still members.
+   * Returns the peers that seem to have been removed from the ensemble. A LOOKING server contacts every member, so
+   * these are the peers that it has not contacted since the last reconfiguration.
    *
    * @param known the previously known peers
    * @param lookedMs how long the server has been LOOKING
@@ -36,7 +41,10 @@ export class DialledPeerTracker {
     return met && lookedMs >= connectAllMs ? [...known].filter((sid) => !met.has(sid)) : [];
   }
 
-  /** Checks whether the server has an election connection to `sid`, and so would notice if that server stopped. */
+  /**
+   * Checks whether this server has an election connection to the peer `sid`. Only then would it notice if the peer
+   * stopped.
+   */
   reaches(sid: number): boolean {
     return this.#met?.has(sid) ?? true;
   }

@@ -12,7 +12,10 @@ export interface Ensemble {
   readonly members: readonly Member[];
   /** The ensemble's membership over time, if reconfigurations change it. */
   readonly history?: MemberHistory | undefined;
-  /** The sids of servers that stopped after a reconfiguration, keyed by the leader's log record that shows it. */
+  /**
+   * The servers that stopped after a reconfiguration. Each key is the log record in which the leader closed its
+   * connection to such a server, and the value is that server's sid.
+   */
   readonly departures?: ReadonlyMap<LogRecord, number>;
 }
 
@@ -35,7 +38,8 @@ export function inferEnsemble(
   latest: readonly ConfiguredMember[] = configured,
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
-  // Build no membership history if nothing was reconfigured, or if the ensemble uses groups, which logs do not show.
+  // Return the members without a history if the logs show no reconfiguration. Do the same if the ensemble uses quorum
+  // groups (`group.N`), because logs do not show the groups.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
   const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
   const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);

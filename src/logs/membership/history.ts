@@ -24,7 +24,9 @@ export interface MemberHistory {
   readonly changes: readonly MemberChange[];
 }
 
-/** Servers apply the same reconfiguration within this time of each other, in ms. */
+/**
+ * If several servers log a reconfiguration within this many ms of each other, it counts as the same reconfiguration.
+ */
 const sameChangeMs = 2000;
 
 /** The known membership during the period between two reconfigurations. */
@@ -40,7 +42,10 @@ interface MembershipPeriod {
   readonly isPartial: boolean;
 }
 
-/** Checks whether the logs show a reconfiguration. False if timestamps are missing, as the order is then unknown. */
+/**
+ * Checks whether the logs show a reconfiguration. Always false if some records have no timestamp, because the order of
+ * events is then unknown.
+ */
 export function isReconfigured(records: readonly LogRecord[]): boolean {
   const isTimed = records.every(({ tickMs }) => tickMs !== Number.POSITIVE_INFINITY);
   return isTimed && records.some(({ entry }) => entry.kind === "reconfigured");
@@ -58,10 +63,16 @@ export function buildMemberHistory(records: readonly OrderedRecord[], last?: Mem
   return eras.finish(last);
 }
 
-/** The state of one server that is needed to interpret its reconfigurations and connection attempts. */
+/**
+ * What one server is doing at the current point in the logs. It is used to work out which servers are members of the
+ * ensemble.
+ */
 interface ServerActivity {
   state: PeerState | undefined;
-  /** True if the server has a leader but is not serving yet. Known only for releases that log phases. */
+  /**
+   * True if the server has found a leader but is not serving yet. Only releases that log "Peer state changed" show
+   * this.
+   */
   isJoining: boolean;
   /** When the server entered its current state, in ms since 1970. `untilMs` is the time of its last log record. */
   sinceMs: number;
@@ -75,8 +86,8 @@ class MembershipHistoryBuilder {
   readonly #activities = new Map<number, ServerActivity>();
   readonly #eras: MembershipPeriod[] = [];
   /**
-   * By sid: when a former member was found to have left the ensemble. It counts as a member again only if a later log
-   * record shows it as one.
+   * The servers that have left the ensemble. Maps each sid to the time at which its departure was detected, in ms. Only
+   * a log record after that time can make the server a member again.
    */
   readonly #former = new Map<number, number>();
   #ms = Number.NEGATIVE_INFINITY;
@@ -98,8 +109,9 @@ class MembershipHistoryBuilder {
       calls: new DialledPeerTracker(),
     };
     this.#activities.set(sid, course);
-    // Count a reconfiguration only if the server was serving. One that is LOOKING or joining is only learning of an
-    // earlier change, or is in a new ensemble that assigns a version to its first configuration.
+    // A reconfiguration message marks a real membership change only if the server is serving. A server that is LOOKING
+    // or still joining logs the message when it learns of an earlier change. A new ensemble also logs it for its first
+    // configuration.
     const isServing = course.state !== undefined && course.state !== "LOOKING" && !course.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#begun.ms > sameChangeMs) {
@@ -139,8 +151,8 @@ class MembershipHistoryBuilder {
       const others = sids.filter((sid) => sid !== own);
       return state === "LOOKING" ? calls.missing(others, untilMs - sinceMs) : [];
     });
-    // Treat a server that nobody tried to connect to as removed, unless it is an observer: servers never connect to
-    // observers.
+    // Treat a server that no peer tried to connect to as removed from the ensemble. Observers are an exception, because
+    // peers never connect to them.
     const removed = uncalled.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
     const former = [...this.#former].flatMap(([sid, ms]) => (this.#tracker.listedMs(sid) <= ms ? [sid] : []));
     const outsiders = new Set([...this.#tracker.outsiders.map(({ sid }) => sid), ...removed, ...former]);
@@ -169,10 +181,10 @@ function updateActivity(course: ServerActivity, { entry, ms }: LogRecord): void 
 }
 
 /**
- * Returns the ensemble's membership during one period between reconfigurations.
+ * Returns the ensemble's membership during one period between reconfigurations. If the logs may not mention every
+ * member, the unmentioned servers of `next` are added.
  *
- * @param next the membership of the following period; if the logs are incomplete, its servers that are not seen in this
- * period count as members here too
+ * @param next the membership of the following period
  */
 function membershipIn({ roles, outsiders, isPartial }: MembershipPeriod, next: Membership | undefined): Membership {
   const all = new Map(roles);

@@ -8,8 +8,9 @@ type Role = TraceServer["role"];
 export interface UnlistedServer {
   readonly sid: number;
   /**
-   * The version of the leader's configuration that lacks the server; 0 for a static zoo.cfg. Null if the server is a
-   * leader that had to hand over, because it was removed or its address changed.
+   * The version of the leader's configuration in which this server is missing, or 0 for a static zoo.cfg. Null if this
+   * server was itself the leader, and gave up the leadership because a reconfiguration removed it or changed its
+   * address.
    */
   readonly version: bigint | null;
   readonly record: LogRecord;
@@ -30,14 +31,17 @@ interface Listed {
 /** The maximum delay before a follower applies its leader's new configuration, in ms. */
 const lagMs = 2000;
 
-/** The maximum number of sids to keep, because a corrupt log can name any number. */
+/** The maximum number of servers to track. It limits memory use if a corrupt log contains very many different sids. */
 const maxSids = 1000;
 
-/** Tracks each server's membership. Records can be added in any order, and the latest one about a server wins. */
+/**
+ * Tracks which servers are members of the ensemble, based on log records. The records can be added in any order. If two
+ * records disagree about a server, the later one is used.
+ */
 export class MemberTracker {
   readonly #listed = new Map<number, Listed>();
   readonly #unlisted = new Map<number, UnlistedServer>();
-  /** The voters by sid, each with the leader that last accepted it. */
+  /** The voting members, keyed by sid. Each entry names the leader that the member last connected to. */
   readonly #voters = new Map<number, Voter>();
   /** The time of the last membership change, in ms since 1970. */
   changedMs = Number.NEGATIVE_INFINITY;
@@ -55,7 +59,8 @@ export class MemberTracker {
       const role = entry.state === "OBSERVING" ? "observer" : "participant";
       if (entry.from !== sid) this.#lists(entry.from, role, ms);
     } else if (tickMs === Number.POSITIVE_INFINITY) {
-      // Ignore other records without a timestamp, because it is unknown which of them is the latest.
+      // Skip a record without a timestamp. Without its time, it cannot be compared with other records about the same
+      // server.
       return;
     } else if (entry.kind === "learner") {
       if (entry.role !== null) this.#lists(entry.sid, entry.role, ms);
@@ -66,7 +71,8 @@ export class MemberTracker {
     } else if (entry.kind === "failure" && entry.signature === "handed-over") {
       this.#unlists(sid, null, record);
     } else if (entry.kind === "reconfigured" && state !== undefined && state !== "LOOKING") {
-      // A LOOKING server is only learning of an earlier change, so its records are excluded.
+      // Record the time of the membership change. LOOKING servers are excluded above, because they log a
+      // reconfiguration when they learn of an earlier one.
       this.changedMs = Math.max(this.changedMs, state === "LEADING" ? ms : ms - lagMs);
     }
   }
@@ -81,7 +87,10 @@ export class MemberTracker {
     return this.#listed.get(sid)?.ms ?? Number.NEGATIVE_INFINITY;
   }
 
-  /** The servers that a leader last reported as not configured, unless the membership has changed since. */
+  /**
+   * The servers that a leader logged as missing from its configuration. Such a log message no longer counts after a
+   * later reconfiguration, or once the server is seen as a member.
+   */
   get outsiders(): UnlistedServer[] {
     return [...this.#unlisted.values()].filter(({ sid, record: { ms } }) => {
       return ms >= this.changedMs && ms >= (this.#listed.get(sid)?.ms ?? ms);
@@ -92,7 +101,7 @@ export class MemberTracker {
     return [...this.#voters.values()];
   }
 
-  /** Checks whether the server is currently known not to be a member. */
+  /** Returns true if the logs show that the server `sid` is currently not a member of the ensemble. */
   lacks(sid: number): boolean {
     return this.outsiders.some((one) => one.sid === sid);
   }

@@ -3,13 +3,16 @@ import type { LogRecord } from "../model/record.ts";
 
 /** A member of the ensemble, with the properties that affect elections. */
 export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group" | "member"> & {
-  /** True if the member is known only from log messages, which may not mention every member. */
+  /**
+   * True if the member was inferred from log messages and not read from a configuration. The list of members may then
+   * be incomplete.
+   */
   readonly inferred: boolean;
 };
 
 /**
- * The kinds of log message that only a member of the ensemble writes. A server whose id is not in the member list logs
- * only its start.
+ * The kinds of log message that prove that their writer is a member of the ensemble. A server that is not a member
+ * never gets past its startup messages.
  */
 const memberOnlyKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
@@ -35,7 +38,7 @@ const stateRevealingKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "exit",
 ] as const);
 
-/** A starting server has tried every peer within this time, in ms. The connection timeout is 5 s. */
+/** How long a starting server needs, at most, to try to connect to every peer, in ms. The connection timeout is 5 s. */
 const connectMs = 6000;
 
 /** Collects the members of an ensemble from a configuration, or else from the logs. */
@@ -54,10 +57,17 @@ export class Members {
   readonly #withLoggedState = new Set<number>();
   /** The time of each server's last start, in ms since 1970. */
   readonly #started = new Map<number, number>();
-  /** True if a log covers a start and the connection attempts after it, and so mentions every member. */
+  /**
+   * True if the logs are known to mention every member. This is the case if a log shows a server starting and continues
+   * long enough for that server to contact all its peers.
+   */
   #mentionsAllMembers = false;
 
-  /** @param configured the servers in a configuration file, or an empty list */
+  /**
+   * Creates a collector for the members of an ensemble.
+   *
+   * @param configured the servers in a configuration file, or an empty list if there is none
+   */
   constructor(configured: readonly Omit<Member, "inferred">[]) {
     this.#configured = new Map(configured.map((member) => [member.sid, { ...member, inferred: false }]));
   }
@@ -121,12 +131,13 @@ export class Members {
   /**
    * Returns the members in sid order. Without a configuration, every server that the logs mention is a member.
    *
-   * @param weightless the servers whose votes show that they have weight 0
+   * @param weightless the sids of the servers to mark as having weight 0
    */
   list(weightless: ReadonlySet<number>): Member[] {
     if (this.#configured.size > 0) return sorted([...this.#configured.values()]);
     const members = new Map(this.#echoed);
-    // A server that only logs its start may not be a member, so use `logged` only if nothing else is known.
+    // Add the servers that the logs show to be members. If there are none, fall back to all servers that have a log. A
+    // log alone is weak evidence, because a non-member also logs its start.
     for (const sid of this.#seen.size > 0 ? this.#seen : this.logged) {
       const role = this.#observers.has(sid) ? "observer" : "participant";
       if (!members.has(sid)) members.set(sid, { sid, role, inferred: !this.#mentionsAllMembers });

@@ -7,12 +7,15 @@ import type { LogRecord } from "../model/record.ts";
 import type { OrderedRecord } from "../timeline/sort-by-time.ts";
 
 /**
- * How long the logs must continue after the leader loses a learner, in ms, for that learner to count as stopped.
- * Otherwise all servers may just be shutting down.
+ * A learner counts as stopped only if the logs continue for this many ms after the leader loses it. If the logs end
+ * sooner, the whole ensemble may just be shutting down.
  */
 export const minSurvivalMs = 3000;
 
-/** Drops a log's "closing socket to learner" records up to its first reconfiguration. */
+/**
+ * Removes the "closing socket to learner" records that come before a log's first reconfiguration. Such records are
+ * needed only after a reconfiguration, to detect servers that stop.
+ */
 export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   let isChanged = false;
   for await (const records of batches) {
@@ -24,14 +27,15 @@ export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[
 }
 
 /**
- * Finds learners that stopped: the leader closed their connection, and their process is never seen again. Returns their
- * sids, keyed by the leader's log record.
+ * Finds the learners that stopped running. A learner has stopped if the leader closed its connection and the learner's
+ * process never appears again. Returns a map from the leader's log record to the learner's sid.
  */
 export function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord, number> {
   const endMs = records.at(-1)?.ms ?? 0;
   const found = new Map<LogRecord, number>();
   /**
-   * By sid: true if the server is active later in the logs without restarting first. The records are scanned backwards.
+   * Maps each sid to whether the server's current process appears again later in the logs. The loop below fills it by
+   * scanning the records backwards.
    */
   const goesOn = new Map<number, boolean>();
   for (const { record, ms } of records.toReversed()) {

@@ -2,20 +2,25 @@
 import { isBetterVote } from "../../trace/cluster/vote-order.ts";
 import type { LoggedVote, LogRecord } from "../model/record.ts";
 
-/** A vote that arrives less than this many ms before a decision may have been too late to count. */
+/**
+ * If a server receives a vote less than this many ms before it decides on a leader, the vote may not have been counted.
+ */
 const lateMs = 100;
 
 /** The votes that a LOOKING server has cast and received in one election. */
 interface Ballots {
   readonly electionEpoch: number;
   own: LoggedVote | undefined;
-  /** The first vote received for each candidate, with its time. */
+  /**
+   * The first vote that the server received for each candidate, with its arrival time, keyed by the candidate's sid.
+   */
   readonly heard: Map<number, { readonly vote: LoggedVote; readonly ms: number }>;
 }
 
 /**
- * Returns the servers that no other server voted for, although a vote for them should have won. That means weight 0,
- * because FastLeaderElection.totalOrderPredicate rejects such candidates.
+ * Infers from the logged votes which servers have weight 0. ZooKeeper never adopts a vote for such a server
+ * (FastLeaderElection.totalOrderPredicate). So a server has weight 0 if it was the best candidate and still no other
+ * server voted for it.
  *
  * @param records the records of all servers, each server's in log order
  */
@@ -25,8 +30,8 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
   const chosen = new Set<number>();
   for (const { sid, ms, tickMs = 1, entry } of records) {
     if (entry.kind === "failure" && entry.signature.endsWith("-stranger")) {
-      // This vote was ignored because a server is not considered a member, so it is no evidence that the candidate has
-      // weight 0.
+      // The log says that a vote was ignored because its sender or its candidate is not a member. That explains why the
+      // candidate lost, so do not conclude that the candidate has weight 0.
       chosen.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;

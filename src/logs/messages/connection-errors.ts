@@ -1,7 +1,10 @@
 import type { Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-message.ts";
 
-/** Messages about votes that are ignored because they are from or for a non-member (FastLeaderElection.validVoter). */
+/**
+ * Patterns for the log messages about ignored votes. A vote is ignored if its sender or its candidate is not a member
+ * of the ensemble (FastLeaderElection.validVoter).
+ */
 export const nonMemberVotePatterns: readonly Pattern[] = [
   defineFailure(
     "vote-for-stranger",
@@ -31,11 +34,11 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     ["We got a connection request from a server with our own ID"],
     /^We got a connection request from a server with our own ID/,
   ),
-  // A connection to a peer with this server's own sid broke. Older releases accept such connections
-  // (QuorumCnxManager.RecvWorker.run).
+  // A connection broke, and the peer has the same sid as this server (QuorumCnxManager.RecvWorker.run). Older releases
+  // accept a connection from such a peer.
   defineFailure("own-id", ["Connection broken for id"], /^Connection broken for id (\d+), my id = \1(?!\d)/),
-  // The server with the smaller sid drops its connection and waits for the peer to connect. Logged by
-  // QuorumCnxManager.startConnection since 3.5, and earlier by initiateConnection, which names the peer first.
+  // A server closes the connection that it opened to a peer with a larger sid, and waits for that peer to connect back
+  // (QuorumCnxManager.startConnection since 3.5). Before 3.5, initiateConnection logs this with the peer's sid first.
   defineFailure(
     "smaller-id",
     ["Have smaller server identifier"],
@@ -50,8 +53,8 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     ["Couldn't find the leader with id"],
     /^Couldn't find the leader with id ?= ?(?<leader>-?\d+)/,
   ),
-  // TLS host name verification failed (ZKTrustManager.performHostVerification). Only the verifying server logs this.
-  // Its peer only sees its certificate rejected.
+  // TLS host name verification failed (ZKTrustManager.performHostVerification). Only the server that checks the
+  // certificate logs this reason. The other server only learns that its certificate was rejected.
   defineFailure("host-unverified", ["Failed to verify host"], /^Failed to verify host(?:name| address): (?<host>\S+)$/),
   // The first read or write on an election connection failed, because of TLS or because the peer disconnected
   // (QuorumCnxManager.handleConnection, startConnection).
@@ -60,7 +63,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     ["exception reading or writing challenge", "Exception reading or writing challenge"],
     /xception reading or writing challenge/,
   ),
-  // With Kerberos, a peer is rejected if its host is in no `server.N` line
+  // Kerberos authorization rejected a peer, because no `server.N` line contains the peer's host
   // (SaslQuorumServerCallbackHandler.handleAuthorizeCallback).
   defineFailure(
     "sasl-stranger",
@@ -74,7 +77,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     ["Failed to authenticate using SASL", "Server failed to authenticate quorum learner"],
     /^(?:Failed to authenticate using SASL$|Server failed to authenticate quorum learner, addr: (?<address>[^\s,]+))/,
   ),
-  // A peer is disconnected after a SASL or TLS failure. The message has its address
+  // The server closed a peer's connection after a SASL or TLS failure. The message contains the peer's address
   // (QuorumCnxManager.receiveConnection).
   defineFailure(
     "turned-away",
@@ -82,20 +85,20 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     /^Exception handling connection, addr: (?<address>[^\s,]+), closing server connection/,
   ),
   // FIPS mode disables DIGEST-MD5 authentication (SecurityUtils.createSaslClient, since 3.9). Clients such as zkCli.sh
-  // log this as "Client" and are excluded. In the next pattern, the connecting server failed to authenticate
-  // (QuorumCnxManager.initiateConnection).
+  // log the same message starting with "Client", which the pattern excludes.
   defineFailure(
     "fips-digest",
     ["because FIPS mode is enabled"],
     /^(?!Client\b)\S+ will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled\.?$/,
   ),
+  // This server failed to authenticate to the peer that it connected to (QuorumCnxManager.initiateConnection).
   defineFailure(
     "sasl-failed",
     [", closing learner connection"],
     /^Exception while connecting, id: \[?(?<to>\d+)\b.*, closing learner connection/,
   ),
   // The first message on an election connection was invalid (InitialMessageException in
-  // QuorumCnxManager.handleConnection, since 3.5). Some versions log the exception's text instead.
+  // QuorumCnxManager.handleConnection, since 3.5). Releases word this in different ways, so there are three patterns.
   defineFailure("bad-greeting", ["Initial message parsing error"], /^Initial message parsing error/),
   defineFailure("bad-greeting", ["Badly formed address"], /\bBadly formed address: (?<address>\S+)/),
   defineFailure(

@@ -2,7 +2,7 @@ import { maskSecrets } from "../../text/mask-secrets.ts";
 import type { Entry, Pattern } from "../model/record.ts";
 
 /**
- * The maximum length of the text stored with a parsed failure message. It is enough for a reader to recognize the log
+ * The maximum number of characters stored from a failure message. This is enough for the user to recognize the log
  * line.
  */
 const maxText = 300;
@@ -32,18 +32,23 @@ function shorten(text: string): string {
 }
 
 /**
- * A parsed log message plus what its thread name shows: `isClosed` if the server has no client port, and `handler` for
- * the address of the learner that the thread serves.
+ * A parsed log message with two extra fields taken from its thread name. `isClosed` is set if the server has no client
+ * port. `handler` is the learner's address, if a leader's LearnerHandler thread logged the message.
  */
 export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly handler?: string };
 
-/** Matches the learner's address in the name of the leader's thread for it (LearnerHandler.run). */
+/**
+ * Captures the learner's address from a thread name such as "LearnerHandler-/10.0.0.2:5140". A leader has one such
+ * thread per learner (LearnerHandler.run).
+ */
 const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
 
 /**
- * Wraps a log message pattern so that its result also has what the thread name shows: a learner's address, or that the
- * server has no client port. QuorumPeer's thread name shows the ports since 3.5.5, and is the only log text that
- * includes ports set in `server.N` lines and dynamic files.
+ * Extends a log message pattern so that it also reads the thread name. The name can show a learner's address, or that
+ * the server has no client port.
+ *
+ * Since 3.5.5, the name of the QuorumPeer thread contains the client ports. No other log text shows ports that are set
+ * in `server.N` lines or dynamic configuration files.
  */
 export function withClientPortCheck({ words, parse }: Pattern): Pattern {
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");

@@ -5,9 +5,10 @@ import type { Entry, Pattern } from "../model/record.ts";
 import { parseCountedVote, parseJavaLong, parseNotification, parseProposal, parseSending } from "./notification.ts";
 
 /**
- * Search keywords for the log messages that consist only of a state, such as LOOKING. Each keyword adds an adjacent
- * character, such as a space or the end of a colour code, because short keywords slow the whole search. A colon also
- * precedes the states in notifications, so it counts only if the state ends the line.
+ * Search keywords for the log messages that consist only of a state name, such as LOOKING.
+ *
+ * Short keywords slow the whole search, so each name is extended with the character before it, such as a space or the
+ * "m" of a colour code. ":LOOKING" must also end the line, because notifications contain that text too.
  */
 const stateWords = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"].flatMap((state) => [
   ...[" ", "m", "\t", "\n", '"', "=", "|", "]"].map((before) => `${before}${state}`),
@@ -65,15 +66,15 @@ function parseLook(message: string): Entry | undefined {
 }
 
 /**
- * Parses the reconfiguration messages, since 3.5: QuorumPeer.restartLeaderElection, QuorumPeer.createElectionAlgorithm,
- * and WorkerReceiver.run when a server learns of a newer configuration.
+ * Parses the "Restarting Leader Election" messages that a server logs at a reconfiguration, since 3.5. They come from
+ * QuorumPeer.restartLeaderElection, QuorumPeer.createElectionAlgorithm and WorkerReceiver.run.
  */
 function parseReconfigured(message: string): Entry | undefined {
   const matches = /^(?:Clobbering already-set QuorumCnxManager \()?restarting leader election(?:\?\))?$/i.test(message);
   return matches ? { kind: "reconfigured" } : undefined;
 }
 
-/** Parses the timeout message of FastLeaderElection.lookForLeader. It includes the unit since 3.8. */
+/** Parses "Notification time out: 400" (FastLeaderElection.lookForLeader). Since 3.8, the message ends in "ms". */
 function parseTimeout(message: string): Entry | undefined {
   const match = /^Notification time out: (\d{1,10})(?: ms)?$/.exec(message);
   return match ? { kind: "timeout", next: Number(match[1]) } : undefined;
@@ -101,8 +102,8 @@ function parsePhase(message: string): Entry | undefined {
 }
 
 /**
- * Parses the start message of QuorumPeerMain.runFromConfig, which has the id since 3.5.5. Ignores the similar DEBUG
- * message that QuorumPeer.run logs in its own thread.
+ * Parses "Starting quorum peer" (QuorumPeerMain.runFromConfig). Since 3.5.5, the message includes the server's id. The
+ * QuorumPeer thread logs the same text at DEBUG level, and that line is ignored.
  */
 function parseStart(message: string, thread: string): Entry | undefined {
   if (!/^Starting quorum peer(?:, myid=\d+)?$/.test(message)) return undefined;
@@ -125,8 +126,8 @@ function parseSync(message: string): Entry | undefined {
 }
 
 /**
- * Matches the new leader's "Have quorum of supporters" (Leader.startZkServer). It lists one set of sids per active
- * configuration, or none before 3.4.6.
+ * Matches "Have quorum of supporters", which a new leader logs (Leader.startZkServer). Since 3.4.6, the message lists
+ * the supporters' sids, with one list for each active configuration.
  */
 const supporters = new RegExp(
   `^Have quorum of supporters(?:, sids: \\[([\\d\\s,[\\]]*)\\])?; starting up and setting last processed zxid: ${long}$`,
@@ -139,7 +140,7 @@ function parseQuorum(message: string): Entry | undefined {
   return { kind: "quorum", sids: [...sids].sort((a, b) => a - b), zxid: parseJavaLong(match[2]) };
 }
 
-/** A snapshot's load time is kept only if it is at least this many ms. */
+/** Loading a snapshot counts as slow from this many ms. Shorter load times are not recorded. */
 const longLoadMs = 10_000;
 
 /** Parses "Snapshot loaded in … ms, highest zxid is …" (ZKDatabase.loadDataBase, since 3.6). */
@@ -151,7 +152,8 @@ function parseLoaded(message: string): Entry | undefined {
 }
 
 /**
- * The messages with which a leader, follower or observer shuts down. Up to 3.5, the reason is logged as an exception.
+ * The messages that a server logs when it stops leading, following or observing. Up to 3.5, these messages are logged
+ * as exceptions.
  */
 const endings: readonly { role: "FOLLOWING" | "OBSERVING" | "LEADING"; text: RegExp }[] = [
   { role: "FOLLOWING", text: /^(?:java\.lang\.Exception: )?shutdown Follower()$/ },
@@ -179,7 +181,7 @@ function parseExit(message: string): Entry | undefined {
 /** Parses "Connection broken for id …" (QuorumCnxManager.RecvWorker.run). */
 function parseBroken(message: string): Entry | undefined {
   const match = /^Connection broken for id (\d{1,16}), my id = (\d+)(?:, error = ?)?$/.exec(message);
-  // A connection to the server's own id is reported separately, as the `own-id` failure.
+  // Skip the message if the peer has the same id as this server. The `own-id` failure pattern handles that case.
   const to = match && match[1] !== match[2] ? parseSid(match[1] as string) : undefined;
   return to === undefined ? undefined : { kind: "broken", to };
 }
@@ -211,7 +213,10 @@ function parseMember(message: string): Entry | undefined {
   return match && sid !== undefined ? { kind: "member", sid, value: match[2] as string } : undefined;
 }
 
-/** Parses the notification intervals that FastLeaderElection logs since 3.6. Spaces and the unit were added in 3.8. */
+/**
+ * Parses the minimum or maximum notification interval, which FastLeaderElection logs since 3.6. Since 3.8, the message
+ * has spaces around "=" and ends in "ms".
+ */
 function parseInterval(message: string): Entry | undefined {
   const match = /^zookeeper\.fastleader\.(min|max)NotificationInterval ?= ?(\d{1,10})(?: ms)?$/.exec(message);
   return match ? { kind: "interval", which: match[1] as "min" | "max", ms: Number(match[2]) } : undefined;

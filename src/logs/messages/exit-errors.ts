@@ -7,8 +7,8 @@ export const exitErrorPatterns: readonly Pattern[] = [
   // The server exits after a fatal error (ZooKeeperCriticalThread.handleException, ZooKeeperServer.takeSnapshot, and
   // SyncRequestProcessor.run up to 3.4).
   defineFailure("cannot-go-on", ["Severe unrecoverable error"], /^Severe unrecoverable error, (?:exiting|from thread)/),
-  // The JVM could not start. java, zkServer.sh or an image's entry point prints this before logging begins. Client
-  // exceptions are excluded.
+  // The JVM could not start. This text comes from java, zkServer.sh or a container's entry point, before ZooKeeper's
+  // logging begins. Exceptions from ZooKeeper clients do not match.
   defineFailure(
     "no-jvm",
     [
@@ -27,9 +27,11 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:(?:Error: )?Could not find or load main class|错误[:：] ?找不到或无法加载主类|Error occurred during initialization of VM|(?!Caused by).*UnsupportedClassVersionError|There is insufficient memory for the Java Runtime|JAVA_HOME is (?:not|incorrectly) set|(?:Error: )?Exception thrown by the agent|(?:Error: )?JMX connector server communication error|Exception in thread "main" (?=javax?\.|com\.sun\.|sun\.|jdk\.|org\.(?:slf4j|eclipse\.jetty|apache\.(?:log4j|logging|jute|zookeeper\.(?!KeeperException)))|ch\.qos\.|io\.(?:netty|prometheus)\.)|Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Could not create the Java Virtual Machine|Could not reserve enough space|Error opening zip file or JAR manifest missing|Failed to start thread .*pthread_create failed|java\.lang\.NullPointerException: Cannot invoke "jdk\.internal)/,
   ),
-  // Errors from container entry points and the commands they run. The shell prefixes them with the script or command
-  // name. A user's failed search at a terminal is not a failure, so grep errors count only with a path as zkServer.sh
-  // builds it. Also matches errors from Bitnami, Strimzi, Confluent's dub, HBase's HQuorumPeer and Docker itself.
+  // A start script or one of its commands failed. This covers shell errors in container entry points, and errors from
+  // Bitnami, Strimzi, Confluent's dub, HBase's HQuorumPeer and Docker itself.
+  //
+  // A grep error matches only if its path contains `/bin/../`, as the paths in zkServer.sh do. Other grep errors may
+  // come from a search that the user typed.
   defineFailure(
     "script-failed",
     [
@@ -62,17 +64,19 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:(?:\S+: )?exec (?:\S+|user process caused): (?:exec format error|no such file or directory|permission denied)|(?:.*\.\.\. ?)?(?:start )?already running as process \d+\.?|nohup: failed to run command .+|No CA found\. Thus exiting\.|F(?:ai|ia)led to (?:extract|parse) .*ordinal .+|The container name "[^"]*(?:zoo|zk)[^"]*" is already in use by container.*|\S*(?:zoo|zk)\S*\.service: start operation timed out.*|(?:\S+: )?(?:\d+: )?\S+: Syntax error: .+|Error response from daemon: (?!No such |manifest |pull access ).+|ERROR: for \S*(?:zoo|zk)\S* +Cannot start service .+|.*[Jj]ava.* was unexpected at this time\.|'"?java"?' is not recognized as an internal.*|(?:java\.io\.IOException: )?Could not start ZK at requested port of .+|Starting zookeeper \.\.\. FAILED TO START|Classpath is empty\. Please build.+|.*(?:zoo|zk).*(?:port is already allocated|Ports are not available: .+)|(?:\S+: )?(?:\d+: )?\S*(?:zk|zoo|entrypoint|start)\S*\.sh: (?:command )?not found|\S*sh: \d+: .+: (?:Permission denied|Read-only file system|No space left on device|No such file or directory)|ZOO[A-Z_]+ is required\.?|(?:\S+: )?\S*sh(?:\^M)?: bad interpreter: .+|(?:\S*env: )['"‘]?\w*sh\\r['"’]?: No such file or directory|keytool error: .+|\[Errno \d+\] .+|ERROR +==> .+|Error executing '.+|Command \[.+\] FAILED !|(?:java\.io\.IOException: )?Could not find my address: .+|(?:[\w.-]+: )?[\w./-]+: line \d+: .+|(?:ls|mkdir|cp|mv|rm|ln|touch|chown|chmod|cat|tee|sed|find|install|ba?sh|sh): .*: (?:Permission denied|Operation not permitted|Read-only file system|No space left on device|Input\/output error)|(?:(?:cp|mv|ln|sed|chown|chmod): |grep: (?=\S+\/bin\/\.\.\/))(?:cannot \w+ |can't \w+ )?['"‘]?\S+\.(?:cfg|properties)['"’]?: No such file or directory)$/,
   ),
-  // A `server.N` line is malformed (QuorumPeerConfig.parseProperties, up to 3.4). The start then fails with a different
-  // error.
+  // A `server.N` line is malformed (QuorumPeerConfig.parseProperties, up to 3.4). The server logs this and then fails
+  // to start with a different error message.
   defineFailure("config-hint", [" does not have the form host:port"], /^\S.* does not have the form host:port/),
-  // A script could not find a configuration file. The server itself only reports that its configuration is invalid.
+  // A start script could not find a configuration file. This is the only line that says so: the server just logs that
+  // its configuration is invalid.
   defineFailure(
     "config-hint",
     [": No such file or directory"],
     /^(?:(?:e?grep|awk|source|\.): |cat: can't open )['"‘]?(?=\/)(?!\S*log(?:4j|back))\S+\.(?:cfg|properties)['"’]?: No such file or directory$/,
   ),
-  // Uncaught exceptions, logged by NIOServerCnxnFactory, NettyServerCnxnFactory and ZooKeeperThread.handleException.
-  // The JVM reports those of other threads, which count only if the thread name belongs to a server.
+  // A thread died from an uncaught exception (NIOServerCnxnFactory, NettyServerCnxnFactory,
+  // ZooKeeperThread.handleException). The JVM's own "Exception in thread" also matches, but only for the thread names
+  // of a ZooKeeper server.
   defineFailure(
     "thread-died",
     ["Thread Thread[", "Exception occurred from thread", 'Exception in thread "'],

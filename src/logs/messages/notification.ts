@@ -6,7 +6,7 @@ import type { Entry, LoggedVote } from "../model/record.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
 
-/** The leader in an observer's vote: Long.MIN_VALUE (QuorumPeer.getInitId). */
+/** The value of `n.leader` in an observer's vote. It is Java's Long.MIN_VALUE (QuorumPeer.getInitId). */
 const observerLeader = "-9223372036854775808";
 
 const state = "(LOOKING|FOLLOWING|LEADING|OBSERVING)";
@@ -15,11 +15,11 @@ const long = "(0x[0-9a-f]{1,16}|-?\\d{1,19})";
 const sid = "(\\d{1,19})";
 const leader = "(-?\\d{1,19})";
 
-/** Matches the notification format used since 3.6, in which each name precedes its value. */
+/** Matches a logged notification in the format used since 3.6: "Notification: my state:LOOKING; n.sid:1, …". */
 const named = new RegExp(
   `^Notification: my state:${state}; n\\.sid:${sid}, n\\.state:${state}, n\\.leader:${leader}, n\\.round:${long}, ` +
     `n\\.peerEpoch:${long}, n\\.zxid:${long}, ` +
-    // The version fields after the vote are optional, because a copied log line may be truncated there.
+    // The version fields at the end of the notification are optional, because a copied log line may be cut off there.
     "(?:message format version:0x([0-9a-f]+), n\\.config version:0x[0-9a-f]+|(?!.*n\\.config version:0x)[a-z\\d :,.…]*)$",
 );
 
@@ -88,7 +88,10 @@ const sendingOld = new RegExp(
     `${sid} \\(recipient\\), ${sid} \\(myid\\), ${long} \\(n\\.peerEpoch\\) ?$`,
 );
 
-/** Parses the DEBUG message of FastLeaderElection.sendNotifications. The position of peerEpoch changed in 3.8. */
+/**
+ * Parses "Sending Notification: …", a DEBUG message of FastLeaderElection.sendNotifications. The order of its fields
+ * changed in 3.8.
+ */
 export function parseSending(message: string): Entry | undefined {
   const recent = sendingNew.exec(message) as unknown as string[] | null;
   if (recent) return sending(recent[5], voteOf(recent[1], recent[2], recent[3], recent[4]));
@@ -136,9 +139,12 @@ export function parseJavaLong(text: string | undefined): bigint {
   return BigInt.asUintN(64, BigInt(text as string));
 }
 
-/** Parses an epoch. A server that never had one sends -1. Returns undefined for lower values and unsafe integers. */
+/**
+ * Parses a logged epoch. -1 is valid: a server that never had an epoch sends it. Returns undefined for a lower value or
+ * an unsafe integer.
+ */
 function epochOf(text: string | undefined): number | undefined {
-  // Nearly every epoch is small, and Number is faster than BigInt.
+  // Parse short input with Number, which is faster than BigInt. Nearly every epoch is short.
   const short = (text as string).length < 15;
   const epoch = short ? Number(text) : Number(BigInt.asIntN(64, BigInt(text as string)));
   return Number.isSafeInteger(epoch) && epoch >= -1 ? epoch : undefined;

@@ -1,13 +1,16 @@
 /**
- * Errors without a specific fix that affect a server until it restarts. They are reported wherever they are in a log.
+ * Defines the pattern for logged errors whose effect lasts until the server restarts. Such an error is reported even if
+ * it is far back in the log. No specific fix is known for these errors.
  */
 
 import type { Pattern } from "../model/record.ts";
 import { defineFailure } from "./define-message.ts";
 
-// The beginnings of error messages whose effect lasts until a restart. They are logged by, in this order: SecretUtils,
-// X509Util, ZKConfig; MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory; ZooKeeperServer;
-// FileTxnSnapLog; CommitProcessor; SaslServerCallbackHandler, SecurityUtils; ServiceUtils.
+// The first words of the error messages whose effect lasts until the server restarts.
+//
+// The ZooKeeper classes that log them, in the order of this list: SecretUtils, X509Util, ZKConfig;
+// MetricsProviderBootstrap; NIOServerCnxnFactory, NettyServerCnxnFactory; ZooKeeperServer; FileTxnSnapLog;
+// CommitProcessor; SaslServerCallbackHandler, SecurityUtils; ServiceUtils.
 const texts = [
   ...[
     "Exception occurred when reading secret from file",

@@ -3,8 +3,8 @@ import { defineFailure } from "./define-message.ts";
 
 /** Errors that a server survives but that indicate a fixable problem. */
 export const recoverableErrorPatterns: readonly Pattern[] = [
-  // The dynamic configuration file could not be written (QuorumPeer.setLastSeenQuorumVerifier, and setQuorumVerifier,
-  // whose "Error closing file" names no file).
+  // The dynamic configuration file could not be written (QuorumPeer.setLastSeenQuorumVerifier and setQuorumVerifier).
+  // The message "Error closing file" is also about this file, although it does not name it.
   defineFailure(
     "members-unwritten",
     ["Error writing next dynamic config file to disk", "Error closing file"],
@@ -22,8 +22,8 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ["Failed to write new file ", "Unable to delete tmp file ", "Unable to abort file "],
     /^(?:Failed to write new file (?<path>\S+)$|Unable to (?:delete tmp file(?: during abort)?|abort file) (?<file>\S+Epoch)\.tmp)/,
   ),
-  // A transaction log is damaged (LearnerHandler, TxnLogProposalIterator, and Util.readTxnBytes, which also logs this
-  // before a failed start).
+  // A transaction log is damaged (LearnerHandler, TxnLogProposalIterator, Util.readTxnBytes). This message can also
+  // precede a failed start.
   defineFailure(
     "log-damaged",
     ["Last transaction was partial.", "Unable to read txnlog from disk"],
@@ -84,8 +84,8 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:Error from callback$|Failed to create (?:key|trust) manager$|Error creating SSL context and options$|unable to set up SslAuthProvider\b|No trust manager available\b|Failed to load authentication certificates for admin server)/,
   ),
-  // Certificate files are not being watched for changes (FileChangeWatcher, if its folder is deleted or its thread
-  // ends; NettyServerCnxnFactory, since 3.7).
+  // The server does not notice changes to its certificate files. FileChangeWatcher logs this if the watched folder is
+  // deleted or the watcher thread ends. NettyServerCnxnFactory also logs it, since 3.7.
   defineFailure(
     "keys-unwatched",
     ["Watch key no longer valid", "unable to set up client certificate reload filewatcher", "Error in runLoop()"],
@@ -118,7 +118,8 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
   ),
   // The server failed to delete a transaction log file that is newer than the truncation point (FileTxnLog.truncate).
   defineFailure("log-uncut", ["Unable to truncate "], /^Unable to truncate (?<path>\S+)$/),
-  // The transaction log ends before the zxid of the snapshot's digest (FileTxnSnapLog.restore, since 3.6).
+  // The transaction log is too short: it ends before the zxid at which the snapshot's digest was computed
+  // (FileTxnSnapLog.restore, since 3.6).
   defineFailure(
     "log-short",
     [" is not covering the snapshot digest"],
@@ -148,7 +149,10 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
   ),
 ];
 
-/** Parses "Got zxid … expected …" if it shows a gap within an epoch. A first or repeated proposal is harmless. */
+/**
+ * Parses the message "Got zxid X expected Y" as a missed proposal. Returns undefined unless X is higher than Y and both
+ * are in the same epoch. The other cases are harmless: a first proposal or a repeated one.
+ */
 function parseGap(message: string): Entry | undefined {
   const [, epoch, got, next, due] =
     /^Got zxid 0x([0-9a-f]+)([0-9a-f]{8}) expected 0x([0-9a-f]+)([0-9a-f]{8})$/.exec(message) ?? [];

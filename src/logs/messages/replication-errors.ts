@@ -19,8 +19,8 @@ export const departurePatterns: readonly Pattern[] = [
 
 /** Messages about problems after a leader has been elected. */
 export const replicationErrorPatterns: readonly Pattern[] = [
-  // Leading or following ended with an exception (QuorumPeer.run). On a leader, the exception shows what
-  // Leader.getEpochToPropose or waitForEpochAck was waiting for.
+  // The server stopped leading or following because of an exception (QuorumPeer.run). On a leader, the exception shows
+  // which wait failed: Leader.getEpochToPropose or waitForEpochAck.
   defineFailure("peer-exception", ["Unexpected exception"], /^Unexpected exception$/),
   // Learner.connectToLeader (LeaderConnector since 3.6): the connection to the leader's quorum port failed.
   defineFailure(
@@ -43,15 +43,15 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   // Learner.syncWithLeader, since 3.6: the learner has finished synchronizing and starts serving.
   defineFailure("up-to-date", ["Learner received UPTODATE message"], /^Learner received UPTODATE message$/),
   ...departurePatterns,
-  // LearnerHandler.run: the leader's last message about a learner, in every release.
+  // The leader is done with a learner's connection and logs "GOODBYE" (LearnerHandler.run). Every release logs this.
   defineFailure("goodbye", ["******* GOODBYE "], /^\*+ GOODBYE (?<address>\S+) /),
   // NIOServerCnxn, NettyServerCnxn: a client is rejected because the server has no leader or has not started.
   defineFailure("not-running", ["ZooKeeperServer not running", ": ZK down"], /ZooKeeperServer not running|: ZK down$/),
-  // The thread that prepares requests ended (PrepRequestProcessor.run). That is normal at shutdown, but up to 3.4.6 it
-  // also ends on an exception while the leader keeps leading.
+  // The thread that prepares requests ended (PrepRequestProcessor.run). This is normal at shutdown. Up to 3.4.6, an
+  // exception can also end the thread while the server remains the leader.
   defineFailure("requests-end", ["PrepRequestProcessor exited loop!"], /^PrepRequestProcessor exited loop!$/),
-  // An exception on a client connection (NettyServerCnxnFactory.CnxnChannelHandler). 3.6.0 to 3.6.3 and 3.7.0 fail this
-  // way if clients connect while there is no leader.
+  // An exception occurred on a client connection (NettyServerCnxnFactory.CnxnChannelHandler). Releases 3.6.0 to 3.6.3
+  // and 3.7.0 log this if clients connect while there is no leader.
   defineFailure(
     "netty-exception",
     ["Exception caught", "Unexpected exception in receive"],
@@ -71,7 +71,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Error getting peer certificates", "Failed to trust certificate", "No certificate chain available"],
     /^(?:Error getting peer certificates|No certificate chain available to authenticate\b.*|Failed to trust certificate(?: for session 0x[0-9a-f]+)?)$/,
   ),
-  // ZooKeeperServer.processConnectRequest: the client has seen newer data on another server.
+  // The server refuses a client that has already seen newer data than this server has
+  // (ZooKeeperServer.processConnectRequest).
   defineFailure(
     "client-ahead",
     [" as it has seen zxid 0x"],
@@ -83,8 +84,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["due to transaction timeout"],
     /^Closing connection to peer due to transaction timeout/,
   ),
-  // With reconfigEnabled, the new configuration names another server as its leader, so this leader may not commit
-  // (Leader.startZkServer, Leader.tryToCommit).
+  // This leader may not commit transactions, because a reconfiguration has chosen another server as the next leader
+  // (Leader.startZkServer, Leader.tryToCommit). Happens only with reconfigEnabled.
   defineFailure(
     "not-designated",
     ["is not the designated leader"],
@@ -92,20 +93,21 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   ),
   // QuorumPeer.updateVote: a reconfiguration names the new leader without an election.
   defineFailure("suggested-leader", ["Suggested leader: "], /^Suggested leader: (?<leader>\d{1,15})$/),
-  // The server runs a release that sends pre-3.4 clients an unexpected byte (Environment.logEnv, ZOOKEEPER-4814). The
-  // next pattern is logged for each old client that connects (ZooKeeperServer.processConnectRequest).
+  // The server runs 3.9.0 to 3.9.2, according to the version in its log (Environment.logEnv). These releases send an
+  // extra byte that clients older than 3.4 do not expect (ZOOKEEPER-4814).
   defineFailure(
     "odd-answers",
     ["zookeeper.version=3.9."],
     /^Server environment:zookeeper\.version=(?<release>3\.9\.[0-2])\b/,
   ),
+  // A client older than 3.4 connects (ZooKeeperServer.processConnectRequest).
   defineFailure(
     "old-client",
     ["Connection request from old client"],
     /^Connection request from old client \/?(?<client>\S+):\d+; will be dropped/,
   ),
-  // A reconfiguration was refused (PrepRequestProcessor, since 3.5). The last keywords are the client's errors, which
-  // Kubernetes operators log.
+  // A reconfiguration was refused (PrepRequestProcessor, since 3.5). The pattern also matches the errors that the
+  // client receives, because Kubernetes operators log those.
   defineFailure(
     "reconfig-refused",
     [
@@ -142,7 +144,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     /Len error\.? +(?:A message from \/?(?<client>\S+?):\d+ with advertised length of )?(?<length>-?\d+)/,
   ),
   // A new leader timed out waiting for a quorum to agree on its epoch (Leader.getEpochToPropose, waitForEpochAck). This
-  // matches if the exception text is in the message itself.
+  // pattern is for logs that print the exception on the same line as the message.
   defineFailure(
     "epoch-timeout",
     ["Timeout while waiting for epoch"],
@@ -155,8 +157,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["is less than our accepted epoch"],
     /^Proposed leader epoch (?<leader>\S+) is less than our accepted epoch (?<accepted>\S+)/,
   ),
-  // No key store is configured for TLS between servers (X509Util.createSSLContextAndOptionsFromConfig). Only this store
-  // is required: the trust store defaults to Java's, and clients need no keys.
+  // No key store is configured for TLS between servers (X509Util.createSSLContextAndOptionsFromConfig). Other missing
+  // stores are harmless: Java has a default trust store, and clients need no keys.
   defineFailure(
     "no-key-store",
     ["ssl.quorum.keyStore.location not specified"],
@@ -169,7 +171,7 @@ export const replicationErrorPatterns: readonly Pattern[] = [
   // "Exception when following the leader".
   defineFailure("sync-gap", ["DIFF sync got proposal 0x"], /^DIFF sync got proposal (?<got>0x[0-9a-f]+), last queued /),
   // The server's data differs from the leader's after the same transactions (DataTree.compareDigest, since 3.6).
-  // compareSnapshotDigests logs only the message of reportDigestMismatch, through RateLogger.
+  // DataTree.compareSnapshotDigests logs only the second text, "Digests are not matching", through RateLogger.
   defineFailure(
     "digest",
     ["First digest mismatch on txn", "Digests are not matching"],
@@ -206,8 +208,8 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["Closing client connection due to ", "does not match with any of the expected"],
     /^(?:Closing client connection due to .*SASL authentication|Client authentication scheme\(s\) .* does not match with any)/,
   ),
-  // A client host exceeded maxClientCnxns. Logged by NIOServerCnxnFactory.run; since 3.5 by AcceptThread.doAccept,
-  // which prefixes an error label and a repeat count; since 3.6 also by NettyServerCnxnFactory.
+  // A client host exceeded maxClientCnxns (NIOServerCnxnFactory.run; AcceptThread.doAccept since 3.5; also
+  // NettyServerCnxnFactory since 3.6). Since 3.5, an error label and a repeat count may precede the text.
   defineFailure(
     "too-many-connections",
     ["Too many connections from "],

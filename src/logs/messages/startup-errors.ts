@@ -27,9 +27,11 @@ const hostPattern = defineFailure(
 );
 
 /**
- * Matches an aborted start. QuorumPeerMain.main and ZooKeeperServerMain.main log it for errors from QuorumPeer.start
- * ("My id 2 not in the peer list"), a data folder or the AdminServer. DataTree.createWatchManager logs it too, as do
- * Solr and Curator's TestingServer for their embedded servers.
+ * Matches the log messages of a server that fails to start. The cause can be the member list ("My id 2 not in the peer
+ * list"), a data folder or the AdminServer.
+ *
+ * Logged by QuorumPeerMain.main, ZooKeeperServerMain.main and DataTree.createWatchManager, and for embedded servers by
+ * Solr and Curator's TestingServer.
  */
 export const abortedPattern: Pattern = defineFailure(
   "aborted",
@@ -44,15 +46,15 @@ const configurationSignatures: ReadonlySet<string> = new Set([
   "peer-type",
 ]);
 
-/** Checks whether a parsed log message is one of those about the configuration that precede "Starting quorum peer". */
+/** Checks whether a log message is a configuration message that a server logs just before "Starting quorum peer". */
 export function isBeforeStart(entry: Entry): boolean {
   return entry.kind === "member" || (entry.kind === "failure" && configurationSignatures.has(entry.signature));
 }
 
 /** Messages about errors that prevent a server from starting or from taking part in elections. */
 export const startupErrorPatterns: readonly Pattern[] = [
-  // The server uses hierarchical quorums. QuorumHierarchical.parse logs only three counts (weights, servers in groups,
-  // and groups), so the line is found by its class name.
+  // The server uses hierarchical quorums (QuorumHierarchical.parse). The message is just three numbers, so the search
+  // keyword is the class name. The numbers count the weights, the grouped servers and the groups.
   defineFailure("hierarchical", ["QuorumHierarchical"], /^\d+, \d+, \d+$/),
   ...ensembleIdentityPatterns,
   hostPattern,
@@ -79,8 +81,7 @@ export const startupErrorPatterns: readonly Pattern[] = [
   // The committed transactions have a gap (ZKDatabase.addCommittedProposal, since 3.9.4). An exception with the same
   // text follows.
   defineFailure("log-gap", ["Committed proposal cached out of order"], /^Committed proposal cached out of order: /),
-  // The server cannot load its data (QuorumPeer.loadDataBase). The exception below the line says which numbers
-  // disagree.
+  // The server cannot load its data (QuorumPeer.loadDataBase). The exception below this log line gives the reason.
   defineFailure("database", ["Unable to load database on disk"], /^Unable to load database on disk/),
   // The server cannot listen on its election port (QuorumCnxManager.Listener.run; since 3.8
   // ListenerHandler.acceptConnections, which names the address).
@@ -89,8 +90,8 @@ export const startupErrorPatterns: readonly Pattern[] = [
     ["Exception while listening"],
     /^Exception while listening(?: to address (?<address>\S+))?\s*$/,
   ),
-  // The server gives up listening on its election port (QuorumCnxManager.Listener.run, which adds "after 3 errors." in
-  // 3.5; since 3.6 ListenerHandler.run, once per address).
+  // The server gives up listening on its election port (QuorumCnxManager.Listener.run). In 3.5, the message also says
+  // "after 3 errors." Since 3.6, ListenerHandler.run logs it once per address.
   defineFailure(
     "listener-left",
     ["As I'm leaving the listener thread", "Leaving listener thread for address"],

@@ -22,8 +22,8 @@ const quorum = defineFailure(
 );
 
 /**
- * Matches "LEADER ELECTION TOOK" (Follower.followLeader, Leader.lead). A log filtered for "leader" has this line but
- * not the bare state line.
+ * Matches "LEADING - LEADER ELECTION TOOK" and its variants (Follower.followLeader, Leader.lead). This line shows the
+ * server's state in a log that was filtered for "leader", where the usual state line is missing.
  */
 const elected = defineFailure(
   "in-office",

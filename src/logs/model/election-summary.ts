@@ -17,13 +17,16 @@ export interface ElectionSummary {
   readonly number: number;
   readonly start: LogPoint;
   /**
-   * The log line at which the election was decided: the leader's, or another server's if the leader's log is missing.
-   * Null if no leader was elected.
+   * The log line at which the election was decided. It is a line of the leader's log, or of another server's log if the
+   * leader's is missing. Null if no leader was elected.
    */
   readonly decided: LogPoint | null;
   /** When the last LOOKING server found a leader or stopped. Null if the election is still in progress. */
   readonly end: LogPoint | null;
-  /** The servers that were LOOKING in this election and why, in the order in which they began. */
+  /**
+   * The servers that were LOOKING in this election, each with its reason. They are listed in the order in which they
+   * started LOOKING.
+   */
   readonly looking: readonly {
     readonly sid: number;
     readonly reason: StateReason;
@@ -37,11 +40,13 @@ export interface ElectionSummary {
         readonly kind: "elected";
         readonly leader: number;
         /**
-         * The servers whose votes for the leader had been counted when the election was decided. Others may have voted
-         * for it too.
+         * The servers known to have voted for the leader when the election was decided. Other servers may have voted
+         * for the leader too.
          */
         readonly supporters: readonly number[];
-        /** Other servers that were also elected and lead at the same time. A single ensemble never has two leaders. */
+        /**
+         * Other servers that were leading at the same time as this leader. This cannot happen within a single ensemble.
+         */
         readonly rivals?: readonly number[];
       }
     /** There was no election: the old leader left the ensemble and handed the leadership to `leader`. */
@@ -51,10 +56,14 @@ export interface ElectionSummary {
     /** The servers in `sids` follow a leader that the logs do not identify. */
     | { readonly kind: "unknown"; readonly sids: readonly number[] }
     | { readonly kind: "none" };
-  /** When the leader had synchronized a quorum, which restores the service. */
+  /**
+   * The log line at which a quorum had synchronized with the new leader. From then on, the ensemble serves clients
+   * again.
+   */
   readonly established: LogPoint | null;
   /**
-   * How long writes were impossible, in ms, from the failure until `established`. Absent if the logs do not show it.
+   * How long the ensemble could not accept writes, in ms. It is measured from the failure until a quorum had
+   * synchronized with the new leader. Absent if the logs do not show it.
    */
   readonly withoutServiceMs?: number;
 }

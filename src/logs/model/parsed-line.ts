@@ -16,8 +16,8 @@ export interface Line {
   readonly thread: string;
   readonly message: string;
   /**
-   * True if a level, thread or class precedes the message. The line then starts a log message and does not continue
-   * one.
+   * True if the line has a log header (level, thread or class) before its message. Such a line starts a new log
+   * message, unlike a line of a stack trace.
    */
   readonly headed: boolean;
   /** True if the log line's layout shows exactly where its message starts. */

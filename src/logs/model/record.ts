@@ -11,8 +11,9 @@ export interface LogRecord {
   /** The 1-based line number. */
   readonly line: number;
   /**
-   * A number that identifies one server's lines in one log, unique across all logs that are read together. A file has
-   * one such stream unless it interleaves several servers, as docker compose output does.
+   * Identifies the "stream" that this record belongs to. A stream is all lines that one server wrote to one log file.
+   * Most files have one stream, but docker compose output has one per server. The number is unique across all logs that
+   * are read together.
    */
   readonly stream: number;
   /** The sid of the server that wrote the log line. */
@@ -37,7 +38,10 @@ export interface LoggedVote {
   readonly electionEpoch: number;
 }
 
-/** The meaning of a log line. Each `kind` covers the wording of every version from 3.4 to 3.9. */
+/**
+ * The parsed meaning of a log line, such as "an election starts". Each `kind` stands for one message, however the
+ * releases from 3.4 to 3.9 word it.
+ */
 export type Entry =
   /** The process starts ("Starting quorum peer"). `isInferred` is set if the start was inferred from other lines. */
   | { readonly kind: "start"; readonly isInferred?: true }
@@ -46,7 +50,9 @@ export type Entry =
    * logged. `isInferred` is set if the entry was inferred from votes.
    */
   | { readonly kind: "look"; readonly zxid: bigint | null; readonly isInferred?: true }
-  /** "Notification: …": a vote received from `from` while the receiver was in `myState`. */
+  /**
+   * The server received a vote ("Notification: …"). `from` is the sender's sid, and `myState` is the receiver's state.
+   */
   | {
       readonly kind: "notification";
       readonly from: number;
@@ -55,13 +61,13 @@ export type Entry =
       readonly state: PeerState;
       readonly myState: PeerState;
       /**
-       * The first ZooKeeper release that logs notifications in this format. The server runs that release or a later one
-       * with the same format.
+       * The first ZooKeeper release that uses this notification's log format. The server that logged it runs this
+       * release or a later one.
        */
       readonly release: "3.4.0" | "3.4.6" | "3.6.0";
       /**
-       * Set if the notification had no format version although its receiver supports versions, which means that the
-       * sender runs an older release.
+       * Set if the notification's sender runs an older release than its receiver. The receiver then logs the message
+       * format version as 0.
        */
       readonly unversioned?: true;
     }
@@ -85,8 +91,8 @@ export type Entry =
       readonly mode: "DIFF" | "SNAP" | "TRUNC" | null;
     }
   /**
-   * A learner starts synchronizing to `zxid` ("Getting a diff from the leader 0x…"). `zxid` is null if the message has
-   * none, as for snapshots before 3.4.11 and in 3.5 before 3.5.5.
+   * A learner starts synchronizing with the leader, up to `zxid` ("Getting a diff from the leader 0x…"). `zxid` is null
+   * if the message has none. Snapshot messages have none before 3.4.11, and from 3.5.0 to 3.5.4.
    */
   | { readonly kind: "sync"; readonly mode: "DIFF" | "SNAP" | "TRUNC"; readonly zxid: bigint | null }
   /**
@@ -97,13 +103,16 @@ export type Entry =
   /** The database was loaded ("highest zxid is 0x…"). */
   | {
       readonly kind: "loaded";
-      readonly zxid: bigint /** The load time in ms, if it was 10 s or more. */;
+      readonly zxid: bigint;
+      /** How long loading the database took, in ms. Set only if it took 10 s or more. */
       readonly tookMs?: number;
     }
   /**
-   * The server stops following, observing or leading. `reason` is the logged reason, or "". A learner that loses its
-   * leader logs two such entries: "Exception when following the leader", with the exception as the record's `cause`,
-   * and then a shutdown without a reason. `joining` is set if the stack trace shows that it had not finished joining.
+   * The server stops following, observing or leading. `reason` is the logged reason, or "". `joining` is set if the
+   * stack trace shows that a learner had not finished joining its leader.
+   *
+   * A learner that loses its leader logs two such entries. The first is "Exception when following the leader", with the
+   * exception in the record's `cause`. The second is a shutdown without a reason.
    */
   | {
       readonly kind: "left";
@@ -121,8 +130,9 @@ export type Entry =
    */
   | { readonly kind: "unreachable"; readonly to: number; readonly address: string }
   /**
-   * A learner has connected to the leader ("Follower sid: 4 : info : …", "Synchronizing with Learner sid: 4"). If it is
-   * not in the leader's configuration, `unlisted` is that configuration's version.
+   * A learner has connected to the leader ("Follower sid: 4 : info : …", "Synchronizing with Learner sid: 4").
+   * `unlisted` is set only if the learner is missing from the leader's configuration, and holds that configuration's
+   * version.
    */
   | {
       readonly kind: "learner";
@@ -156,16 +166,16 @@ export type Entry =
       readonly electionEpoch: number;
     }
   /**
-   * A failure or related log message. `signature` is the identifier of its pattern in `src/logs/messages/`, such as
-   * "own-id", and `args` has the values captured from its text.
+   * A log message that reports a failure or helps to explain one. `signature` names the pattern in `src/logs/messages/`
+   * that matched, such as "own-id". `args` has the values captured from the message.
    */
   | { readonly kind: "failure"; readonly signature: string; readonly args: Readonly<Record<string, string>> };
 
 /** Describes how to find one kind of message in a log and how to parse it. */
 export interface Pattern {
   /**
-   * Search keywords for a log message, each at least 8 characters long. Every such message contains one of them. Only
-   * lines with a keyword are parsed, so more specific keywords make reading faster.
+   * The keywords by which the log scanner finds this message. The message must always contain one of them, and each
+   * must have at least 8 characters. Only lines with a keyword are parsed, so specific keywords make reading faster.
    */
   readonly words: readonly string[];
   /**
@@ -183,15 +193,15 @@ export interface LogWarning {
   /** The 1-based line number. Absent if the warning concerns the whole file. */
   readonly line?: number;
   /**
-   * The kind of warning. It determines `args`:
-   * `half-line`, `long-line`, `not-utf8`, `unknown-notification`: the number of such lines; `line` is the first.
-   * `clock-backwards`: the size of the jump in ms.
-   * `no-server`: the number of records dropped because their server is unknown.
-   * `voted-server`: the sid, taken from the first vote received.
-   * `assumed-server`: the sid, and the name that it was taken from, if any.
-   * `guessed` (unknown layout): the timestamp found in `line`, if any.
-   * `broken-archive`: "told" if the damage was already reported for the enclosing archive.
-   * `older-config`: the number of configurations in an archive that were skipped.
+   * The kind of warning. The contents of `args` depend on the kind:
+   * - `half-line`, `long-line`, `not-utf8`, `unknown-notification`: the number of affected lines (`line` is the first)
+   * - `clock-backwards`: the size of the jump in ms
+   * - `no-server`: the number of records dropped because their server is unknown
+   * - `voted-server`: the sid, taken from the first vote received
+   * - `assumed-server`: the sid, and the name that it was taken from, if any
+   * - `guessed` (unknown layout): the timestamp found in `line`, if any
+   * - `broken-archive`: "told" if the damage was already reported for the enclosing archive
+   * - `older-config`: the number of configurations in an archive that were skipped
    */
   readonly kind:
     | "half-line"

@@ -1,20 +1,22 @@
 /**
- * Shortens extremely long words and runs of spaces in input lines. Many regular expressions retry from every position
- * of such a run, which takes quadratic time. Whole lines are not truncated, because the end of a long Java command line
- * or JSON object can matter.
+ * Shortens extremely long words and runs of spaces in input lines, because many regular expressions take quadratic time
+ * on them. Cutting off the whole line instead would lose the end of a long Java command line or JSON object.
  */
 
-/** Maximum length of a word or of a run of spaces. This is the longest path that Linux accepts. */
+/**
+ * Words and runs of spaces longer than this are shortened. The value is the length of the longest path that Linux
+ * accepts.
+ */
 export const maxRun = 4096;
 
 /**
- * The character classes whose long runs are shortened: word characters, spaces and separators. Quotes, commas and
- * semicolons end a word, so that lists and JSON without spaces stay whole.
+ * Three character classes: word characters, spaces and separators. An overlong run of any one class is shortened.
+ * Quotes, commas and semicolons are separators, so that compact JSON does not count as one long word.
  */
 const classes = ['[^\\s",;]', "[^\\S\\r\\n]", '[",;]'];
 const longRun = new RegExp(classes.map((one) => `(?<!${one})${one}{${maxRun + 1},}`).join("|"), "g");
 
-/** Removes the middle of each word or run of spaces that is longer than `maxRun`. Lines keep their numbers. */
+/** Removes the middle of each word or run of spaces that is longer than `maxRun`. No line break is removed. */
 export function shortenLongRuns(text: string): string {
   if (!hasLongLine(text)) return text;
   return text.replace(longRun, (run) => run.slice(0, maxRun / 2) + run.slice(-maxRun / 2));

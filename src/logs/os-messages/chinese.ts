@@ -74,8 +74,8 @@ function ordinal(digit: string): number {
 }
 
 /**
- * The usual English message of each Java network exception. It replaces a message in a language that cannot be
- * translated.
+ * The usual English message for each class of Java network exception. It is used if the logged message is in a language
+ * that this program cannot translate.
  */
 const byClass: Readonly<Record<string, string>> = {
   "java.net.ConnectException": "Connection refused",

@@ -4,22 +4,27 @@ import type { Entry } from "../model/record.ts";
 import { maxLookaheadLines } from "../scan/line-scanner.ts";
 import type { LineLookahead } from "./line-parser.ts";
 
-/** Matches the stack frames of a learner that is still joining, when initLimit applies instead of syncLimit. */
+/**
+ * Matches the stack frames of a learner that is still connecting to its leader or synchronizing. In that phase, the
+ * timeout is initLimit and not syncLimit.
+ */
 const joins = /\bLearner\.(?:registerWithLeader|syncWithLeader)\(/;
 const handles = /\bLearnerHandler\.run\(LearnerHandler\.java:(\d+)\)/;
 const frame = /^\W*(?:\S+ +\| +)?(?:at |\.\.\. )|Exception\b/;
 
 /**
- * Checks whether a line number in LearnerHandler.run is the read of the first packet, which identifies the learner. The
- * two ranges are for releases up to 3.5 and since 3.6.
+ * Checks whether a stack frame's line number in LearnerHandler.java is where the leader reads a learner's first packet.
+ * That packet identifies the learner. The first range of lines is for releases up to 3.5, and the second for later
+ * ones.
  */
 function isFirstRead(line: number): boolean {
   return line < 400 || (line >= 466 && line <= 474);
 }
 
 /**
- * Marks a log message about a lost leader or learner if the stack trace below it shows that the learner had not
- * finished connecting: `joining` on the learner's side, `unnamed` on the leader's.
+ * Checks the stack trace below a log message about a lost leader or learner. If the trace shows that the learner was
+ * still connecting, returns the entry with a flag added. The flag is `joining` in a learner's log, and `args.unnamed`
+ * in a leader's log.
  */
 export function addJoinProgress(entry: Entry, below: LineLookahead | undefined): Entry {
   const isBroken = entry.kind === "failure" && entry.signature === "learner-broken";

@@ -10,7 +10,10 @@ import type { ParsedLine } from "./line-parser.ts";
 /** The maximum length of a cached line and the total cache size, in bytes. */
 const maxLineLength = 1000;
 const cacheBytes = 256 << 10;
-/** The number of hash bits that select a cache slot. A new line evicts the one in its slot. */
+/**
+ * The cache has 2^slotBits slots, selected by a line's hash. Each slot holds one line, and a new line replaces the old
+ * one.
+ */
 const slotBits = 12;
 
 interface CachedLine {
@@ -28,12 +31,20 @@ export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();
   readonly #known = new Array<CachedLine | undefined>(1 << slotBits).fill(undefined);
-  /** The hash of the last line seen for each slot. A line is cached only when it is seen a second time. */
+  /**
+   * For each cache slot, the hash of the last line that mapped to it. It is used to cache a line only when the line
+   * appears a second time.
+   */
   readonly #hashes = new Int32Array(1 << slotBits);
   readonly #kept = new DataView(new ArrayBuffer(cacheBytes));
   #filled = 0;
 
-  /** @param read parses an uncached line; returns undefined unless it is a single line of printable ASCII */
+  /**
+   * Creates an empty cache of parsed log lines.
+   *
+   * @param read parses a line that is not in the cache. It must return undefined unless the input is a single line of
+   * printable ASCII.
+   */
   constructor(read: (line: FoundLine) => ParsedLine | undefined) {
     this.#read = read;
   }
@@ -61,8 +72,8 @@ export class LineCache {
   }
 
   /**
-   * Checks that a log line can be cached: it contains only one time, which is its timestamp. A second time could imply
-   * a time zone.
+   * Checks that the line's timestamp is the only time in the line. Only such lines are cached, because a second time
+   * can affect which time zone the parser assumes.
    */
   #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ParsedLine): boolean {
     const { at, local } = this.#time;
@@ -73,7 +84,10 @@ export class LineCache {
     return line.text().match(/\d:\d\d:\d\d/g)?.length === 1;
   }
 
-  /** Copies a line into the cache buffer, which is cleared if it is full, and returns its offset. */
+  /**
+   * Copies a line's bytes into the cache buffer and returns their offset there. If the buffer is full, the whole cache
+   * is cleared first.
+   */
   #keep({ view, start, end }: FoundLine): number {
     if (this.#filled + end - start > cacheBytes) {
       this.#known.fill(undefined);
@@ -92,7 +106,10 @@ export class LineCache {
     );
   }
 
-  /** Copies a cached line with the new timestamp. Listing the fields is several times faster than an object spread. */
+  /**
+   * Returns a copy of a cached line with the timestamp of the line being read. The fields are copied one by one, which
+   * is several times faster than an object spread.
+   */
   #withCurrentTime({ read: { line, entry, cause, isGuessed, below }, behind }: CachedLine): ParsedLine {
     const { prefix, pod, myid, thread, message, headed, certain } = line;
     const { at, local } = this.#time;
@@ -101,7 +118,10 @@ export class LineCache {
   }
 }
 
-/** Compares eight bytes at a time as doubles. This is exact, because printable ASCII never forms NaN or zero. */
+/**
+ * Checks whether two byte ranges are equal. For speed, it compares eight bytes at a time as doubles. That is exact
+ * here, because eight printable ASCII bytes never form NaN or zero.
+ */
 function isEqual(ascii: DataView, from: number, other: DataView, otherFrom: number, length: number): boolean {
   let at = 0;
   for (; at < length - 7; at += 8) {

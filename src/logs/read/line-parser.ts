@@ -17,8 +17,8 @@ export interface ParsedLine {
   /** True if the log line's layout is unknown, and its message was found by searching for known text. */
   readonly isGuessed: boolean;
   /**
-   * Access to the stack trace lines that are embedded in this log line, as in JSON logs. Undefined if they follow it as
-   * separate lines.
+   * Returns the lines of a stack trace that is embedded in this log line, as in JSON logs. Undefined if the log line
+   * has no embedded stack trace.
    */
   readonly below: LineLookahead | undefined;
 }
@@ -44,8 +44,8 @@ const bareStackTraceLine =
   /^\s*(?:at [\w$./@-]+\(|\.{3} \d+ |(?:Caused by: |Suppressed: )?(?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
 /**
- * Matches the position where a second log message starts on the same line, after a lost line break: a timestamp
- * followed by a level, an id or a thread.
+ * Matches the start of a second log message within one line, which happens if a line break was lost. Such a message
+ * starts with a timestamp, followed by a level, an id or a thread name.
  */
 const joinedEntryStart =
   /(?<=[^\s[]\s*)(?=\[?\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{3})?\]? *(?:\[|- *[A-Z]{4,5}\b|(?:INFO|WARN|ERROR|DEBUG)\b))/g;
@@ -64,18 +64,24 @@ export function isStackTraceLine(text: string): boolean {
 export class LineReader {
   readonly #patterns: readonly Pattern[];
   readonly #messages: MessageFinder;
-  /** Caches the prefix and the exception of each exception line. */
+  /**
+   * Caches parsed exception lines. Maps a line's text to its prefix (such as a container name) and the exception in it.
+   */
   readonly #exceptionCache = new Map<string, { readonly prefix: string; readonly cause: string }>();
 
-  /** @param idWords search keywords for log messages that are not parsed but reveal the server's id */
+  /**
+   * Creates a reader for the log messages in `patterns`.
+   *
+   * @param idWords keywords of further log lines, which are read only for the server id that they contain
+   */
   constructor(patterns: readonly Pattern[], idWords: readonly string[]) {
     this.#patterns = patterns;
     this.#messages = new MessageFinder(patterns, idWords);
   }
 
   /**
-   * Parses a log line by itself and returns its meaning as a string that can be compared with another line's. Returns
-   * undefined if the message is not a known one.
+   * Parses a log line and returns the result serialized as a string, so that two results are easy to compare. Returns
+   * undefined if the line has no known message.
    */
   says(text: string): string | undefined {
     const { entry } = this.read(text);
@@ -87,13 +93,13 @@ export class LineReader {
    * trackers.
    */
   linesIn(text: string): readonly string[] {
-    // Return quickly if the line's first characters (usually the date) do not appear again, because it is then a single
-    // log line.
+    // Fast check: several log lines joined into one would repeat their first characters, usually the date. If those
+    // characters do not repeat, there is nothing to split.
     if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(joinedEntryStart)) {
-      // Split at this timestamp only if a level and a known message precede it. Otherwise the earlier text is a log
-      // forwarder's prefix.
+      // Split at this timestamp only if the text before it is a whole log line, with a level and a known message.
+      // Otherwise that text is just a prefix added by a log forwarder.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.knows(before)) starts.push(index);
     }
@@ -111,8 +117,8 @@ export class LineReader {
     if (!json) return this.#readWithEnds(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { below } = json;
-    // Report an unknown layout only if the JSON message has its own timestamp. A bare message or stack trace line, as
-    // Docker writes them, has no layout to guess.
+    // Flag the layout as unknown only if the text inside the JSON record has its own timestamp. Text without one, such
+    // as a stack trace line from Docker, has no layout at all.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
@@ -138,8 +144,8 @@ export class LineReader {
         ? findException(line.message)
         : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // Accept the parsed message, unless it is a failure in a line whose layout is uncertain. Failure patterns match any
-    // part of a line, so the message's exact position must still be found.
+    // Return the parsed message, except for a failure message in a line whose header was not fully recognized. A
+    // failure pattern can match in the middle of a line, so the code below must still find where that message starts.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);
@@ -155,22 +161,23 @@ export class LineReader {
   }
 
   /**
-   * Checks whether a last line without a line break may be truncated: its message is unknown, or one more digit would
-   * change its meaning.
+   * Checks whether the last line of a log, which has no line break, may have been cut off. True if its message is
+   * unknown, or if appending a digit would change the parsed values.
    */
   isHalf(line: Line, entry: Entry | undefined): boolean {
     if (!entry) return true;
-    // Accept a message about the process exiting even if its exit code may be truncated.
+    // Never treat a process exit message as cut off, even though its exit code may be incomplete.
     if (entry.kind === "exit") return false;
     const longer = matchPatterns({ ...line, message: `${line.message}1` }, this.#patterns);
     return longer !== undefined && serializeEntry(longer) !== serializeEntry(entry);
   }
 
   /**
-   * Returns the exception below a line, or its cause if it has no message. Skips lines from other servers.
+   * Returns the exception that is printed below a log line. If that exception has no message, its "Caused by" exception
+   * is returned instead. Lines from other servers are skipped.
    *
-   * @param prefix the line's prefix, which its stack trace lines share
-   * @param isGuessed true if the line's layout is unknown
+   * @param prefix the container or host name before the log line and its stack trace lines
+   * @param isGuessed true if the log line's layout is unknown
    */
   causeBelow(prefix: string, isGuessed: boolean, below: LineLookahead): string | undefined {
     let first: string | undefined;
@@ -180,8 +187,8 @@ export class LineReader {
       if (first !== undefined && text.includes("\tat ") && !/Exception|Error/.test(text)) continue;
       const known = isGuessed ? undefined : this.#exceptionCache.get(text);
       if (known?.prefix === prefix) return known.cause;
-      // Skip lines that are empty because a wrapped line was rejoined, and lines with only a marker or line number from
-      // a log viewer.
+      // Skip empty lines, which remain where a wrapped line was rejoined. Also skip lines that have only a symbol or a
+      // line number from a log viewer.
       if (/^\W*(?:\w|\d+)?\W*$/.test(text)) continue;
       // Parsing is slow, so first rule out lines from other servers and lines without an exception.
       const name = isGuessed ? undefined : composePrefixOf(text);
@@ -205,14 +212,14 @@ export class LineReader {
   }
 
   /**
-   * Returns the message part of a line below a log message, or undefined if its prefix shows that another server wrote
-   * it.
+   * Returns a stack trace line without its prefix, such as a container name. Returns undefined if the line's prefix
+   * differs from `prefix`, because another server then wrote it.
    */
   #messageOf(text: string, prefix: string, isGuessed: boolean): string | undefined {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
-    // Accept a stack trace line without a prefix. A tool would add its prefix to every line, so the prefix above came
-    // from the server's own log layout.
+    // Accept a stack trace line that has no prefix. If the prefix is part of the server's own log layout, only the
+    // first line of a message has it.
     if (bareStackTraceLine.test(text)) return text.trim();
     if (isGuessed) return containsName(prefix, text) ? (findException(text) ?? text) : undefined;
     const line = parseLine(text);
@@ -233,7 +240,9 @@ function hasEscapedStackTrace(text: string): boolean {
   return (text.includes("\\n") || text.includes("#012")) && escapedStackTrace.test(text);
 }
 
-/** Checks whether a line contains the first word of a server name. */
+/**
+ * Checks whether `text` contains the server name `name`. If the name has several words, only the first is looked for.
+ */
 function containsName(name: string, text: string): boolean {
   const [first = ""] = name.split(" ");
   const at = text.indexOf(first);

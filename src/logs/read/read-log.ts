@@ -18,7 +18,10 @@ import { isStackTraceLine, type LineReader, type ParsedLine } from "./line-parse
 import { type LineParser, lineParserFor } from "./parser-tables.ts";
 import { WarningCollector } from "./warnings.ts";
 
-/** A log as a stream of chunks. Each chunk is consumed before the next is requested. */
+/**
+ * One log file as a stream of byte chunks. The reader finishes with each chunk before it requests the next, so the
+ * source may reuse its buffer.
+ */
 export interface LogSource {
   /** The file as the user named it, or `-` for standard input. */
   readonly file: string;
@@ -34,9 +37,12 @@ export interface ReadOptions {
   readonly year?: number;
   /** The sid to use for log records whose server cannot be identified. If omitted, such records are dropped. */
   readonly unnamed?: number;
-  /** If true, an otherwise unidentified log is attributed to the sender of its first vote. */
+  /**
+   * If true, and nothing else shows which server wrote a log, the server is guessed from the first vote in the log. A
+   * server normally receives its own vote first.
+   */
   readonly takesOwnVote?: boolean;
-  /** True if file names number servers from 0. By default, they are numbered from 1. */
+  /** True if the server numbers in file names start at 0, as in `zk-0.log`. By default, they start at 1. */
   readonly isFromZero?: boolean;
   /**
    * The names that are known to belong to Kubernetes pods. Pods are numbered from 0, so a pod's sid is its number plus
@@ -53,16 +59,19 @@ export interface ReadOptions {
 }
 
 /**
- * The maximum number of log records buffered while their server's id or time is unknown. Beyond it, ids are derived
- * from file names and line prefixes.
+ * Log records are buffered until their server id and time are known. If more than this many are waiting, the missing
+ * ids are guessed from file names and line prefixes.
  */
 const maxPendingRecords = 20_000;
-/** How many of a server's first lines are remembered in order to detect a duplicate of its log. */
+/**
+ * How many of a server's first log lines are remembered. If one of them appears again, the file contains the same log
+ * twice.
+ */
 const maxRememberedLines = 50;
 
 /**
- * Reads a log in constant memory and yields its records in batches, in line order. An empty chunk signals that the
- * input is idle, and is passed on as an empty batch.
+ * Reads a log in constant memory and yields its records in batches, in line order. An empty input chunk means that a
+ * live log has no new data yet. It produces an empty batch.
  *
  * @throws any error from reading the chunks, or RangeError for an unknown time zone
  */
@@ -100,8 +109,8 @@ interface PendingRecord {
 }
 
 /**
- * The kinds of log message that can have an exception below them. An exception after any other kind belongs to a
- * different message.
+ * The kinds of log message that ZooKeeper may log with an exception. For all other kinds, an exception on the next line
+ * is unrelated.
  */
 const kindsWithException: ReadonlySet<Entry["kind"]> = new Set(["left", "exit", "broken", "unreachable", "failure"]);
 
@@ -115,8 +124,8 @@ const neverTimed: ReadonlySet<string> = new Set(["caused-by", "script-failed", "
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "throws">;
 
 /**
- * Stands in for the neighbouring lines of a log message that shares its line with a following message, and so has no
- * stack trace below it.
+ * An empty set of neighbouring lines. It is used if several log messages were joined into one line, because a stack
+ * trace below that line belongs only to the last message.
  */
 const noNeighbouringLines = { ended: true, before: () => undefined, after: () => undefined, throws: () => false };
 
@@ -133,19 +142,23 @@ class LogReader {
   private found = 0;
   private dropped = 0;
   /**
-   * The number of the log's first line with an unknown layout, and the timestamp found in it, if any. Used for a
-   * warning.
+   * The first log line whose layout was not recognized, for a warning to the user. Holds the line number and the
+   * timestamp found in that line, if any.
    */
   private guessed: { readonly number: number; readonly at: readonly string[] } | undefined;
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
   /**
-   * The log lines at which the time goes backwards. `known` is the server that wrote the line before, and `server` the
-   * one that wrote this line.
+   * The log lines whose timestamp is earlier than that of the line before. `known` is the server that wrote the line
+   * before, and `server` is the server that wrote the line itself.
    */
   private readonly backwards: { known: LoggingServer; server: LoggingServer; line: number; backMs: number }[] = [];
 
-  /** @param numberOf maps a line number in the repaired log to its number in the original file */
+  /**
+   * Creates a reader for one log file.
+   *
+   * @param numberOf maps a line number in the repaired log (see `repairLog`) to the line number in the original file
+   */
   constructor(file: string, options: ReadOptions, parser: LineParser, numberOf: (line: number) => number) {
     this.file = file;
     this.lines = parser.lines;
@@ -167,14 +180,15 @@ class LogReader {
     if (this.held.length > maxPendingRecords) this.resolve();
   }
 
-  /** Parses the complete lines received so far, because the input is idle. */
+  /** Parses the complete lines received so far. Called when a live log has no new data. */
   pause(): void {
     this.finder.pause();
   }
 
   end(): void {
     this.finder.end();
-    // Input with only member or state lines and no timestamps is not a log. It may be a table of servers.
+    // Detect input that is not a log but perhaps a table of servers. Such input has no timestamps, and only `server.N=`
+    // lines or state names.
     const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
     if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isOrphanCause))) {
       [this.held, this.found] = [[], 0];
@@ -187,7 +201,10 @@ class LogReader {
     for (const warning of this.warnings.inOrder()) this.options.warn({ file: this.file, ...warning });
   }
 
-  /** Removes and returns the records up to the first one whose server or time is still unknown. */
+  /**
+   * Removes and returns the buffered log records that are ready. Stops at the first record whose server or time is
+   * still unknown.
+   */
   take(): LogRecord[] {
     const records: LogRecord[] = [];
     for (const { server, line, time, entry, cause } of this.held) {
@@ -218,7 +235,8 @@ class LogReader {
     }
     const text = found.text();
     if (text.includes("\ufffd")) this.warnings.count("not-utf8", number);
-    // Sanitizing or translating a line can reveal other keywords, so narrow the patterns only for plain ASCII.
+    // For a plain ASCII line, try only the patterns whose keywords were found in it. For other lines, try all patterns,
+    // because cleaning or translating the line can reveal more keywords.
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
     const texts = this.lines.linesIn(sanitizeLine(text));
     for (const [at, one] of texts.entries()) {
@@ -231,8 +249,8 @@ class LogReader {
     const { text, ended } = found;
     const isOfScript = entry?.kind === "failure" && entry.signature === "script-failed";
     if (isOfScript && isShellErrorReply(found.before(), text())) return;
-    // Remember the first line with an unknown layout, for a warning. Skip a script's line that only prints the server's
-    // id, because scripts have no log layout.
+    // Remember the first line whose layout is unknown, to warn the user about it. Stack trace lines do not count.
+    // Neither does script output that only prints the server's id.
     if (isGuessed && !this.guessed && !isStackTraceLine(text()) && (entry || line.stamp))
       this.guessed = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
     const isLoose = !line.stamp && isInSortedExceptions(text(), found.after(1));
@@ -285,14 +303,17 @@ class LogReader {
   }
 
   /**
-   * Returns a placeholder server and a time for an exception line in a log that went through `sort`. Sorting separates
-   * exceptions from their messages, so their server is unknown.
+   * Returns a placeholder server and a time for an exception line whose writer is unknown. This happens in a log that
+   * was piped through `sort`, which separates exceptions from their log messages.
    */
   private writtenByNobody(line: Line): Pick<PendingRecord, "server" | "time"> {
     return { server: this.attribution.nobody(), time: this.attribution.of(line).last };
   }
 
-  /** Warns once per server about a clock that went backwards. A jump between different servers is not reported. */
+  /**
+   * Adds a warning for each server whose clock went backwards. A backward jump between the lines of two different
+   * servers is ignored.
+   */
   private noteClocks(): void {
     const told = new Set<LoggingServer>();
     for (const { known, server, line, backMs } of this.backwards) {
@@ -304,8 +325,9 @@ class LogReader {
   }
 
   /**
-   * Guesses a server's sid from the first notification in its log, if that is a vote of the sender for itself. A server
-   * normally receives its own vote first, because that bypasses the network (FastLeaderElection.WorkerSender).
+   * Guesses which server wrote a log. If the first notification in the log is a vote of its sender for itself, returns
+   * that sender's sid. A server normally receives its own vote first, because that vote bypasses the network
+   * (FastLeaderElection.WorkerSender).
    */
   private ownVoteOf(server: LoggingServer): number | undefined {
     for (const { entry, server: other } of this.held) {
@@ -343,7 +365,8 @@ class LogReader {
         isGeneratedHeadingName(name) && !this.file.endsWith(name) ? [] : [name.replace(/^pod\/(.*)\.log$/, "$1")];
       if (sid !== undefined) this.warnings.add("assumed-server", undefined, sid, ...shown);
     }
-    // Script output before the server's first line gets the time of that line.
+    // Give each record without a timestamp, such as the output of a start script, the time of the same server's next
+    // record.
     const next = new Map<LoggingServer, LineTime>();
     for (const held of this.held.toReversed()) {
       const server = resolveMergedServer(held.server);
@@ -376,12 +399,18 @@ function resolveMergedServer(server: LoggingServer): LoggingServer {
 
 const exceptionName = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 
-/** Checks whether an exception line is directly followed by an unrelated exception, as in a sorted log. */
+/**
+ * Checks whether two consecutive lines both start with an exception class. That suggests that the log was piped through
+ * `sort`.
+ */
 function isInSortedExceptions(text: string, next: string | undefined): boolean {
   return next !== undefined && exceptionName.test(next) && exceptionName.test(text.replace("Caused by: ", ""));
 }
 
-/** Checks for a "Caused by" line that means nothing on its own, such as one from a client's stack trace. */
+/**
+ * Checks whether a record is a "Caused by" line that is not enough to identify a server log. Such a line could come
+ * from a client's stack trace. Only a ConfigException is specific to servers.
+ */
 function isOrphanCause({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;
   return !/ConfigException: /.test(entry.args["cause"] ?? "");

@@ -8,7 +8,10 @@ export class WarningCollector {
   readonly #all: Warning[] = [];
   /** The warnings that are reported only once per log. */
   readonly #firsts = new Map<Kind, Warning>();
-  /** The warnings that are reported with a count, and the first line of each. */
+  /**
+   * The warnings that can apply to many lines. For each kind, holds the first affected line and the number of affected
+   * lines.
+   */
   readonly #counted = new Map<Kind, { readonly line: number; count: number }>();
 
   /**
@@ -31,7 +34,7 @@ export class WarningCollector {
     else this.#counted.set(kind, { line, count: 1 });
   }
 
-  /** Checks whether any line has been counted for this kind of warning. */
+  /** Checks whether `count` has recorded at least one line for this kind of warning. */
   has(kind: Kind): boolean {
     return this.#counted.has(kind);
   }

@@ -2,16 +2,16 @@
 import { mapLines } from "./map-lines.ts";
 
 /**
- * The minimum number of repeated lines before a log counts as duplicated. A server can log the same line twice in one
- * ms, so a few prove nothing.
+ * A log counts as duplicated only if at least this many lines appear twice. A few repeated lines are normal, because a
+ * server can log the same text twice in one ms.
  */
 const minPairs = 8;
 
 type IsBegin = (line: string) => boolean;
 
 /**
- * Detects a log in which each line ("lines"), or each message with its stack trace ("entries"), appears twice in a row.
- * Returns undefined for any other log.
+ * Detects a log in which everything appears twice in a row. Returns "lines" if each line is doubled, and "entries" if
+ * each message is doubled together with its stack trace. Returns undefined for a normal log.
  */
 export function detectDuplication(lines: readonly string[], isBegin: IsBegin): "lines" | "entries" | undefined {
   if (arePairs(lines)) return "lines";
@@ -42,7 +42,8 @@ export function removeDuplicatedLines(
   which: "lines" | "entries",
   isBegin: IsBegin,
 ): AsyncGenerator<Uint8Array> {
-  // The lines of the last log message with its stack trace, and how many of them have been repeated so far.
+  // `entry` holds the lines of the last log message, including its stack trace. `again` counts how many of those lines
+  // have appeared a second time.
   let entry: string[] = [];
   let again = 0;
   const take = (line: string): string => {

@@ -1,5 +1,6 @@
 /**
- * Repairs lines that an email program wrapped before the message, leaving the time, level or thread on its own line.
+ * Repairs log lines that an email program wrapped inside the header. In such a log, the time, level or thread name is
+ * on a different line than the message.
  */
 
 import { mapLines } from "./map-lines.ts";
@@ -18,8 +19,8 @@ export function hasFoldedHeaders(lines: readonly string[]): boolean {
 }
 
 /**
- * Rejoins log lines that were wrapped within their header. The first line of each becomes empty, to keep the line
- * numbers.
+ * Rejoins log lines that were wrapped inside the header (time, level, thread). An empty line replaces each removed
+ * part, so that line numbers do not change.
  *
  * @param chunks the input; each is consumed before the next is requested
  */

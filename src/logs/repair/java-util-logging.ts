@@ -1,15 +1,22 @@
-/** Joins the two-line entries of java.util.logging: time, class and method, then level and message. */
+/**
+ * Joins the two lines that java.util.logging writes for each message. The first line has the time, class and method.
+ * The second has the level and the message.
+ */
 
 import { detectChineseEncoding } from "../../text/encoding.ts";
 import { mapLines } from "./map-lines.ts";
 
 /** Matches the first line of a java.util.logging entry, which ends with a class and a method and has no level. */
 const heading = /\d:\d\d:\d\d\b.* (?:[\w$]+\.)+[A-Z][\w$]* [\w$<>]+$/;
-/** Matches the start of the second line of a java.util.logging entry: the localized level before the message. */
+/**
+ * Matches the log level at the start of the second line of a java.util.logging entry, such as "INFO: ". The level can
+ * be in any language.
+ */
 const message = /^([^\s:[\]()]{2,40}) ?: (?=\S)/;
 
 /**
- * The relevant levels as JDKs print them in English, German, French, Spanish, Italian, Chinese, Japanese and Korean.
+ * Patterns for the log levels INFO, WARNING and SEVERE, as JDKs print them in English, German, French, Spanish,
+ * Italian, Chinese, Japanese and Korean.
  */
 const levels: readonly (readonly [string, RegExp])[] = [
   ["INFO", /^(?:INFO|信息|資訊|情報|정보)/],
@@ -57,9 +64,9 @@ function joinedLine(first: string, second: string): string | undefined {
 }
 
 /**
- * Translates a localized level into English.
+ * Translates a log level, such as 警告, into English.
  *
- * @param shown the level, with one character per byte
+ * @param shown the level's raw bytes, as a Latin-1 string
  */
 function levelOf(shown: string): string {
   const bytes = Buffer.from(shown, "latin1");

@@ -1,9 +1,9 @@
 /**
- * Transforms a log line by line.
+ * Transforms a log line by line. The bytes are decoded as Latin-1, so any encoding passes through unchanged.
  *
- * @param chunks the input; each is consumed before the next is requested, and an empty one signals idle input
- * @param take returns the output for a line, including any line breaks; lines have one character per byte
- * @param held returns any output that `take` is still holding back at the end of the log
+ * @param chunks the input. An empty chunk means that a live log has no new data yet.
+ * @param take called for each input line; returns the text to output, including its line breaks
+ * @param held called at the end of the log; returns any text that `take` has buffered but not yet output
  */
 export async function* mapLines(
   chunks: AsyncIterable<Uint8Array>,

@@ -24,7 +24,7 @@ import { detectWrapWidth, unwrapLines } from "./word-wrapped.ts";
 const maxLines = 400;
 /** The smallest terminal width, in columns, at which log lines are assumed to have been wrapped. */
 const minWidth = 40;
-/** The maximum size in bytes of a newest-first log, which has to be reversed in memory. */
+/** The size limit, in bytes, for a log that has its newest line first. Such a log has to be reversed in memory. */
 export const maxReversed = 256 << 20;
 
 /** A log with its lines restored to the form in which the server wrote them. */
@@ -125,7 +125,10 @@ async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8Array>)
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
 
-/** Decodes one character per byte. The detection looks only at ASCII, which all supported encodings share. */
+/**
+ * Decodes bytes as Latin-1, one character per byte. This is enough to detect a log's format, because only ASCII
+ * characters are examined.
+ */
 function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
 }
@@ -137,7 +140,7 @@ function linesOf(text: string): string[] {
   return lines.map((line) => line.replace(/\r$/, ""));
 }
 
-/** A line's timestamp must be within this many characters of its start. */
+/** Only this many characters at the start of a log line are searched for its timestamp. */
 const frontLength = 120;
 const stackTraceLine =
   /^\s*(?:at [\w$./@-]+\(|\.\.\. \d|Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
@@ -146,10 +149,13 @@ function startsEntry(line: string): boolean {
   return /\d:\d\d:\d\d|^\s*\{"/.test(line.slice(0, frontLength));
 }
 
-/** Matches a prefix or status line from docker compose or kubectl. Such a line is never a wrapped continuation. */
+/**
+ * Matches a line that starts with a container or pod name from docker compose or kubectl. Such a line cannot be the
+ * second half of a wrapped line.
+ */
 const containerPrefix = /^(?:(?:[\w.-]+ +\||\[pod\/[^\]\s]+\]) |[\w.-]+ exited with code \d)/;
 
-/** Matches a command that was copied between logs without its prompt. */
+/** Matches a command such as `kubectl logs zk-0` that the user pasted between logs, without a shell prompt. */
 const command = /^(?:sudo )?(?:kubectl|oc|docker|podman|journalctl) \S/;
 
 function startsOwnLine(line: string): boolean {
@@ -163,8 +169,9 @@ function startsOwnLine(line: string): boolean {
 }
 
 /**
- * Returns the column at which a terminal wrapped the lines, or undefined if they are not wrapped. In a wrapped log, no
- * line is longer than that width, and most full lines are followed by a continuation. Prose above the log is ignored.
+ * Returns the width at which a terminal wrapped the log's lines, or undefined if they are not wrapped. The width is the
+ * length of the longest line, if most lines of that length continue on the next line. Text above the first log line is
+ * ignored.
  */
 function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) => boolean): number | undefined {
   const width = Math.max(0, ...lines.slice(Math.max(0, lines.findIndex(startsEntry))).map((line) => line.length));
@@ -175,7 +182,10 @@ function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) =
   return goOn.length * 5 >= full.length * 4 && halves.length * 2 > goOn.length ? width : undefined;
 }
 
-/** Rejoins lines wrapped at `width`, adding an empty line for each removed break to keep the line numbers. */
+/**
+ * Rejoins lines that a terminal wrapped at `width` columns. Adds an empty line for each removed line break, so that
+ * line numbers do not change.
+ */
 async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
   let rest = "";
   let [line, breaks, isOpen] = ["", 0, false];
@@ -197,7 +207,10 @@ async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number):
   yield Buffer.from(`${last}${line}${"\n".repeat(rest === "" ? breaks : breaks - 1)}`, "latin1");
 }
 
-/** The minimum number of backward time steps in a newest-first log. A clock that was set back causes fewer. */
+/**
+ * A log counts as sorted newest first only if its time decreases at least this many times. A clock that was set back
+ * causes fewer decreases.
+ */
 const minBackwardSteps = 4;
 
 /** Checks whether the timestamps mostly decrease from line to line. */
@@ -224,7 +237,8 @@ async function reverseLog(chunks: AsyncIterable<Uint8Array>, file: string): Prom
     if (length > maxReversed) throw new InputError([{ file, fault: ["newestFirstTooLarge", maxReversed >> 20] }]);
   }
   const log = Buffer.concat(held).toString("latin1");
-  // End the log with a line break. `linesOf` would drop an unfinished last line, which here is the oldest log message.
+  // Add a final line break if it is missing. Otherwise `linesOf` would drop the last line, which in this newest-first
+  // log is the oldest message.
   const lines = linesOf(log.endsWith("\n") ? log : `${log}\n`);
   const order = orderOf(lines);
   const text = order.map((at) => `${lines[at]}\n`);
@@ -238,7 +252,9 @@ async function* linesToChunks(lines: readonly string[]): AsyncGenerator<Uint8Arr
 const exceptionLine = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
-/** Returns the line indexes in oldest-first order, keeping each stack trace below its entry. */
+/**
+ * Returns the line indexes of a newest-first log in chronological order. Each stack trace stays below its log message.
+ */
 function orderOf(lines: readonly string[]): number[] {
   const begins = lines.map(startsEntry);
   const all = [...lines.keys()].reverse();
@@ -252,12 +268,13 @@ function orderOf(lines: readonly string[]): number[] {
 }
 
 /**
- * Checks whether the log was reversed line by line rather than entry by entry, so that stack traces are upside down.
+ * Checks whether every single line of a newest-first log was reversed, as `tac` does, so that stack traces are upside
+ * down. Returns false if only the order of whole messages was reversed.
  */
 function isReversedByLine(lines: readonly string[], begins: readonly boolean[]): boolean {
   if (!begins[0]) return true;
   if (!begins.at(-1)) return false;
-  // Stack frames normally follow the exception's name. If they do not, the lines are reversed.
+  // Find an exception line. If no stack frame follows it, the stack trace is upside down.
   const name = lines.findIndex((line, at) => begins[at] === false && exceptionLine.test(line));
   return name >= 0 && !frame.test(lines[name + 1] ?? "");
 }

@@ -1,16 +1,20 @@
 /**
- * Removes colour codes, HTML, quote markers and other markup from a copied log, which would otherwise hide keywords.
+ * Removes colour codes, HTML, email quote markers and other markup from a copied log. Such markup would keep log
+ * messages from being recognized.
  */
 import { withMinFirstChunk } from "../../text/encoding.ts";
 import { mapLines } from "./map-lines.ts";
 
-/** Matches ESC, literally or as escaped by `cat -v`, rsyslog and programming languages. Web pages drop it entirely. */
+/**
+ * Matches the ESC character that starts a colour code. Also matches the text that `cat -v`, rsyslog and programming
+ * languages print in its place, such as `^[` or `#033`.
+ */
 const escapeForms = "(?:\\^\\[|#033|\\\\u001[bB]|\\\\x1[bB]|\\\\033|\\\\e|\\xe2\\x90\\x9b|\\x1b)";
 const code = "(?:0?[01247]|[349]\\d|10[0-7])(?:;\\d{1,3})*";
 const colour = `${escapeForms}\\[(?:${code})?[mK]|\\[${code}m`;
 const tag = "</?(?:br|p|div|span|code|pre|li|td|tr|b|i|font|mark|em|strong)\\b[^<>]*>";
 
-/** Maps HTML entities and typographic characters back to ASCII. The keys have one character per byte. */
+/** Maps HTML entities and typographic characters back to ASCII. Non-ASCII keys are written as their UTF-8 bytes. */
 const replacements: Readonly<Record<string, string>> = {
   "&lt;": "<",
   "&gt;": ">",
@@ -34,14 +38,15 @@ const others = Object.keys(replacements).join("|");
 /** For each kind of markup: a pattern that detects it, and a pattern for the text to remove or replace. */
 const kinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   [new RegExp(`(?!\\x1b)${escapeForms}\\[0?m|(?<!\\x1b)\\[0(?:;39)?m`), colour],
-  // `aws logs get-log-events --output text` prints the ingestion time, the line, and then the event time.
+  // Remove the columns that `aws logs get-log-events --output text` adds: the ingestion time before each log line, and
+  // the event time after it.
   [/^EVENTS\t\d+\t/m, "^EVENTS\\t(?:\\d+\\t)+|\\t\\d{13}(?=\\r?$)"],
   // Remove the ">" markers from a log that is quoted in an email.
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
   [new RegExp(others), others],
-  // Collapse the double spaces that an editor leaves when it rejoins wrapped lines. Two spaces before "id" or "for" do
-  // not trigger this, because ZooKeeper itself writes them.
+  // Collapse the double spaces that an editor leaves when it rejoins wrapped lines. ZooKeeper itself writes two spaces
+  // before "id" and "for", so those are no sign of such editing.
   [/[a-z,] {2}(?!id\b|for\b)[a-z(]|\] - {2}[A-Z]/, "(?<=\\S) +(?= \\S)"],
 ];
 
@@ -57,7 +62,10 @@ const afterWord = "\x1b[K";
 /** Matches a line number added by an editor or `cat -n`. */
 const numbered = /^ *(\d{1,6})(?:\t|[:.|] ?| {2,})/;
 
-/** Returns a pattern for increasing line numbers or an indentation, if every line starts with them. */
+/**
+ * Detects a log in which every line starts with a line number, or every line is indented. Returns a list with one
+ * pattern for that prefix, or an empty list.
+ */
 function detectLinePrefix(head: string): string[] {
   // Split the start of the log into non-empty lines, without the last one, which may be incomplete.
   const lines = head
@@ -71,7 +79,10 @@ function detectLinePrefix(head: string): string[] {
   return lines.length > 1 && indent > 0 ? [`^ {${indent}}`] : [];
 }
 
-/** Detects the markup at the start of a log and returns one pattern for all of it, or undefined if there is none. */
+/**
+ * Detects which kinds of markup (colour codes, HTML and so on) appear at the start of a log. Returns one regular
+ * expression that matches all those kinds, or undefined if there is no markup.
+ */
 function detectMarkup(begin: Uint8Array): RegExp | undefined {
   const bytes = Buffer.from(begin.buffer, begin.byteOffset, begin.length);
   const head = bytes.toString("latin1", 0, headLength);

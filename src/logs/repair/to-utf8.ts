@@ -3,12 +3,12 @@ import { detectUtf16, withMinFirstChunk } from "../../text/encoding.ts";
 /** Matches the UTF-8 bytes of Unicode spaces from web pages, word processors and Chinese input methods. */
 const unicodeSpaceBytes = /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80/g;
 const firstBytes = [0xc2, 0xe2, 0xe3];
-/** Matches an incomplete Unicode space at the end of a chunk. */
+/** Matches the first bytes of a multi-byte Unicode space that is cut off at the end of a chunk. */
 const partialSpace = /\xc2$|\xe2\x80?$|\xe3\x80?$/;
 
 /**
- * Converts UTF-16 to UTF-8 and Unicode spaces to ASCII ones, so that a log can be searched for keywords. GBK and Big5
- * are left unchanged, because they encode ASCII in the same way.
+ * Prepares a log for the byte-wise keyword search: converts UTF-16 to UTF-8, and Unicode spaces to ASCII spaces. GBK
+ * and Big5 need no conversion, because they encode ASCII characters as UTF-8 does.
  */
 export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
@@ -34,14 +34,15 @@ export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): Asyn
 }
 
 /**
- * The maximum size in bytes of a chunk passed to the log readers. They split the whole first chunk into lines, and an
- * archive may deliver a whole file at once.
+ * Larger input chunks are split into pieces of this many bytes. An archive may deliver a whole file as one chunk, which
+ * would be too much for the steps that split the first chunk into lines.
  */
 const maxChunkBytes = 1 << 20;
 
 async function* splitLarge(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const chunk of chunks) {
-    // The loop runs once even for an empty chunk, which signals idle input and must be passed on.
+    // The loop runs once even for an empty chunk. An empty chunk means that a live log has no new data, and it must be
+    // passed on.
     for (let at = 0; at === 0 || at < chunk.length; at += maxChunkBytes) yield chunk.subarray(at, at + maxChunkBytes);
   }
 }

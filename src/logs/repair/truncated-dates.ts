@@ -1,16 +1,22 @@
 /**
- * Repairs log lines that were copied without their first characters, such as "26-11-22 09:54:13". The rest of the date
- * would parse as another day.
+ * Repairs log lines that lost their first characters when they were copied. For example, "26-11-22 09:54:13" becomes
+ * "2026-11-22 09:54:13". Without the repair, the line would get a wrong date.
  */
 import { mapLines } from "./map-lines.ts";
 
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
 const dated = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
 const cut = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
-/** How many lines below a truncated date are searched for a complete date to restore it from. */
+/**
+ * A truncated date is restored from a complete date on a later line. This is the maximum number of lines searched for
+ * one.
+ */
 const maxLinesToDate = 50;
 
-/** Returns the missing start of each truncated line, by line index. */
+/**
+ * Finds the log lines whose date is cut off at the start. Returns a map from each line's index to the missing
+ * characters.
+ */
 export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number, string> {
   const missing = new Map<number, string>();
   for (const [at, line] of lines.entries()) {

@@ -4,7 +4,7 @@ import { mapLines } from "./map-lines.ts";
 const minSplitEntries = 3;
 
 /**
- * Checks whether nearly every line with a timestamp is only a header, with its message on the next line.
+ * Checks whether a log writes each header (time, level, thread) on its own line, with the message on the next line.
  *
  * @param isBegin checks whether a line has a timestamp
  * @param isWhole checks whether a line is a recognized message on its own
@@ -40,7 +40,7 @@ export function joinSplitHeaders(
   return mapLines(chunks, take, () => above ?? "");
 }
 
-/** Removes from `line` the prefix that it shares with its header, such as a container name. */
+/** Removes from `line` the leading words that it has in common with `front`, such as a container name. */
 function stripSharedPrefix(front: string, line: string): string {
   let common = 0;
   while (common < line.length && front[common] === line[common]) common++;

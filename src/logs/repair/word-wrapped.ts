@@ -5,7 +5,10 @@ import { mapLines } from "./map-lines.ts";
 const minWidth = 50;
 const minWrappedLines = 3;
 
-/** Checks whether a line starts a log entry or belongs to a stack trace, and so is not a wrapped continuation. */
+/**
+ * A function that returns true if a line starts a new log message or is part of a stack trace. Such a line cannot be
+ * the second half of a wrapped line.
+ */
 export type StartsOwnLine = (line: string) => boolean;
 
 function stripCarriageReturn(line: string): string {
@@ -22,19 +25,20 @@ function firstWord(line: string): string {
 }
 
 /**
- * Returns the column at which a log was word-wrapped, or undefined if it was not. In a wrapped log, the first word of a
- * continuation almost never fits on the line above.
+ * Returns the width at which a log was word-wrapped, or undefined if it was not. Word wrapping is recognized by line
+ * breaks that occur just where the next word would exceed the width.
  */
 export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine): number | undefined {
   const broken = lines.flatMap((line, at) => {
     const next = lines[at + 1] ?? "";
     return line.length >= minWidth / 2 && /^\S/.test(next) && !isOwn(next) ? [[line, next] as const] : [];
   });
-  // A word that is longer than the width is not broken, so ignore lines with a single word.
+  // Ignore lines that are a single word when measuring the wrap width. A long word is never broken, so it can exceed
+  // the width.
   const between = broken.filter(([line]) => line.includes(" "));
   const width = Math.max(0, ...between.map(([line]) => line.length));
-  // The log is not wrapped if most candidate lines start with the same word as the next line, as when a script restarts
-  // repeatedly.
+  // If most of the seemingly wrapped lines start with the same word as the next line, the log is not wrapped. It is
+  // repeated output, for example from a script that keeps restarting.
   if (broken.filter(([line, next]) => firstWord(line) === firstWord(next)).length * 2 > broken.length) return undefined;
   const isText =
     between.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));
@@ -43,7 +47,7 @@ export function detectWrapWidth(lines: readonly string[], isOwn: StartsOwnLine):
   return broken.filter(isFull).length * 20 >= broken.length * 19 ? width : undefined;
 }
 
-/** Rejoins word-wrapped lines, adding an empty line for each removed break to keep the line numbers. */
+/** Rejoins word-wrapped lines. Adds an empty line for each removed line break, so that line numbers do not change. */
 export function unwrapLines(
   chunks: AsyncIterable<Uint8Array>,
   width: number,

@@ -1,20 +1,26 @@
 import type { Pattern } from "../model/record.ts";
 
 /**
- * The maximum number of keywords in one log line, and of cached keyword combinations. Beyond either limit, all message
- * patterns are tried on the line.
+ * Two limits of the keyword index: the number of keywords in one log line, and the number of cached keyword
+ * combinations. If either is exceeded, all message patterns are tried on the line.
  */
 const maxWords = 8;
 const maxTrieNodes = 1000;
 
-/** A trie node: the candidate patterns for a set of keywords, and the child node for each further keyword. */
+/**
+ * A node in a trie of keyword combinations. `patterns` has the message patterns to try on a log line with these
+ * keywords. `next` leads to the combinations with one more keyword.
+ */
 interface TrieNode {
   readonly numbers: ReadonlySet<number>;
   readonly patterns: readonly Pattern[];
   readonly next: Map<number, TrieNode>;
 }
 
-/** Selects the patterns to try from the keywords found in a line, so that one or two run instead of a hundred. */
+/**
+ * Looks up which message patterns can match a log line, given the keywords found in that line. Usually only one or two
+ * of the hundred patterns then need to run.
+ */
 export class KeywordIndex {
   /** All keywords to search for in a log. */
   readonly words: readonly string[];
@@ -22,7 +28,11 @@ export class KeywordIndex {
   readonly #root: TrieNode = { numbers: new Set(), patterns: [], next: new Map() };
   #choices = 0;
 
-  /** @param others extra search keywords that belong to no message pattern */
+  /**
+   * Builds the index from the keywords of `patterns`.
+   *
+   * @param others extra search keywords that belong to no message pattern
+   */
   constructor(patterns: readonly Pattern[], others: readonly string[]) {
     this.#patterns = patterns;
     this.words = [...new Set([...patterns.flatMap((pattern) => pattern.words), ...others])];

@@ -14,8 +14,8 @@ interface KeywordFragment {
   /** The offset of this four-byte fragment within its keyword. */
   readonly offset: number;
   /**
-   * A second four-byte fragment of the keyword: its last four bytes, or else its first four. Comparing it rejects most
-   * false matches quickly.
+   * Four more bytes of the keyword, from its end. If the main fragment is already at the end, these are the first four
+   * bytes. They are compared before the whole keyword, to reject false matches quickly.
    */
   readonly other: number;
   readonly otherOffset: number;
@@ -32,12 +32,16 @@ type FragmentChains = readonly (KeywordFragment | undefined)[];
 const hashes = 0x10000;
 
 /**
- * Builds a search for all keywords. It hashes four bytes at each step. The step is the largest that cannot skip a
- * keyword: five bytes if the shortest keyword has eight. Each keyword therefore needs one fragment per alignment, and
- * the rarest in the sample is chosen. Unlike in a search with variable jumps, the lookups are independent, so the CPU
- * can overlap them.
+ * Builds a function that searches bytes for all keywords at once.
  *
- * @param words the keywords, with one character per byte and at least 4 bytes each
+ * The search moves through the input in fixed steps and looks up four bytes in a hash table at each step. The step is
+ * as large as possible without skipping a keyword: five bytes if the shortest keyword has eight. Fixed steps make the
+ * lookups independent, so the CPU can overlap them.
+ *
+ * The table holds several four-byte fragments of each keyword, one for each position relative to the steps. Fragments
+ * that are rare in `sample` are preferred.
+ *
+ * @param words the keywords as Latin-1 strings of at least 4 bytes
  * @param sample typical input, up to 64 KiB
  */
 export function createKeywordSearch(words: readonly string[], sample: Uint8Array): KeywordSearch {
@@ -48,7 +52,10 @@ export function createKeywordSearch(words: readonly string[], sample: Uint8Array
 
 const sharedFinders = new WeakMap<readonly string[], KeywordSearch>();
 
-/** Returns a search that is built once per list of words. For a short log, tuning a search costs more than it saves. */
+/**
+ * Returns a cached keyword search for `words` that is not tuned to any particular log. It is used for short logs, where
+ * tuning would cost more time than it saves.
+ */
 export function sharedFinder(words: readonly string[]): KeywordSearch {
   const find = sharedFinders.get(words) ?? createKeywordSearch(words, new Uint8Array(0));
   sharedFinders.set(words, find);
@@ -79,10 +86,13 @@ function hashAt(bytes: DataView, at: number): number {
   return Math.imul(bytes.getInt32(at, true), 0x9e3779b1) >>> 16;
 }
 
-/** Returns the next position, in steps from `from`, whose hash matches a fragment, or `end` if there is none. */
+/**
+ * Scans forward from `from` in fixed steps, and returns the first offset whose four bytes may be part of a keyword.
+ * Returns `end` if there is none.
+ */
 function nextFragmentOffset(bytes: DataView, from: number, end: number, wide: number, places: Uint16Array): number {
-  // The bit masks do not change the values. They prove to V8 that the sums cannot overflow, which, like the unrolled
-  // loop, makes the search faster.
+  // The bit masks here and below do not change any value. They only show V8 that the sums cannot overflow, which makes
+  // the loop faster. The loop is unrolled for the same reason.
   const step = wide & 0xff;
   let at = from & 0xffffff;
   for (const last = end - 3 * step - 4; at <= last; at = (at + step) & 0xffffff) {
@@ -109,7 +119,10 @@ function matchesAt(
   return true;
 }
 
-/** Inserts a match in offset order. A keyword that starts earlier may be found through a later fragment. */
+/**
+ * Inserts a keyword match into `found`, keeping the list sorted by offset. The search does not always find matches in
+ * offset order.
+ */
 function insert(found: number[], start: number, number: number): void {
   let at = found.length;
   while (at > 0 && (found[at - 2] as number) > start) at -= 2;
@@ -118,8 +131,8 @@ function insert(found: number[], start: number, number: number): void {
 }
 
 /**
- * Builds the hash table for the keyword search. `parts` holds chains of four-byte keyword fragments, and `places` maps
- * each hash to the index of its chain, or to 0 for none.
+ * Builds the hash table of four-byte keyword fragments. `parts` holds the buckets as linked lists. `places` maps each
+ * hash to its index in `parts`, or to 0 if no fragment has that hash.
  */
 function buildFragmentTable(
   words: readonly string[],

@@ -5,35 +5,34 @@ import { createKeywordSearch, type KeywordSearch, sharedFinder } from "./keyword
 /** The maximum size of the line scanner's buffer, in bytes. */
 const maxBufferBytes = 2 << 20;
 /**
- * How many bytes of a log are buffered before the first keyword search. This sample shows what kinds of lines the log
- * has.
+ * How many bytes of a log are buffered before the first keyword search. The search is tuned on the start of this data.
  */
 const firstBytes = 1 << 20;
 /**
- * How many bytes of a log are searched at a time after the first search: few enough to stay in the CPU cache and to
- * keep the parsed objects short-lived.
+ * How many bytes of a log are searched at a time, except in the first search. The size is small enough for the CPU
+ * cache, and lets parsed objects be garbage-collected early.
  */
 export const chunkBytes = 256 << 10;
-/** How many leading bytes are sampled to find the rarest keyword fragments. */
+/** How many bytes at the start of a log are used as a sample to tune the keyword search. */
 const sampleBytes = 64 << 10;
 /** Lines are truncated after this many bytes. */
 export const maxLineBytes = 64 << 10;
-/** The maximum number of lines that can be read after a matching line. */
+/** The maximum number of lines that are read below a recognized log line, to find its stack trace. */
 export const maxLookaheadLines = 16;
 
 const newline = 10;
 const carriageReturn = 13;
 /**
- * How many bytes after the container name, usually a "|" and the date, are compared to recognize the next log message
- * of the same server.
+ * Two log lines count as starting messages of the same server if they share the container name and this many bytes
+ * after it. Those bytes are usually a "|" and the date.
  */
 const sharedPrefixBytes = 12;
 
 /** A line that contains a keyword. The object is reused, so it is valid only during the callback. */
 export interface FoundLine {
   /**
-   * The buffer that holds the line's bytes, from `start` to `end`. They exclude the line break, and are at most
-   * `maxLineBytes`.
+   * The buffer that holds the line's bytes, from offset `start` to `end`. The range excludes the line break, and is at
+   * most `maxLineBytes` long.
    */
   readonly view: DataView;
   readonly start: number;
@@ -52,7 +51,8 @@ export interface FoundLine {
   /** Returns the line that is `count` lines below, for 1 to `maxLookaheadLines`, or undefined if there is none. */
   after(count: number): string | undefined;
   /**
-   * Checks whether an exception may follow this log line, before the same server's next log message.
+   * Quickly checks whether this log line may have an exception below it. It looks for "Exception" or "Error" in the
+   * following lines, up to the same server's next message.
    *
    * @param name the line's prefix, such as a container name, or ""
    */
@@ -66,18 +66,20 @@ export class LineScanner {
   private readonly onLine: (line: FoundLine) => void;
   private readonly onLong: (number: number) => void;
   /**
-   * The buffer of log bytes to scan. It starts empty and grows up to `maxBufferBytes`, because thousands of short logs
-   * may be open at once.
+   * The buffer of log bytes to scan. It starts empty and grows on demand, up to `maxBufferBytes`. This saves memory
+   * when thousands of short logs are open at once.
    */
   private bytes = Buffer.from(new ArrayBuffer(0));
   private view = new DataView(this.bytes.buffer);
   private filled = 0;
-  /** The line number of the line that begins at `start`. */
+  /** The 1-based number of the line that the scanner is currently at. */
   private number = 1;
   private start = 0;
   /** The Chinese encoding of lines that are not valid UTF-8, once it has been detected. */
   private encoding: ReturnType<typeof detectChineseEncoding>;
-  /** The end offsets of the current line and of the following lines that have been requested. */
+  /**
+   * The buffer offsets at which lines end: first the current line, then the lines below it that have been read so far.
+   */
   private readonly ends: number[] = [];
   /** The current matching line. The same object is reused for every line. */
   private readonly line = {
@@ -99,7 +101,9 @@ export class LineScanner {
   private due = firstBytes;
 
   /**
-   * @param onLine called for each matching line, in order
+   * Creates a scanner that searches for `words`.
+   *
+   * @param onLine called for each line that contains a keyword, in order
    * @param onLong called with the number of each line that was truncated
    */
   constructor(words: readonly string[], onLine: (line: FoundLine) => void, onLong: (number: number) => void) {
@@ -155,8 +159,8 @@ export class LineScanner {
   }
 
   /**
-   * Returns the offset of the lines that must wait for more input: the incomplete last line, and the lines whose
-   * lookahead is incomplete. Returns 0 if no line is ready.
+   * Returns the buffer offset up to which lines can be scanned now, or 0 if none can. The last few lines must wait for
+   * more input, because a line or the stack trace below it may be incomplete.
    */
   private heldFrom(): number {
     let from = this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
@@ -174,7 +178,7 @@ export class LineScanner {
     const found = this.wordsBefore(ends);
     for (let next = 0; next < found.length; ) {
       const place = found[next] as number;
-      // A keyword that starts with a line break belongs to the next line.
+      // If the keyword starts with a line break, the match belongs to the line after that break.
       const begin = this.bytes[place] === newline ? place + 1 : place;
       const end = this.countTo(begin);
       const words = clearInPlace(this.line.words);
@@ -246,7 +250,10 @@ export class LineScanner {
     return false;
   }
 
-  /** Returns the offset of the next "E" or line break, or the end of the data. */
+  /**
+   * Returns the offset of the next line break or letter "E", which may start "Exception" or "Error". Returns the end of
+   * the data if there is neither.
+   */
   private nextOf(from: number): number {
     const { view, filled } = this;
     let at = from;
@@ -276,7 +283,8 @@ export class LineScanner {
     let at = start;
     for (; at + 4 <= end; at += 4) {
       const four = this.view.getInt32(at, true);
-      // A byte's top bit ends up set if the byte is above 0x7e, or through a borrow if it is below 0x20.
+      // Test four bytes at once. The addition and the first term set the top bit of a byte above 0x7e, and the
+      // subtraction sets that of a byte below 0x20.
       if (((four | (four + 0x01010101) | (four - 0x20202020)) & 0x80808080) !== 0) return false;
     }
     for (; at < end; at++) if (!isPrintable(this.bytes[at] as number)) return false;
@@ -285,7 +293,8 @@ export class LineScanner {
 
   private decoded(start: number, to: number, end: number): string {
     const text = this.bytes.toString("utf8", start, to);
-    // A truncated line may end in a partial character, which says nothing about its encoding.
+    // Keep the UTF-8 result if it has no invalid characters. Also keep it for a truncated line, where an invalid
+    // character may just be cut in half.
     if (!text.includes("\ufffd") || end - start > maxLineBytes) return text;
     this.encoding ??= detectChineseEncoding(this.bytes.subarray(start, to));
     return this.encoding ? new TextDecoder(this.encoding).decode(this.bytes.subarray(start, to)) : text;

@@ -1,21 +1,24 @@
-/** The length of the most common timestamp format, `2026-11-22 09:54:13,058`, which may also use "T" and ".". */
 import { daysFromCivil } from "../time/zone.ts";
 
+/** The length of the most common timestamp format, `2026-11-22 09:54:13,058`, which may also use "T" and ".". */
 export const timestampLength = 23;
 /** The length of a timestamp without its millisecond digits. */
 const secondLength = 20;
 const toTheSecond = /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])[ T]([01]\d|2[0-3]):([0-5]\d):([0-5]\d)[,.]$/;
-/** A line's timestamp must start within this many bytes. */
+/** Only this many bytes at the start of a log line are searched for the start of its timestamp. */
 const maxFront = 120;
 
 const colon = 58;
 const hyphen = 45;
 
-/** Parses timestamps directly from bytes. It caches the last second, which most consecutive lines share. */
+/**
+ * Parses timestamps directly from bytes. It caches the last date and time up to the second, because consecutive log
+ * lines usually differ only in the milliseconds.
+ */
 export class ByteTimestampParser {
   /**
-   * The last timestamp parsed, without its milliseconds. It is cached as bytes here, and as text and ms since 1970
-   * below.
+   * The bytes of the last timestamp parsed, without its milliseconds. `#second` holds the same value as text, and
+   * `#secondMs` as ms since 1970.
    */
   readonly #bytes = new DataView(new ArrayBuffer(secondLength));
   #second = "";

@@ -1,4 +1,6 @@
-/** How far one process's lines can be out of order, in ms, because its threads log concurrently. */
+/**
+ * The log lines of one process can be out of time order by up to this many ms, because its threads log concurrently.
+ */
 export const outOfOrderMs = 1000;
 
 /** Adjusts the times of one log so that they never decrease, even if the server's clock was set back. */
@@ -9,7 +11,11 @@ export class MonotonicClock {
   putBackMs = 0;
   readonly #slackMs: number;
 
-  /** @param slackMs how far lines may be out of order without counting as a clock change */
+  /**
+   * Creates the clock for one log.
+   *
+   * @param slackMs a backward jump of up to this many ms does not count as a clock change
+   */
   constructor(slackMs = outOfOrderMs) {
     this.#slackMs = slackMs;
   }

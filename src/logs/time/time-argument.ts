@@ -36,7 +36,8 @@ export function parseTimeArgument(text: string, zone: Zone): TimeArgument | unde
 /** Checks whether `ms` is before `moment`. If `moment` has no date, only the time of day is compared. */
 export function isBefore(ms: number, moment: TimeArgument, zone: Zone): boolean {
   if (moment.ms !== undefined) return ms < moment.ms;
-  // `offsetOf` expects a local time, but UTC is close enough here.
+  // Convert the UTC time to local time. `offsetOf` expects a local time as its argument, but the UTC time is close
+  // enough.
   const local = ms + offsetOf(zone, ms);
   return ((local % dayMs) + dayMs) % dayMs < moment.ofDay;
 }

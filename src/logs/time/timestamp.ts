@@ -6,15 +6,15 @@ export interface Timestamp {
   /** The timestamp as written in the line. */
   readonly at: string;
   /**
-   * The timestamp's local time in ms since 1970. A timestamp without a year uses year 0, and one without a date counts
-   * from midnight.
+   * The timestamp's local time in ms since 1970. If the timestamp has no year, year 0 is assumed. If it has no date at
+   * all, this is the ms since midnight.
    */
   readonly local: number;
   /** The time zone offset in ms east of UTC, or undefined if the timestamp has none. */
   readonly offset: number | undefined;
   /**
-   * Shows what the timestamp lacks: its month (1 to 12) if it has no year, "time" if it has no date, and undefined if
-   * it is complete.
+   * Undefined if the timestamp has a full date. If only the year is missing, this is the month (1 to 12). If the whole
+   * date is missing, this is the string "time".
    */
   readonly yearless: number | "time" | undefined;
   /** The timestamp's resolution in ms: 1, or 1000 for whole seconds. */
@@ -31,8 +31,10 @@ const zone = "(?: ?(?<zone>Z|UTC|GMT|[+-]\\d\\d(?::?\\d\\d)?)(?![\\w:-]))?";
 const between = "(?:[ T_:]|, | @ | at )+";
 
 /**
- * All timestamp formats, most specific first. The groups are `y` year, `M` or `name` month, `d` day, `h`, `m`, `s`, `f`
- * fraction of a second, `half` AM or PM, and `a` and `b` for day and month in either order.
+ * The patterns for all timestamp formats, most specific first. Their named groups are:
+ * - `y`, `M`, `d`: year, month and day; `name`: the month's name
+ * - `a`, `b`: day and month, in unknown order
+ * - `h`, `m`, `s`, `f`: hour, minute, second and fraction; `half`: AM or PM
  */
 const forms: readonly RegExp[] = [
   `(?<![\\d.])(?<y>\\d{4})([-/.])(?<M>\\d{1,2})\\2(?<d>\\d{1,2})${between}${time}${zone}`,
@@ -51,7 +53,10 @@ const forms: readonly RegExp[] = [
 
 /** Matches a Unix timestamp in seconds, ms, µs or ns, from 2001 to 2033. */
 const epoch = /(?<![\w.:-])(1\d{9})(?:[.,](\d{1,9})|(\d{3}|\d{6}|\d{9}))?(?![\w.:-])/g;
-/** Matches daemontools' TAI64N: 16 hexadecimal digits of seconds, offset by 2^62, then 8 of nanoseconds. */
+/**
+ * Matches a TAI64N timestamp, as daemontools writes it. It has 16 hexadecimal digits for the seconds (plus 2^62), and 8
+ * for the nanoseconds.
+ */
 const tai = /@4([0-9a-f]{15})([0-9a-f]{8})\b/g;
 
 /** A timestamp and its position in the text. */
@@ -68,17 +73,19 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
     const [from, to] = [match.index, match.index + match[0].length];
     if (stamp && !found.some((other) => from < other.to && other.from < to)) found.push({ from, to, stamp });
   };
-  // Most lines have one timestamp in a common format, so stop as soon as every time has been matched.
+  // Count the times of day (h:mm:ss) in the text. The loop below stops trying formats once it has found that many
+  // timestamps.
   const clocks = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;
   for (const form of clocks > 0 || /\d{8}/.test(text) ? forms : []) {
-    // `matchAll` would copy the pattern for every line, which takes longer than the search.
+    // Use `exec` for speed. `matchAll` would copy the regular expression for every line, which takes longer than the
+    // search.
     for (let match = form.exec(text); match; match = form.exec(text)) add(match, toTimestamp(match));
     if (clocks > 0 && found.length >= clocks) break;
   }
   if (found.length === 0) {
     for (const match of text.matchAll(epoch)) add(match, sinceEpoch(match));
     for (const match of text.matchAll(tai)) {
-      // TAI is ahead of UTC by 37 s since 2017. daemontools starts from an offset of 10 s in 1970.
+      // Convert TAI (International Atomic Time) to UTC. Since 2017, TAI is 37 s ahead.
       const seconds = Number.parseInt(match[1] as string, 16) - 37;
       add(match, timestampFromEpochMs(seconds * 1000 + Math.floor(Number.parseInt(match[2] as string, 16) / 1e6), 1));
     }
@@ -95,7 +102,8 @@ function toTimestamp(match: RegExpExecArray): Timestamp | undefined {
   const tickMs = f === undefined ? 1000 : 1;
   if (Number(h) > 23 || Number(m) > 59 || Number(s) > 60) return undefined;
   if (d === undefined && a === undefined) return { at, offset, tickMs, local: time, yearless: "time" };
-  // Assume day first, unless that is impossible or AM/PM suggests the US format.
+  // Decide whether a date such as 03/04/2026 has the month first. Assume the day is first, unless the second number is
+  // above 12 or the time has AM/PM, as in the US.
   const isMonthFirst = Number(b) > 12 || (half !== undefined && Number(a) <= 12);
   const named = name === undefined ? Number(M) : monthNames.indexOf(name.slice(0, 3).toLowerCase()) + 1;
   const monthOfYear = a === undefined ? named : Number(isMonthFirst ? a : b);
@@ -115,7 +123,7 @@ function sinceEpoch([, seconds, fraction = "", more = ""]: RegExpExecArray): Tim
 }
 
 /**
- * Creates a timestamp with ISO text from a Unix time.
+ * Creates a timestamp from a Unix time. Its text is in ISO 8601 format.
  *
  * @param ms the time in ms since 1970 (UTC)
  */
@@ -144,8 +152,8 @@ export function parseZoneOffset(zone: string): number {
 }
 
 /**
- * A quarter of an hour in ms. Time zone offsets are multiples of it, and a log forwarder's delay is assumed to be less
- * than half of it.
+ * A quarter of an hour in ms. It is used to separate a time zone offset, which is a multiple of 15 minutes, from a log
+ * forwarder's much shorter delay.
  */
 const quarterMs = 15 * 60_000;
 
@@ -166,7 +174,10 @@ export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined):
   return Math.abs(offset) <= 14 * 3_600_000 ? { ...own, offset } : own;
 }
 
-/** Adds the forwarder's date to a time of day, assuming that the two are less than 12 hours apart. */
+/**
+ * Adds a date to the timestamp `own`, which has only a time of day. The date comes from the log forwarder's timestamp
+ * `outer`. The two are assumed to be less than 12 hours apart.
+ */
 function onDayOf(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;

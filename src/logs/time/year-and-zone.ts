@@ -3,8 +3,8 @@ import { daysFromCivil, offsetOf, type Zone } from "./zone.ts";
 
 const dayMs = 86_400_000;
 /**
- * In a log without dates, a backward jump of more than this many ms means a new day. It exceeds the one-hour change at
- * the end of daylight saving time.
+ * If a log has no dates, a backward jump of more than this many ms means that a new day has begun. The value is more
+ * than one hour, so that the end of daylight saving time does not count.
  */
 const newDayJumpMs = 2 * 3_600_000;
 
@@ -13,17 +13,27 @@ export class YearAndZoneResolver {
   private readonly zone: Zone;
   private year: number;
   private month = 0;
-  /** For timestamps without a date: the number of midnights passed, and the last time of day. */
+  /**
+   * These two fields supply the date for a log that has only times of day. `days` counts the midnights passed so far,
+   * and `time` is the last time of day seen.
+   */
   private days = 0;
   private time = 0;
 
-  /** @param year the year of the first line, used if the timestamps have none */
+  /**
+   * Creates a converter for the timestamps of one log.
+   *
+   * @param year the year of the log's first line, used if the timestamps have no year
+   */
   constructor(zone: Zone, year: number) {
     this.zone = zone;
     this.year = year;
   }
 
-  /** Returns the time in ms since 1970 (UTC). Call it in line order. */
+  /**
+   * Converts a timestamp to ms since 1970 (UTC). Pass the timestamps in line order, because a missing date is inferred
+   * from the earlier ones.
+   */
   ms(stamp: Timestamp): number {
     const local = this.localOf(stamp);
     return local - (stamp.offset ?? offsetOf(this.zone, local));
@@ -37,8 +47,8 @@ export class YearAndZoneResolver {
   /** Assigns a date to a time of day. A large backward jump starts the next day. */
   private onDay(time: number): number {
     const first = daysFromCivil(this.year, 1, 1);
-    // Keep a line from just before midnight on the previous day, even if a slow thread logged it after the new day's
-    // first line.
+    // Handle a line from just before midnight that a slow thread logged after the first line of the new day. Such a
+    // line belongs to the previous day.
     if (this.days > 0 && time - this.time > dayMs - newDayJumpMs) return (first + this.days - 1) * dayMs + time;
     if (this.time - time > newDayJumpMs) this.days++;
     this.time = time;

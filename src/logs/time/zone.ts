@@ -2,7 +2,10 @@
 export type Zone = number | string;
 
 const formats = new Map<string, Intl.DateTimeFormat>();
-/** A quarter of an hour in ms. Time zone offsets change only on quarter hours, so one offset is cached for each. */
+/**
+ * A quarter of an hour in ms. A time zone's offset changes only at a full quarter hour, so offsets are cached per
+ * quarter hour.
+ */
 const quarterMs = 15 * 60_000;
 const offsets = new Map<string, Map<number, number>>();
 
@@ -19,7 +22,8 @@ export function offsetOf(zone: Zone, local: number): number {
   const quarter = Math.floor(local / quarterMs);
   let offset = known.get(quarter);
   if (offset === undefined) {
-    // Treating local time as UTC gives an offset that is at most one transition off. A second lookup corrects it.
+    // Find the offset in two steps. The first lookup treats the local time as UTC, which can be wrong near a daylight
+    // saving change. The second lookup corrects that.
     const near = offsetAt(zone, quarter * quarterMs);
     offset = offsetAt(zone, quarter * quarterMs - near);
     known.set(quarter, offset);

@@ -10,40 +10,47 @@ interface PendingRecords {
   readonly next?: PendingRecords | undefined;
 }
 
-/** How many upcoming log records are searched for the cause of a record, such as the sending of a received vote. */
+/**
+ * How many of a server's upcoming log records are searched when looking ahead, for example to find where the server
+ * cast a vote.
+ */
 const maxAhead = 500;
 /** The maximum number of a server's own votes that are remembered for ordering log records. */
 const maxBallots = 64;
 
-/** A server's progress through elections among the log records that have the same timestamp. */
+/**
+ * Tracks whether a server is LOOKING, and how many elections it has finished. It is used to order log records that have
+ * the same timestamp.
+ */
 interface Progress {
   readonly isLooking: boolean;
   /**
-   * The timestamp of the server's latest log record. `found` counts how often the server has found a leader at that
-   * timestamp.
+   * The timestamp of the server's latest log record, in ms. `found` counts the elections that the server has finished
+   * with this same timestamp.
    */
   readonly ms: number;
   readonly found: number;
 }
 
 /**
- * Orders log records whose timestamps cannot order them, because they have only whole seconds or no time. It uses two
- * rules: a vote is cast before it is received, and servers that are LOOKING together finish that election before any
- * later records.
+ * Orders log records by cause and effect. This is needed if the timestamps have only whole seconds or are missing.
+ *
+ * There are two rules. A vote is cast before it is received. All servers in an election finish it before the next
+ * election's records begin.
  */
 export class CausalOrder {
-  /** By sid: the votes that the server's own log shows it casting. */
+  /** The votes that each server has cast so far according to its own log, keyed by sid. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
   /**
-   * By sid: how many elections the other servers finish, within the current timestamp, before this server starts
-   * LOOKING.
+   * For each server that is about to start LOOKING, keyed by sid: how many elections the other servers finish first.
+   * Only elections with the current timestamp are counted.
    */
   readonly #after = new Map<number, number>();
 
   /**
-   * Picks the server log whose next record comes first. Each candidate is a server's pending records and the time of
-   * the next one.
+   * Chooses which server's log supplies the next record of the merged timeline. Each item of `all` is a pair: a
+   * server's unmerged records, and the time of the first of them.
    */
   first<T extends PendingRecords>(all: readonly (readonly [T, number])[]): [T, number] | undefined {
     let best: readonly [T, number] | undefined;
@@ -81,9 +88,9 @@ export class CausalOrder {
   }
 
   /**
-   * Ranks the next log record of one server; lower ranks come first. Records with the same timestamp are ordered by the
-   * number of elections finished before them. Within an election, voting comes first, then the decision, then what
-   * follows it.
+   * Returns a sort key for a server's next log record. The record with the lowest key is merged first. Records of an
+   * earlier election have lower keys. Within one election, the votes come first, then the decision, then the records
+   * after it.
    */
   #rankOf({ records, at }: PendingRecords, all: readonly (readonly [PendingRecords, number])[]): number {
     const record = records[at] as LogRecord;
@@ -99,8 +106,8 @@ export class CausalOrder {
   }
 
   /**
-   * Returns how many elections the other servers finish before they first hear from `sid`, which must start LOOKING
-   * after those. Returns 0 if it takes part in their current election.
+   * Returns how many elections the other servers finish before they receive the first vote of server `sid`. That server
+   * can only start LOOKING after those elections. Returns 0 if its vote arrives while another server is still LOOKING.
    */
   #joinsAfter(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
     let after = 0;
@@ -120,8 +127,9 @@ export class CausalOrder {
   }
 
   /**
-   * Checks whether the cause of a log record is already in the merged timeline. A received vote must have been cast, if
-   * the sender's log shows it. A broken connection must follow the last record of the process at the other end.
+   * Checks whether a log record can be merged now, because the event that caused it has already been merged. A received
+   * vote must wait until the sender's log shows that the vote was cast. A broken connection must wait for the last
+   * record of the process at the other end.
    */
   #hasCause({ sid, entry, ms }: LogRecord, all: readonly (readonly [PendingRecords, number])[]): boolean {
     if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && endsWithin(other, ms));
@@ -154,7 +162,10 @@ function aheadOf({ records, at, next }: PendingRecords): readonly LogRecord[] {
   return own.length < maxAhead && next ? [...own, ...next.records.slice(next.at, next.at + maxAhead)] : own;
 }
 
-/** Checks whether a server's current process has log records left, and the last of them is no later than `ms`. */
+/**
+ * Checks whether a server's process is about to end: it still has unmerged log records, and none of them is later than
+ * `ms`. Records after a restart are not counted.
+ */
 function endsWithin(coming: PendingRecords, ms: number): boolean {
   const ahead = aheadOf(coming);
   const start = ahead.findIndex(({ entry }) => entry.kind === "start");

@@ -1,29 +1,35 @@
 import type { LogRecord } from "../model/record.ts";
 import { MonotonicClock } from "../time/monotonic-clock.ts";
 
-/** The usual maximum time in ms between the sender's and the receiver's log lines for one vote. */
+/** A receiver normally logs a vote within this many ms after the sender logs it. */
 const nearMs = 300;
 /** A sender may log its vote up to this many ms after a receiver logs it. */
 const maxLoggingLagMs = 20;
-/** Two servers' clocks count as equal if at most one in this many log lines contradicts that. */
+/**
+ * The tolerance when two servers' clocks are compared. The clocks count as equal if at most 1 in this many logged votes
+ * suggests a difference.
+ */
 const toleranceRatio = 10;
 /** A LOOKING server repeats its vote within this time, in ms. */
 const maxResendMs = 600_000;
 /** Clock differences below this, in ms, are ignored, because thread and network delays can be as large. */
 const minSkewMs = 100;
-/** Limits for estimating clock skew: the maximum number of times recorded per vote, and of log line pairs compared. */
+/**
+ * Two limits on the work of estimating clock skew. `maxSightings` limits the timestamps stored for one vote.
+ * `maxCompared` limits the pairs of timestamps compared.
+ */
 const maxSightings = 400;
 const maxCompared = 10_000;
 
-/** The times at which one server logged each distinct vote, in ms by its own clock. */
+/** Maps each distinct vote to the times at which one server logged it, in ms by that server's clock. */
 type Sightings = Map<string, number[]>;
 
 /**
- * Estimates the clock differences between servers by comparing when votes were received with when their senders logged
- * them.
+ * Estimates the clock differences between servers. It compares the time at which a server logged its own vote with the
+ * time at which another server received that vote.
  *
  * @param records the records of all servers, each server's in log order
- * @returns by sid, how many ms the clock is ahead of the lowest sid's; equal clocks are omitted
+ * @returns for each sid, how many ms its clock is ahead of the clock of the lowest sid. Clocks that agree are omitted.
  */
 export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
   const sightings = new Map<string, Sightings>();
@@ -52,7 +58,10 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
 
 const dayMs = 86_400_000;
 
-/** Removes whole days from clock differences, for logs without dates. */
+/**
+ * Removes whole days from each clock difference. Used for logs without dates, where only the time of day can be
+ * compared.
+ */
 export function toTimeOfDaySkew(skew: ReadonlyMap<number, number>): Map<number, number> {
   const rest = [...skew].map(([sid, ms]) => [sid, ms - Math.round(ms / dayMs) * dayMs] as const);
   return new Map(rest.filter(([, ms]) => Math.abs(ms) >= minSkewMs));
@@ -67,8 +76,8 @@ function addSighting(sightings: Map<string, Sightings>, pair: string, ballot: st
 }
 
 /**
- * Combines the clock differences between pairs of servers into each server's offset from the lowest sid, going through
- * other servers if necessary.
+ * Returns how far each server's clock is ahead of the clock of the lowest sid. `compare` gives the difference between
+ * two servers. If it has no result for a pair, the difference is added up through other servers.
  */
 function fromPairs(
   sids: readonly number[],
@@ -94,13 +103,14 @@ function fromPairs(
 /** Returns how many ms the clock of `a` is ahead of that of `b`, or undefined if they exchanged no votes. */
 function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
-  // If a's clock is ahead, delays from b to a look longer by that amount, and delays from a to b look shorter.
+  // Measure the apparent delay of votes in both directions. If the clock of `a` is ahead, votes to `a` seem slower by
+  // that amount, and votes to `b` seem faster.
   const [toA, toB] = [delays(sightings.get(`${b} ${a}`), own(b)), delays(sightings.get(`${a} ${b}`), own(a))];
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
-  // Decide whether the two clocks are equal. Votes can arrive late, so only a vote that arrives before it was cast
-  // indicates skew. Even that is ignored if nearly all cast votes arrive promptly, because the early ones then belong
-  // to an election missing from the sender's log.
+  // Decide whether the two clocks agree. A late vote proves nothing, but a vote that seems to arrive before it was cast
+  // suggests clock skew. Such early votes are ignored if nearly all of the sender's logged votes arrived promptly. The
+  // early votes then come from an election that is missing from the sender's log.
   const isLikely = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) => isLikely(possible, heard) || (answered > 0 && isLikely(answered, cast)),
@@ -111,8 +121,8 @@ function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: numbe
 }
 
 /**
- * Returns the largest cluster of similar numbers. On a tie, the cluster nearest 0 wins, because identical elections can
- * be repeated and the smaller skew is more likely.
+ * Returns the largest group of numbers that lie close together. The numbers are estimates of one clock difference. On a
+ * tie, the group nearest 0 is returned, because a small difference is more likely.
  *
  * @param numbers in ascending order
  */
@@ -129,9 +139,12 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * Compares when a server received votes with when their sender logged casting them. In the result, `all` has the delay
- * in ms for every matching pair of lines. `heard` counts the received votes, and `possible` those that fit equal
- * clocks. `cast` counts the sender's votes, and `answered` those that arrived promptly.
+ * Compares the times at which one server cast its votes with the times at which another server received them. Returns:
+ * - `all`: the delay in ms for each pair of a cast vote and an identical received vote
+ * - `heard`: the number of received votes
+ * - `possible`: how many of the received votes can be explained without clock skew
+ * - `cast`: the number of votes that the sender cast
+ * - `answered`: how many of the cast votes arrived promptly
  */
 function delays(
   heard: Sightings | undefined,

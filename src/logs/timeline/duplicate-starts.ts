@@ -1,21 +1,23 @@
-/**
- * Matches the error of a second process that is started while the server is running, and exits because its port is
- * taken.
- */
+/** Removes the log records of a second ZooKeeper process that was started while the server was already running. */
 import type { Entry, LogRecord } from "../model/record.ts";
 
 const portTaken = /BindException: Address already in use/;
 
 /**
- * Drops the records of processes that exited at startup because a port was in use, as the running server is unaffected.
- * If another program has the port, the server is really down, and the other servers' logs show that.
+ * Drops the log records of a process that exited at startup because its port was in use. Usually the user started the
+ * same server twice, and the first process keeps running. If another program holds the port instead, the other servers'
+ * logs still show that this server is down.
  */
 export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   /**
-   * For each server log: the first records of a new process, held back until it is clear whether its start succeeded.
+   * The log records of each process that is still starting, keyed by `LogRecord.stream`. They are buffered until the
+   * log shows whether the start succeeded.
    */
   const starting = new Map<number, LogRecord[]>();
-  /** The server logs whose next "exit" record belongs to a duplicate process that found its port in use. */
+  /**
+   * The logs, by `LogRecord.stream`, in which a duplicate process has just failed to start. That process's "exit"
+   * record comes next and is dropped too.
+   */
   const ending = new Set<number>();
   for await (const records of batches) {
     const all: LogRecord[] = [];
@@ -55,7 +57,7 @@ function isAborted(entry: Entry): boolean {
   return entry.kind === "failure" && entry.signature === "aborted";
 }
 
-/** Checks whether a log message is written only after a process has opened its ports, or when it exits. */
+/** Checks whether a log message shows that the process has finished starting: it has opened its ports or is exiting. */
 function isAfterStartup({ kind }: Entry): boolean {
   return kind !== "member" && kind !== "interval" && kind !== "failure";
 }

@@ -3,14 +3,17 @@ import type { LogRecord } from "../model/record.ts";
 import { StateInference } from "./state-inference.ts";
 
 /**
- * How many log records are held back as lookahead when inferring states. Only a later vote shows that an election
- * follows a restart.
+ * How many log records are read ahead when missing states are inferred. For example, a restart without a start line can
+ * only be recognized from a later vote.
  */
 const lookaheadRecords = 100;
 
-/** Adds inferred start, election and state records to a log that lacks those lines. */
+/**
+ * Adds records for the process starts, elections and state changes whose lines are missing from a log. These events are
+ * inferred from the other lines.
+ */
 export async function* addInferredStates(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  /** The state inference for each server log, keyed by `LogRecord.stream`. */
+  /** One `StateInference` for each server in the log, keyed by `LogRecord.stream`. */
   const courses = new Map<number, StateInference>();
   const courseOf = ({ stream, sid }: LogRecord): StateInference => {
     if (!courses.has(stream)) courses.set(stream, new StateInference(sid));

@@ -5,17 +5,19 @@ import { CausalOrder } from "./causal-order.ts";
 import { StreamQueue } from "./stream-queue.ts";
 import type { TimedRecord } from "./timed-record.ts";
 
-/** A refused connection within this many ms of a broken one shows that the server has died. */
+/**
+ * If a connection to a server breaks and a new connection is refused within this many ms, that server counts as dead.
+ */
 const soonMs = 5000;
-/** How many of a server's upcoming records are searched for evidence about other servers. */
+/** How many of a server's upcoming log records are searched to find out which servers are up or down. */
 const maxAhead = 500;
 
 const noServers: readonly number[] = [];
 
 interface Stream {
   /**
-   * The order in which this stream (one server's records in one log) was added. It breaks ties between equal
-   * timestamps.
+   * The position of this server log among all logs, in the order in which they were added. It decides the order of
+   * records with equal timestamps.
    */
   readonly index: number;
   readonly sid: number;
@@ -38,12 +40,14 @@ interface Stream {
  */
 export class MergeQueue {
   readonly #streams = new Map<number, Stream>();
-  /** All streams (one server's records in one log), in the order in which they were added. */
+  /**
+   * The buffered records of every log, with one entry per server and log file, in the order in which they were added.
+   */
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
   /**
-   * By sid: the server's logs that have not yet been checked for overlap with its current log. Every sid with a log has
-   * an entry.
+   * The logs whose merging has not started yet, keyed by the server's sid. Every server that has a log has an entry,
+   * even if its list is now empty.
    */
   readonly #unclaimed = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
@@ -52,21 +56,21 @@ export class MergeQueue {
   readonly #holders = new Map<number, number>();
   readonly #dead = new Set<number>();
   /**
-   * For each server whose start is logged: the peers it has heard from since, and whether each connection is still
-   * open.
+   * The state of the election connections. `#links.get(a).get(b)` is true if server a has heard from b, and false if
+   * that connection has since broken. Only servers whose start is in the logs have an entry.
    */
   readonly #links = new Map<number, Map<number, boolean>>();
   /** The last server that logged that it was leading. */
   #leader: number | undefined;
   #log = 0;
   /**
-   * True if any log timestamp lacks milliseconds. Records are then ordered by cause, and `#now` is the time given to
-   * the last one.
+   * True if some log timestamps have no milliseconds. Records are then ordered by cause and effect (`CausalOrder`), and
+   * `#now` holds the time assigned to the last merged record.
    */
   #isCoarse = false;
   #now = Number.NEGATIVE_INFINITY;
   readonly #order = new CausalOrder();
-  /** By sid: the buffered records in which a connection to that server was refused. */
+  /** The unmerged log records that report a refused connection, keyed by the sid of the server that refused it. */
   readonly #refused = new Map<number, Set<LogRecord>>();
 
   /** The index of the log from which the last record was taken. */
@@ -74,7 +78,11 @@ export class MergeQueue {
     return this.#log;
   }
 
-  /** @param aheadMs returns how far a server's clock is ahead */
+  /**
+   * Creates an empty queue.
+   *
+   * @param aheadMs returns by how many ms a server's clock is ahead, to correct its timestamps
+   */
   constructor(aheadMs: (sid: number) => number, warn: (warning: LogWarning) => void) {
     this.#aheadMs = aheadMs;
     this.#warn = warn;
@@ -127,7 +135,8 @@ export class MergeQueue {
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
     first.claimant ??= this.#claim(first, record, firstMs);
-    // Update the causal order only from a server's real log, not from a second process that uses the same sid.
+    // Pass the record to the causal ordering, unless it comes from a second process that uses the same sid as another
+    // log.
     if (this.#isCoarse && first.claimant === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
@@ -140,8 +149,8 @@ export class MergeQueue {
   }
 
   /**
-   * Starts merging each waiting log that begins early enough to contain the next record, allowing for the timestamps'
-   * resolution.
+   * Adds to the merge every waiting log whose first record could be the next one in time. A timestamp in whole seconds
+   * counts as any time within that second.
    */
   #activateDue(): void {
     let dueMs: number;
@@ -169,8 +178,8 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the server log whose next record comes first when timestamps are too coarse to decide, using cause and
-   * effect. Also updates `#now`.
+   * Returns the server log that supplies the next record, for logs whose timestamps have no milliseconds. The order is
+   * decided by cause and effect. Also stores that record's time in `#now`.
    */
   #firstByCause(): Stream | undefined {
     const open: [Stream, number][] = [];
@@ -178,8 +187,8 @@ export class MergeQueue {
       const ms = this.#timeOf(stream);
       if (ms !== undefined && !this.#waits(stream, ms)) open.push([stream, ms]);
     }
-    // Link each server's current log to the next file that continues it, which may not be active yet. `#waits` sets the
-    // link.
+    // If a server's log was rolled, link its current file to the next file, so that looking ahead can continue there.
+    // `#waits` is called for its side effect, which sets the link.
     for (const sid of this.#holders.keys()) {
       const holder = this.#holderOf(sid) as Stream;
       if (holder.at === holder.records.length) continue;
@@ -194,8 +203,8 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(near) ?? [undefined, 0];
     if (!first) return undefined;
-    // Choose a time for the record that lies within its coarse timestamp, but not before the previous record. A log
-    // without timestamps takes its time from the other logs.
+    // Assign the record an exact time. The time must lie within the second that its timestamp shows, and should not
+    // precede the previous record. A record without a timestamp takes its time from the other logs.
     const timed = near.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const least = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(least, shownMs + tickOf(first) - 1));
@@ -203,8 +212,8 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the time of a server log's next record in ms, corrected for clock skew and never before its previous
-   * record.
+   * Returns the time of the next record in a server's log, in ms. The time is corrected for clock skew, and is never
+   * earlier than that of the log's previous record.
    */
   #timeOf(stream: Stream): number | undefined {
     if (stream.ms !== undefined) return stream.ms;
@@ -224,8 +233,8 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether a server's log must wait because it continues an earlier file whose remaining records come first,
-   * even in the same ms.
+   * Checks whether this log file must wait for an earlier file of the same server. After a log is rolled, all records
+   * of the old file come first, even if the timestamps are equal.
    */
   #waits(stream: Stream, ms: number): boolean {
     if (stream.claimant !== undefined) return false;
@@ -241,8 +250,9 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether the buffered records of a server's log end by about `ms`, the time of the record `first` in another
-   * log. No overlap is allowed if `first` is a process start with a timestamp in whole seconds.
+   * Checks whether a server's log ends before another log of the same server begins. `first` is the other log's first
+   * record, and `ms` is that record's time. A small overlap is tolerated, except if `first` is a process start with a
+   * timestamp in whole seconds.
    */
   #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
     const last = lastOf(stream);
@@ -252,9 +262,8 @@ export class MergeQueue {
   }
 
   /**
-   * Registers a log as the current one for its sid and returns 0, if the server has no other log or this one continues
-   * it. If two logs with the same sid overlap in time, warns and returns a number above 0 that identifies the extra
-   * log.
+   * Makes this log the current log of its server, and returns 0. If another log with the same sid covers the same time,
+   * two processes are using that sid. In that case, warns and returns a number above 0 that identifies this extra log.
    */
   #claim(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
@@ -278,13 +287,14 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the servers that this record shows to have died: others cannot reach them, and their own logs end or
-   * restart.
+   * Returns the sids of the servers whose death this log record reveals. A server counts as dead if a connection to it
+   * is refused and its own log ends or shows a restart.
    */
   #deathsSeenBy(record: LogRecord, ms: number, stream: Stream): readonly number[] {
     const { entry } = record;
     const isLost = entry.kind === "broken" || entry.kind === "unreachable";
-    // A server that starts or begins an election dials every peer at once, and so discovers which ones are down.
+    // A server connects to every peer when it starts or begins an election. Such a record can therefore reveal which
+    // peers are down.
     const begins = stream.claimant === 0 && (entry.kind === "start" || entry.kind === "look");
     if (!isLost && !begins) return noServers;
     const missed = isLost ? [entry.to] : this.#refusingServers(stream);
@@ -298,8 +308,9 @@ export class MergeQueue {
   }
 
   /**
-   * Checks whether a failed connection from `by` shows that `sid` is down. It does not if `by` never reached that
-   * server while another running server does, because `by` then has a wrong address.
+   * Checks whether a failed connection from server `by` to server `sid` means that `sid` is down. Returns false if `by`
+   * has never reached `sid`, while another running server is connected to `sid`. In that case, `by` probably has a
+   * wrong address.
    */
   #isMissed(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;
@@ -307,9 +318,11 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the servers that log nothing more after their leader has died, and so must be down too.
+   * Returns the servers that must have died together with the leader. A running server would log the loss of its
+   * leader, but these servers log nothing.
    *
-   * @param isLater true if the leader died some time ago; otherwise a live log may still get more lines
+   * @param isLater true if the leader died some time ago. If false, a log that just ends proves nothing, because more
+   * lines may still arrive.
    */
   #silentAfterLeaderDied(isLater: boolean): number[] {
     return [...this.#holders.keys()].filter((sid) => {
@@ -325,7 +338,10 @@ export class MergeQueue {
     );
   }
 
-  /** Returns the server's next record, skipping ahead to the `start` record if only startup messages precede it. */
+  /**
+   * Returns a server's next unmerged log record. If the next records are the configuration messages of a restart,
+   * returns the `start` record that follows them.
+   */
   #nextOf(sid: number): LogRecord | undefined {
     const { records = [], at = 0 } = this.#holderOf(sid) ?? {};
     for (let next = at; next < Math.min(records.length, at + maxAhead); next++) {
@@ -336,9 +352,10 @@ export class MergeQueue {
     return records[at];
   }
 
-  /** Returns the sids of the servers that refuse the next connection attempt in this server's log. */
+  /** Looks ahead in one server's log, and returns the peers that refuse its next connection attempt. */
   #refusingServers({ records, at }: Stream): number[] {
-    // Usually no server has a refused connection pending, so skip the search.
+    // Skip the search unless some buffered record reports a refused connection to a server that may be down. Usually
+    // there is none.
     if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
     const first = new Map<number, boolean>();
     for (const record of records.slice(at, at + maxAhead)) {
@@ -354,7 +371,10 @@ export class MergeQueue {
     return !this.#dead.has(sid) && this.#isSilent(sid);
   }
 
-  /** Checks whether the server has no log, or no more records from its current process. */
+  /**
+   * Checks whether nothing more will be read from the server's current process: the server has no log, its log has
+   * ended, or it restarts next.
+   */
   #isSilent(sid: number): boolean {
     if (!this.#holderOf(sid)) return !this.#unclaimed.has(sid);
     const next = this.#nextOf(sid);
@@ -379,7 +399,8 @@ function tickOf({ records, at }: Stream): number {
 }
 
 /**
- * Checks whether two servers' next records are in the same log file, with the record of `stream` on the earlier line.
+ * Checks whether the next record of `stream` is on an earlier line than the next record of `other`. Returns false if
+ * the two are in different files.
  */
 function isBefore(stream: Stream, other: Stream): boolean {
   return stream.log === other.log && (stream.records[stream.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);

@@ -8,9 +8,9 @@ export interface OrderedRecord {
 }
 
 /**
- * Sorts the records of all servers chronologically.
+ * Sorts the log records of all servers chronologically.
  *
- * @param aheadMs returns how far a server's clock is ahead
+ * @param aheadMs returns by how many ms a server's clock is ahead, to correct its timestamps
  */
 export function sortByTime(records: readonly LogRecord[], aheadMs: (sid: number) => number): OrderedRecord[] {
   // Keep each server's records in line order, even if its clock was set back.

@@ -25,17 +25,18 @@ export class StateInference {
   #logsOtherEntries = false;
   #logsVotes = false;
   /**
-   * The server's last "New election" log record, until its first own vote is seen. `#rounds` maps each such record to
-   * that vote's electionEpoch.
+   * The server's latest "New election" log record, while the first vote of that election has not been read yet. Once
+   * that vote is read, `#rounds` maps the record to the vote's electionEpoch.
    */
   #latest: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
 
   #state: PeerState | undefined;
-  /** True if the current election already has its "New election" record. */
+  /** True if a "New election" record, logged or inferred, has been output for the current election. */
   #isBegun = false;
   /**
-   * True if the server logged that it stopped following or leading since the last election, so it has not restarted.
+   * True if the server has logged, since its last election, that it stopped following or leading. That explains the
+   * next election, so no restart needs to be inferred.
    */
   #hasLeft = false;
   /** The server's own last vote in this election. */
@@ -47,15 +48,15 @@ export class StateInference {
   /** The last notification that the server logged in the current election. */
   #last: LogRecord | undefined;
   /**
-   * Notifications held back because they may belong to this election or the next: they came after a pause in which the
-   * server may have decided. The server's next own vote shows which.
+   * Buffered notifications that could belong to the current election or to the next one. They arrived after a pause
+   * during which the server may have chosen a leader. The server's next vote shows which election they belong to.
    */
   readonly #held: LogRecord[] = [];
   /** The sids of the servers that are known to be voters. */
   readonly #voters = new Set<number>();
   /**
-   * The highest number of votes for one candidate after which the server kept waiting. That number cannot be a
-   * majority.
+   * The largest vote count that is known to be less than a majority. It is learned when a candidate has this many votes
+   * and the server still keeps waiting.
    */
   #tooFew = 1;
 
@@ -64,7 +65,10 @@ export class StateInference {
     this.#voters.add(sid);
   }
 
-  /** Previews a record to learn which kinds of lines this log has. Call it before `take`. */
+  /**
+   * Looks at an upcoming record to learn which kinds of message this log contains. Call it for each record before
+   * passing the record to `take`.
+   */
   expect(record: LogRecord): void {
     const { entry } = record;
     if (entry.kind === "notification") {
@@ -84,7 +88,8 @@ export class StateInference {
   }
 
   /**
-   * Appends a record to `all`, preceded by any inferred records. An ambiguous record is held back until a later call.
+   * Appends `record` to the output list `all`, after any missing records that it implies. A notification is buffered
+   * instead if it is not yet clear which election it belongs to.
    */
   take(record: LogRecord, all: LogRecord[]): void {
     if (this.#isUnclear(record)) {
@@ -93,8 +98,8 @@ export class StateInference {
     }
     const unsaid = this.#before(record);
     if (unsaid.length > 0 || this.#held.length > 0) {
-      // Emit an inferred FOLLOWING or LEADING record first, because the server decided before it received the held-back
-      // notifications.
+      // Output an inferred FOLLOWING or LEADING record before the buffered notifications. The server chose its leader
+      // before those notifications arrived.
       const decided = unsaid.splice(0, unsaid[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...unsaid);
     }
@@ -102,7 +107,8 @@ export class StateInference {
   }
 
   /**
-   * Checks whether a notification could belong to this election or the next, which can share an epoch after restarts.
+   * Returns true if it is unclear whether a notification belongs to the current election or to the next one. After a
+   * restart, two elections can have the same electionEpoch.
    */
   #isUnclear({ entry, ms }: LogRecord): boolean {
     if (this.#logsState || this.#logsLook || !this.#isBegun || !this.#last) return false;
@@ -120,8 +126,8 @@ export class StateInference {
         this.#start();
         return [];
       case "interval":
-        // Infer a process start from the minNotificationInterval message, which is logged once at startup, if the log
-        // has no start lines.
+        // If the log has no start lines, treat the minNotificationInterval message as a process start. A server logs
+        // that message only once, at startup.
         return entry.which === "max" || this.#logsStart ? [] : [...this.#decide(record), ...this.#startAt(record)];
       case "look": {
         const isAgain = this.#impliesRestart(this.#rounds.get(record));
@@ -153,26 +159,26 @@ export class StateInference {
   }
 
   /**
-   * Returns the log records that remain at the end of the log: an inferred final state, and any notifications held
-   * back.
+   * Returns the records to output when the log ends: the server's final state if it can be inferred, and any
+   * notifications that are still buffered.
    */
   finish(): LogRecord[] {
-    // Infer a final decision only if the server itself voted for the majority's candidate. Otherwise nothing shows that
-    // it joined that leader.
+    // Infer that the last election ended only if this server voted for the candidate that has the majority. Otherwise
+    // nothing shows that this server accepted that candidate as leader.
     const isChosen = this.#vote !== undefined && this.#vote.leader === this.#majority();
     return [...(isChosen ? this.#decide(undefined) : []), ...this.#held];
   }
 
   /** Handles a notification received while the server is not LOOKING. */
   #hear(record: LogRecord, { myState }: Notification): LogRecord[] {
-    // Ignore the state in a notification that arrives before the server's own first vote: the receiver thread may still
-    // log the state from before the election.
+    // Detect a notification that arrives in a new election before this server has voted. The "my state" field of such a
+    // notification may still show the state from before the election, so it is ignored.
     const isLate = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
     const isNews = this.#state === undefined || this.#state === "LOOKING";
     return this.#logsState || isLate || !isNews ? [] : [this.#become(myState, record)];
   }
 
-  /** Handles a notification, possibly the server's own, received while it is LOOKING. */
+  /** Handles a notification that the server received while LOOKING. The notification may be the server's own vote. */
   #look(record: LogRecord, heard: Notification): LogRecord[] {
     const { vote } = heard;
     const { leader, electionEpoch } = vote;
@@ -180,12 +186,12 @@ export class StateInference {
     const isLater = record.ms >= (this.#last?.ms ?? record.ms) + finalizeMs;
     if (electionEpoch > this.#round && isLater) unsaid.push(...this.#decide(record));
     if (this.#isOwn(heard)) {
-      // A server that sends its previous vote again is resending it, not starting a new election: its zxid or an epoch
-      // would have changed if it had found a leader in between.
+      // Detect a vote that is identical to the server's previous vote. Such a vote is a resend and does not start a new
+      // election. In a new election, the zxid or an epoch would be different.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
       if (isSame && isLater) this.#wait();
-      // A server's vote for itself starts a new election, unless it only raised its electionEpoch to match a vote that
-      // it received.
+      // Detect a server that raised its electionEpoch only to match a vote that it received. It may then vote for
+      // itself again without starting a new election.
       const follows = electionEpoch > this.#round && this.#hasHeard(electionEpoch);
       const isFirst = leader === this.#sid && !isSame && !follows;
       if (isFirst && this.#vote && !this.#logsLook)
@@ -199,8 +205,8 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // Remember the received votes only if the log does not show when elections begin and end, because they are then
-    // needed to infer that.
+    // Store the received votes only if the log lacks state lines or "New election" lines. The votes are needed only to
+    // infer those missing lines.
     if (!this.#logsState || !this.#logsLook) this.#heard.set(heard.from, heard);
     this.#last = record;
     return unsaid;
@@ -216,16 +222,23 @@ export class StateInference {
     );
   }
 
-  /** Checks whether an electionEpoch reveals an unlogged restart. Within one process, it only increases. */
+  /**
+   * Checks whether the electionEpoch `round` shows that the server restarted, although the log has no start line. The
+   * electionEpoch always increases from one election to the next, unless the process restarts.
+   */
   #impliesRestart(round: number | undefined): boolean {
     return !this.#logsStart && !this.#hasLeft && round !== undefined && round <= this.#round;
   }
 
-  /** Checks whether the server's own vote is the first of an election whose start is not logged. */
+  /**
+   * Checks whether this vote of the server marks the beginning of an election whose "New election" line is missing from
+   * the log.
+   */
   #begins({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
-    // If the log also has other messages and timestamps, it may begin in the middle of an election, so its first vote
-    // is not treated as a start. Votes without timestamps are assumed to be a deliberate excerpt.
+    // Check whether the log may have been cut in the middle of an election. In that case, its first vote does not mark
+    // the start of an election. A log with only votes, or without timestamps, is assumed to be an excerpt that begins
+    // at an election's start.
     const isCut = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
     return this.#state === undefined ? !isCut && leader === this.#sid : !this.#logsLook && !this.#logsState;
   }
@@ -255,15 +268,19 @@ export class StateInference {
     this.#round = 0;
   }
 
-  /** Records that the server kept waiting, so its current vote count is not a majority. */
+  /**
+   * Called when the server keeps waiting for votes. Records that the top candidate's current number of votes is not a
+   * majority.
+   */
   #wait(): void {
     this.#tooFew = Math.max(this.#tooFew, this.#topCandidate()[1]);
   }
 
   /**
-   * Infers an unlogged decision if the server has received a majority.
+   * Infers that the server has chosen a leader, for a log without state lines. Returns the inferred state record, or an
+   * empty list if no candidate has a majority.
    *
-   * @param isSure true if the server must have decided, because it is starting another election
+   * @param isSure true if the election must have ended, because the server is starting another one
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
     if (this.#logsState || this.#state !== "LOOKING" || !this.#last) return [];
@@ -288,7 +305,10 @@ export class StateInference {
     return [...counts].sort(([, one], [, other]) => other - one)[0] ?? [undefined, 0];
   }
 
-  /** Creates an inferred state record, timed between the election's last record and `next`. */
+  /**
+   * Creates a record for a state change that the log does not show. Its time lies between the election's last
+   * notification and the record `next`.
+   */
   #become(state: PeerState, next: LogRecord | undefined): LogRecord {
     const last = this.#last ?? next;
     if (!last) throw new Error("a server found a leader in no line");

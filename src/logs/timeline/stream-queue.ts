@@ -1,6 +1,7 @@
 /**
- * Tracks which logs may have the next record in a merge ("active"), and which begin later ("pending"). Among thousands
- * of rolled logs, only a few overlap in time, so choosing the next record does not have to look at all of them.
+ * Divides the logs of a chronological merge into "active" logs, which are being merged, and "pending" logs, which begin
+ * later. Only the active logs are searched for the next record. This keeps the merge fast with thousands of rolled
+ * logs.
  */
 export class StreamQueue<T extends { readonly index: number }> {
   readonly #startMsOf: (stream: T) => number;
@@ -9,12 +10,16 @@ export class StreamQueue<T extends { readonly index: number }> {
   readonly #pending: T[] = [];
   #isSorted = true;
 
-  /** @param startMsOf returns the time of a stream's first record; it is not called before `activateNext` */
+  /**
+   * Creates an empty queue.
+   *
+   * @param startMsOf returns the time of a log's first record. It is called only from `activateNext`.
+   */
   constructor(startMsOf: (stream: T) => number) {
     this.#startMsOf = startMsOf;
   }
 
-  /** The logs that may have the next record of the merge, in the order of their indexes. */
+  /** The logs that are currently being merged, sorted by `index`. */
   get active(): readonly T[] {
     return this.#active;
   }

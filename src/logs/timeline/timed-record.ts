@@ -6,10 +6,10 @@ export interface TimedRecord {
   /** The time in ms since 1970 (UTC), corrected for clock skew. */
   readonly ms: number;
   /**
-   * 0 if the record comes from the server's real log. If other logs use the same sid at the same time, their records
-   * get 1, 2 and so on.
+   * Distinguishes processes that use the same sid at the same time. It is normally 0. Records from a second or third
+   * log with that sid get 1, 2 and so on.
    */
   readonly claimant: number;
-  /** The servers that this record shows to have died. Their logs end or restart at this point. */
+  /** The sids of the servers whose death this log record reveals, for example through a refused connection. */
   readonly died?: readonly number[];
 }

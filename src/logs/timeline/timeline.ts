@@ -3,13 +3,15 @@ import { estimateClockSkew, toTimeOfDaySkew } from "./clock-skew.ts";
 import { MergeQueue } from "./merge-queue.ts";
 import type { TimedRecord } from "./timed-record.ts";
 
-/** How many records are read ahead to identify the servers and their clock skew: in total, and per log. */
+/**
+ * How many log records are read before the merge starts, to identify the servers and estimate their clock skew.
+ * `totalReadAhead` is the limit for all logs together, and `readAheadPerLog` the limit for each.
+ */
 export const totalReadAhead = 200_000;
 export const readAheadPerLog = 20_000;
 /**
- * How many records per log are read ahead once the merge has started. A larger buffer would survive V8's
- * young-generation garbage collections. Half of them are held back as lookahead, because a server's next records show
- * whether it has died.
+ * How many records of each log are buffered during the merge. At least half of them stay in the buffer, because a
+ * server's upcoming records show whether it has died. A larger buffer would make V8's garbage collection slower.
  */
 const laterReadAhead = 600;
 
@@ -32,11 +34,11 @@ export class Timeline {
   #isPaused = false;
   /** True once the first records of every log have been read. */
   #isOpen = false;
-  /** How far each server's clock is ahead in ms, by sid. */
+  /** Maps each sid to the number of ms by which that server's clock is ahead. */
   skew: ReadonlyMap<number, number> = new Map();
   /**
-   * The clock differences to report to the user, in ms by sid. For logs without dates, whole days are removed, because
-   * a log may just begin after midnight.
+   * The clock differences to report to the user, in ms, keyed by sid. If the logs have no dates, whole days are left
+   * out. A difference of one day may only mean that one log begins after midnight.
    */
   clocksApart: ReadonlyMap<number, number> = new Map();
 
@@ -76,10 +78,11 @@ export class Timeline {
     return new Timeline(parts, this.#warn);
   }
 
-  /** Yields all records chronologically, in batches. An empty batch signals that the input is idle. */
+  /** Yields all log records chronologically, in batches. An empty batch means that a live log has no new data yet. */
   async *read(): AsyncGenerator<readonly TimedRecord[]> {
     const isShort = ({ done, held }: Log) => !done && held < this.#window;
-    // The unfinished logs whose read-ahead buffer is not full. Only these can hold up the merge or need more records.
+    // Collect the logs that have more records to read and room in their buffer. The merge may have to pause until these
+    // logs are refilled.
     let short = new Set(this.#logs.filter(isShort));
     let unfinished = this.#logs.filter(({ done }) => !done).length;
     for (;;) {
