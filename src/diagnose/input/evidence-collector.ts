@@ -43,14 +43,14 @@ function writersIn({ text }: TailBuffer): Set<number> {
 }
 
 /**
- * Collects log records, configurations and other input, and then runs the diagnosis. It keeps only the first and last
- * line of each kind, so logs may have any length. The records of one server must be added in order; those of different
- * servers may be interleaved.
+ * Collects log records, configurations and other input, and then runs the diagnosis. Only the first and last line of
+ * each kind of message are kept, so logs may have any length. Each server's records must be added in order. Records of
+ * different servers may be interleaved.
  */
 export class Collector {
   /**
-   * Maps the stream number of each rolled log file to that of the first file of the same log. Other streams map to
-   * themselves.
+   * Maps each file's stream number to the stream number of its log. All rolled files of one log share the number of the
+   * first file.
    */
   readonly #streams = new Map<number, number>();
   /** The summary of each server log, by stream number. */
@@ -93,7 +93,8 @@ export class Collector {
   add(read: LogRecord, isRival = false): void {
     this.#byLastFile = undefined;
     const stream = this.#streams.get(read.stream) ?? this.#streamOf(read, isRival);
-    // A start that was only inferred from votes is used for the server's downtime, but does not count as a restart.
+    // A restart that was only inferred from votes counts toward the server's downtime, but is not recorded as a process
+    // start.
     if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.presence.add(read);
       return;
@@ -118,7 +119,7 @@ export class Collector {
     if (role) this.#echoed.set(entry.sid, { sid: entry.sid, role });
   }
 
-  /** Returns the stream number for a new file: that of the rolled log that the file continues, or else its own. */
+  /** Returns the stream number to use for a new file. A file that continues a rolled log gets that log's number. */
   #streamOf(first: LogRecord, isRival: boolean): number {
     const before =
       isRival || beginsProcess(first)
@@ -210,9 +211,9 @@ export class Collector {
   /**
    * Runs the rules on everything that was added.
    *
-   * @param elections the elections in the same logs; without them, repeated elections are not reported
-   * @param isWanted returns whether to report a finding; `lasts` tells whether the problem lasts until the end. The
-   * symptoms of an omitted finding are omitted too.
+   * @param elections the elections found in the same logs, which are needed to report repeated elections
+   * @param isWanted returns whether to report a finding. Its argument `lasts` returns whether the problem is still
+   * present when the logs end. If a finding is omitted, its symptoms are omitted too.
    */
   diagnose(
     elections: readonly ElectionSummary[],
@@ -285,7 +286,8 @@ export class Collector {
       ...sourceFilesOf(facts.machines),
     ]);
     const variables = envVariablesBySetting(facts);
-    // Files with only addresses or startup exceptions count as checked input only if there is no other input.
+    // A file that contains only IP addresses or startup exceptions is counted as checked input only if there is no
+    // other input.
     const starts = besides.thrown.filter(({ from }) => from === "start");
     const addressed = new Set([...besides.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
@@ -329,8 +331,8 @@ export class Collector {
   }
 
   /**
-   * Returns the server ids that were guessed from file names for two logs that overlap in time. At least one of those
-   * guesses is wrong.
+   * Returns the server ids that were wrongly guessed from file names. A guess must be wrong if two logs got the same id
+   * and overlap in time.
    */
   #misnamedIn(logs: readonly ServerLog[]): Set<number> {
     const isAssumed = ({ first, sid }: ServerLog) =>
@@ -340,8 +342,8 @@ export class Collector {
   }
 
   /**
-   * Replaces a sid that came from the log's name with the id in the myid file, if there is exactly one log and one myid
-   * file.
+   * Corrects the server id in a finding if the id was guessed from the log's file name. Uses the id in the myid file,
+   * provided that the input has exactly one log and one myid file.
    */
   #renamed(finding: Finding): Finding {
     const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;

@@ -11,7 +11,10 @@ export function listedHosts({ servers }: ConfigFile): string[] {
   return [...new Set(hosts)].filter((host) => !isWildcard(host));
 }
 
-/** Returns the configurations of each ensemble. Those without a server list are left out, unless a list names their container. */
+/**
+ * Groups configurations by ensemble. A configuration without a server list is included only if another configuration
+ * lists its container.
+ */
 export function groupConfigsByEnsemble(configs: readonly ConfigFile[], myids: readonly MyidFile[]): ConfigFile[][] {
   const variants = findVariants(configs, myids);
   const groups = groupBy(configs, (config) => variants.get(config) ?? "").flatMap(groupBySharedHosts);
@@ -34,8 +37,8 @@ function groupBySharedHosts(configs: readonly ConfigFile[]): ConfigFile[][] {
 }
 
 /**
- * Returns the host names that link a configuration to its ensemble: the listed hosts, and the name of its container. A
- * container's single `localhost` line is ignored.
+ * Returns the host names used to match a configuration to an ensemble: the hosts in its server lines, and its container
+ * name. `localhost` is ignored if it is a container's only server line.
  */
 function identifyingHosts(config: ConfigFile): string[] {
   const { container, servers } = config;
@@ -52,8 +55,8 @@ function mayBeSameHost(one: string, other: string): boolean {
 }
 
 /**
- * Finds Compose services that are alternatives to earlier ones with the same id, and so do not run at the same time. They
- * are in another profile, or have the same name in another file of the same folder. Returns a label for each alternative.
+ * Finds Compose services that have the same server id but are alternatives, and so never run together. Alternatives are
+ * in different profiles, or have the same name in two files of one folder. Returns a label for each alternative.
  */
 function findVariants(configs: readonly ConfigFile[], myids: readonly MyidFile[]): Map<ConfigFile, string> {
   const ids = new Map(myids.map(({ file, id }) => [file, id]));

@@ -27,7 +27,7 @@ import { type Observations, readObservations } from "../evidence/readers.ts";
 import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/four-letter-words.ts";
 import { decodeAllText, type FileHead } from "./file-head.ts";
 
-/** A file that is not a log, or a part of a file. */
+/** An input other than a log. It is either a whole file or a part of a pasted text. */
 export type Input =
   | { readonly kind: "myid" | "epoch" | "config"; readonly text: string }
   | { readonly kind: "embedded-myid" | "embedded-config"; readonly embedded: EmbeddedFile }
@@ -41,7 +41,7 @@ export type Input =
       readonly override?: NamedText | undefined;
       /** Distinguishes this deployment from others in the same text. */
       readonly origin?: string;
-      /** The variable that the server list of a Compose file refers to. */
+      /** The name of the environment variable from which a Compose file takes its server list, such as `${SERVERS}`. */
       readonly serverListVariable?: string | undefined;
     }
   | { readonly kind: "kubernetes"; readonly text: string; readonly workloads: KubernetesWorkloads }
@@ -72,8 +72,8 @@ export async function readInputs(
     const inputs = (await findEmbeddedInputs(file, head)).filter(({ kind }) => kind !== "status");
     if (inputs.length > 0 || isServerLog(head)) return inputs;
   }
-  // Leave a pasted text to `findEmbeddedInputs`. A file named like a configuration is never split, because a repeated
-  // setting there is a mistake.
+  // Return undefined for a pasted text, which `findEmbeddedInputs` handles. A .cfg, .conf or .properties file is never
+  // split into several configurations, because a repeated setting in such a file is a mistake.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
   // Read status output as a terminal session, which may also show configurations and other commands.
@@ -109,7 +109,10 @@ async function readComposeFile(main: NamedText, override: NamedText | undefined,
 /** Matches the file names that Compose reads by default. The groups are the folder, the stem and ".override". */
 const defaultComposeName = /^(.*[/\\]|)((?:docker-)?compose)(\.override)?\.ya?ml$/;
 
-/** Reads a Compose file together with its override file, given either of them. Returns undefined unless both exist. */
+/**
+ * Reads a Compose file together with its override file. `file` may be either of the two. Returns undefined unless both
+ * exist.
+ */
 async function readComposeWithOverride(file: string, readSibling: SiblingFileReader): Promise<Input | undefined> {
   const [, folder, stem, overrideSuffix] = defaultComposeName.exec(file) ?? [];
   if (stem === undefined) return undefined;
@@ -137,7 +140,7 @@ async function readKubernetesInputs(text: string): Promise<Input[]> {
   return /^replicaCount *:/m.test(text) ? [{ kind: "helm-values" }] : [];
 }
 
-/** Returns what a text contains besides log lines, such as the command output and configurations pasted into an issue. */
+/** Returns the content of a pasted text other than log lines, such as command output and configurations. */
 export async function findEmbeddedInputs(file: string, pasted: string): Promise<Input[]> {
   if (!/\S/.test(pasted)) return [];
   const document = new Document(file, stripMarkupFromText(pasted));

@@ -15,8 +15,9 @@ export interface ConfiguredEnsemble {
 }
 
 /**
- * Moves the files in `all` into one new store per ensemble. Configurations that belong to no ensemble stay in `all`;
- * such myid and data files are dropped. If there is only one ensemble, it changes nothing and returns an empty list.
+ * Moves the files in `all` into one new store per ensemble. A configuration that fits no ensemble stays in `all`. A
+ * myid or data file that fits no ensemble is dropped. If there is only one ensemble, nothing is moved and the result is
+ * empty.
  */
 export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
   const groups = groupConfigsByEnsemble(all.configs, all.myids);
@@ -58,7 +59,10 @@ export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
   return ensembles;
 }
 
-/** Returns the one ensemble whose hosts the logs mention, or else the one whose files are next to the logs. */
+/**
+ * Returns the ensemble that the logs belong to. Matches by the host names in the logs, or else by the closest file
+ * path.
+ */
 export function findEnsembleOfLogs(
   ensembles: readonly ConfiguredEnsemble[],
   logs: readonly { readonly file: string; readonly tail: TailBuffer }[],

@@ -19,11 +19,19 @@ export interface Diagnosis {
     readonly elections: number;
   };
   readonly verdict: Verdict;
-  /** The names of the servers whose ids were derived only from those names. The report uses these names. */
+  /**
+   * The pod, container, host or file names of servers whose ids could only be guessed. The report shows these names
+   * instead of the ids.
+   */
   readonly names: readonly ServerName[];
-  /** Maps each zoo.cfg setting to its container variable. Present if an image generates zoo.cfg. */
+  /**
+   * Maps each zoo.cfg setting to the environment variable that sets it. Present if a Docker image generates zoo.cfg.
+   */
   readonly variables?: Readonly<Record<string, string>>;
-  /** Present if a deployment depends on something that was not evaluated. Findings that depend on it are left out. */
+  /**
+   * The variables, scripts or mounted files that a deployment needs but whose content is unknown. Findings that depend
+   * on them are left out. Absent if there are none.
+   */
   readonly unchecked?: readonly Unevaluated[];
   /** The leader and its followers at the end of the logs. */
   readonly service: Leadership;
@@ -42,7 +50,7 @@ export interface Diagnosis {
 }
 
 export interface EnsembleDiagnosis extends Omit<Diagnosis, "ensembles"> {
-  /** The ensemble's folder, a pattern that matches only its logs, or the names of its logs. */
+  /** A label for the ensemble: its folder, a file pattern that matches only its logs, or the names of its log files. */
   readonly name: string;
   /** The ensemble's log files. */
   readonly files: readonly string[];
@@ -94,9 +102,12 @@ export type Doubt =
 export interface Leadership {
   /** The id of the leader, or null if the input shows no leader with a quorum. */
   readonly leader: number | null;
-  /** If `leader` is null: the server that logged that it was elected, provided that no server is LOOKING. */
+  /**
+   * The server that logged that it was elected, although no quorum is confirmed. Set only if `leader` is null and no
+   * server is LOOKING.
+   */
   readonly elected: number | null;
-  /** Whether the logs show that a quorum follows the leader until they end. */
+  /** Whether the logs show that the leader still has a quorum when the logs end. */
   readonly isSeen: boolean;
   readonly following: readonly number[];
   /** The servers in `following` that are observers. Present only if there are any. */
@@ -131,7 +142,7 @@ export interface ServerName {
   readonly name: string;
 }
 
-/** A file whose server id was only guessed from a name. `name` is "" if that name was just a number. */
+/** A file whose server id was guessed from a name. `name` is "" if the name consists only of a number. */
 export interface Assumed extends ServerName {
   readonly file: string;
 }

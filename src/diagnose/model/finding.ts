@@ -17,10 +17,7 @@ export interface Evidence {
   readonly file: string;
   /** The line number, starting at 1. */
   readonly line: number;
-  /**
-   * The timestamp as written in the log; `ms` is the same time in ms since 1970. Both are null for a line without a
-   * timestamp.
-   */
+  /** The timestamp as written in the log, or null if the line has none. `ms` is the same time in ms since 1970. */
   readonly at: string | null;
   readonly ms: number | null;
   readonly text: string;
@@ -33,22 +30,22 @@ export interface Evidence {
 export type Severity = "error" | "warning" | "note";
 
 /**
- * `observed`: the quoted lines show the finding, or it follows from them by ZooKeeper's rules. `inferred`: it is
- * concluded from missing lines, or is only the likeliest cause.
+ * How certain a finding is. `observed`: the quoted lines show the fault, directly or through ZooKeeper's rules.
+ * `inferred`: the fault is deduced from missing lines, or is only the most likely cause.
  */
 export type Basis = "observed" | "inferred";
 
 export interface Common {
   readonly severity: Severity;
-  /** Whether the finding is observed or inferred. It is missing only in documents from earlier releases. */
+  /** Whether the finding is observed or inferred. Absent only in JSON output from earlier zk-elect releases. */
   readonly basis?: Basis;
   /** The servers on which the finding was seen, earliest first. Empty if the input does not identify the server. */
   readonly sids: readonly number[];
   /** The input lines that the report quotes for this finding. */
   readonly evidence: readonly Evidence[];
   /**
-   * The first matching log line; `last` is the last one, and `count` their number. Null if the finding is not from a
-   * log.
+   * The first log line that shows the problem, or null if the finding is not from a log. `last` is the last such line,
+   * and `count` is the number of such lines.
    */
   readonly first: Evidence | null;
   readonly last: Evidence | null;

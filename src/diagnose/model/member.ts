@@ -1,4 +1,4 @@
-/** A member as a configuration or a log describes it. */
+/** A member of the ensemble, according to a configuration or a log. */
 export interface Member {
   readonly sid: number;
   readonly role: "participant" | "observer";

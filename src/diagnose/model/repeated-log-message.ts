@@ -11,7 +11,7 @@ export interface Occurrence {
   count: number;
 }
 
-/** Adds a line to an occurrence, or starts a new occurrence. */
+/** Counts one more line of a repeated message. Creates a new `Occurrence` if `sighting` is undefined. */
 export function countOccurrence(sighting: Occurrence | undefined, evidence: Evidence): Occurrence {
   if (!sighting) return { first: evidence, last: evidence, count: 1 };
   sighting.last = evidence;
@@ -33,7 +33,8 @@ export function evidenceAt(file: string, at: number, text = ""): Evidence {
 }
 
 /**
- * Returns the text to quote for an entry. A failure is quoted verbatim; other entries use the wording of 3.6 and later.
+ * Returns the text to quote for a log entry. A failure message is quoted verbatim. Other entries are rebuilt with the
+ * wording of ZooKeeper 3.6 and later.
  */
 function textOf(entry: Entry, sid: number): string {
   switch (entry.kind) {

@@ -9,12 +9,16 @@ export function splitFileName(file: string): string[] {
 
 /** Matches a date with an optional time, as in the name of a rotated log. */
 const date = /\d{4}[-_.]?\d\d[-_.]?\d\d(?:[-_.T]?\d\d){0,3}/g;
-/** Matches words after which a number in a file name counts rotated files, not ensembles. */
+/**
+ * Matches words such as "log" or "part". A number after such a word in a file name is a rotation counter, not an
+ * ensemble number.
+ */
 const rotationWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
 
 /**
- * Returns whether two log names with the same server id belong to differently numbered ensembles, such as "prod1-zk1"
- * and "prod2-zk1", or "zk-1-3" and "zk-2-3". A number after the server id only counts rotated files.
+ * Returns whether two log files with the same server id are from different ensembles, judging by a number in their
+ * names. Examples are "prod1-zk1" and "prod2-zk1", or "zk-1-3" and "zk-2-3". A number after the server id is treated as
+ * a rotation counter.
  */
 export function differInEnsemble(one: string, other: string, sid: number): boolean {
   const [here, there] = [one, other].map((file) => splitFileName(file.replace(date, ""))) as [string[], string[]];
@@ -42,8 +46,8 @@ function commonPrefixLength(one: readonly string[], other: readonly string[]): n
 }
 
 /**
- * Returns command-line arguments for each group: its folder, a pattern that matches only this group, or all of its
- * files.
+ * Returns the command-line arguments that select each group of files. Uses the group's folder if possible, then a
+ * wildcard pattern, and otherwise the list of files.
  */
 export function groupsToArguments(groups: readonly (readonly string[])[]): string[][] {
   return groups.map((files, at) => {

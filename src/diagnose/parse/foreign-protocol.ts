@@ -4,7 +4,8 @@ import type { ForeignProtocol } from "../model/findings/connections.ts";
 const methods = /^(?:GET |POST|HEAD|PUT |OPTI|CONN|DELE|PATC|TRAC|PRI |HTTP)/;
 
 /**
- * Returns the protocol whose first bytes a server logged as a number, or undefined if they may be a real number.
+ * Detects HTTP, TLS, SSH or plain text from a number that a server logged. The number is the first bytes that the
+ * server received. Returns undefined if the number may be a genuine value.
  *
  * @param number the bytes as a signed decimal number, as the server logs them
  */

@@ -52,7 +52,8 @@ const maxTxnBytes = 1 << 29;
 
 /** Returns what is wrong with the data on disk (QuorumPeer.loadDataBase, FileTxnSnapLog.restore). */
 export function classifyDatabaseError(reason: string): DatabaseProblem {
-  // Test "accepted epoch" first: that message also mentions the current epoch, and 3.4.3 and 3.5.0 swap the two.
+  // Test for "accepted epoch" first, because that message also contains "current epoch". Versions 3.4.3 and 3.5.0 swap
+  // the two epochs in the message.
   if (/accepted epoch/.test(reason)) return "accepted-epoch";
   if (/current epoch/.test(reason)) return "current-epoch";
   // Thrown by FileTxnSnapLog.checkSnapDir and checkLogDir.
@@ -121,8 +122,8 @@ export function classifyDiskError(reason: string): DiskProblem | undefined {
 }
 
 /**
- * Returns whether an error says that the server may not read one of its data files. Excludes snapshot.0, which a new
- * server writes instead of reading.
+ * Returns whether an error says that the server has no permission to read a data file. Excludes snapshot.0, because a
+ * new server writes that file rather than reading it.
  */
 export function isUnreadableDataError(reason: string): boolean {
   const file = /version-2[\\/](?:log\.[\da-f]+|snapshot\.(?!0 )[\da-f]+(?:\.\w+)?|(?:current|accepted)Epoch) \(/;
@@ -144,6 +145,6 @@ export function exceptionMessageOf(cause: string): string {
 export function parseSyncedSids(reason: string): number[] | null {
   const [, list] = /synced with(?: sids)?: *([\d\s,[\]]*)/.exec(reason) ?? [];
   if (list === undefined) return null;
-  // During a reconfiguration the message has two sets. Return the servers of both.
+  // During a reconfiguration, the message lists two sets of servers. Return the ids from both sets.
   return sortUnique(list.match(/\d+/g)?.map(Number) ?? []);
 }

@@ -1,4 +1,4 @@
-/** How Java reads the text of a properties file, where that differs from what the author meant. */
+/** Matches invisible characters and unusual spaces, which Java reads as part of a key or value in a properties file. */
 export const invisibleCharacters = /[\p{Cf}\u00a0\u2000-\u200a\u3000]/u;
 
 /**

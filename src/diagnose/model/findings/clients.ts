@@ -8,7 +8,7 @@ export interface ClientFinding {
   readonly servers: readonly string[];
   /** The protocol that the servers respond with, if it is not ZooKeeper's. Otherwise null. */
   readonly speaks: ForeignProtocol | null;
-  /** Whether the client had a session, which it keeps if it reconnects in time. */
+  /** Whether the client had a session. A session survives if the client reconnects in time. */
   readonly hadSession: boolean;
   /** How long the client paused, in ms. Present only for a pause. */
   readonly pausedMs?: number;
@@ -17,16 +17,23 @@ export interface ClientFinding {
 }
 
 /**
- * What a client's log shows. These values do not show the cause:
- * - `leaderless`: no server leads; `refused`: the connection was refused; `unreached`: it was neither accepted nor
- * refused
- * - `closed`: the server closed the connection, as a server without a leader does; `silent`: the server did not respond
+ * The problem that a client's log shows.
  *
- * These values do show the cause:
- * - `too-long`: a response exceeds jute.maxbuffer; `foreign`: the port belongs to another protocol
- * - `unknown-user`: authentication failed; `forbidden`: an ACL denies the request; `too-new`: the request needs a newer
- * server
- * - `unresolved`: the server's name does not resolve; `paused`: the client itself paused
+ * Problems whose cause the log does not show:
+ * - `leaderless`: there is no leader
+ * - `refused`: the connection was refused
+ * - `unreached`: the connection was neither accepted nor refused
+ * - `closed`: the server closed the connection, as a server without a leader does
+ * - `silent`: the server did not respond
+ *
+ * Problems with a known cause:
+ * - `too-long`: a response exceeds jute.maxbuffer
+ * - `foreign`: the port belongs to another protocol
+ * - `unknown-user`: authentication failed
+ * - `forbidden`: an ACL denies the request
+ * - `too-new`: the request needs a newer server
+ * - `unresolved`: the server's name does not resolve
+ * - `paused`: the client itself paused
  */
 export type ClientTrouble = "leaderless" | "refused" | "unreached" | "closed" | "silent" | "none" | ClientFault;
 
@@ -34,14 +41,14 @@ const clientFaults = ["too-long", "foreign", "unknown-user", "forbidden", "too-n
 
 export type ClientFault = (typeof clientFaults)[number];
 
-/** Returns whether the client's log shows the cause of the trouble. Only then is the finding a problem. */
+/** Returns whether this kind of client problem has a known cause. Other kinds are not reported as problems. */
 export function isClientFault(trouble: ClientTrouble): trouble is ClientFault {
   return clientFaults.some((one) => one === trouble);
 }
 
 /**
- * A client cannot reach servers that are running. `listens` has the servers' ports if the client uses other ports, and
- * is otherwise empty.
+ * A client cannot reach servers that are running. If the client uses the wrong ports, `listens` lists the correct ones.
+ * Otherwise `listens` is empty.
  */
 export interface CutOffFinding {
   readonly kind: "client-cut-off";
@@ -51,7 +58,10 @@ export interface CutOffFinding {
   readonly listens: readonly number[];
 }
 
-/** Clients have seen a newer zxid (`seen`) than the server has (`own`). Both values are from the first rejection. */
+/**
+ * A server rejects clients that have seen a newer zxid (`seen`) than the server has (`own`). Both values are from the
+ * first rejection.
+ */
 export interface AheadFinding {
   readonly kind: "client-ahead";
   readonly seen: string;
@@ -66,9 +76,11 @@ export interface AheadFinding {
 
 /**
  * Log messages that look like errors, but are harmless:
- * - `hang-up`: a client disconnected; `refusal`: a client's request was denied; `expiry`: a departed client's session
- * expired
- * - `command`: a command came without a session; `early`: a peer had not started yet
+ * - `hang-up`: a client disconnected
+ * - `refusal`: a client's request was denied
+ * - `expiry`: the session of a disconnected client expired
+ * - `command`: a command arrived without a session
+ * - `early`: a peer had not started yet
  * - `admin`: the AdminServer of an ensemble member did not start
  */
 export type Harmless = "hang-up" | "refusal" | "expiry" | "command" | "early" | "admin";
@@ -79,8 +91,8 @@ export interface HarmlessFinding {
 }
 
 /**
- * A port to which a program, such as a health check, connects without sending data. `client` is reported only if Netty
- * logs an exception for it while there is no leader.
+ * A port that receives connections without any data, typically from a health check. The `client` port is reported only
+ * if Netty logs an exception for such a connection while there is no leader.
  */
 export type ProbedPort = "election" | "quorum" | "client";
 

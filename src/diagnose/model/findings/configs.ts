@@ -14,11 +14,13 @@ export type ConfigFinding =
       readonly bare: boolean;
     }
   /**
-   * The server reads a key differently from how it looks. `keys` lists all such keys; `read` is how it reads the first.
+   * The server misreads a setting's name, for example because of invisible characters. `keys` lists all such settings.
+   * `read` is the first name as the server sees it.
    */
   | { readonly kind: "misread-key"; readonly key: string; readonly keys: readonly string[]; readonly read: string }
   /**
-   * The server cannot use a value, or uses it with unintended characters. `read` is how it reads the first such value.
+   * A setting's value is invalid, or includes unintended characters such as a comment. `read` is the first such value
+   * as the server sees it.
    */
   | {
       readonly kind: "misread-value";
@@ -41,11 +43,11 @@ export type ConfigFinding =
       readonly other: string;
     }
   /**
-   * Servers have different values of tickTime. The servers in `sids` have the shortest, and wait only `timeoutMs` for a
-   * ping from the leader.
+   * The servers have different values of tickTime. The servers in `sids` have the shortest tickTime, so they wait only
+   * `timeoutMs` for a ping from the leader.
    */
   | { readonly kind: "ticks-differ"; readonly tickMs: number; readonly otherTickMs: number; readonly timeoutMs: number }
-  /** The variable `name` is missing although the image requires it, or has a value that the image cannot use. */
+  /** The Docker image requires the environment variable `name`, but the variable is missing or invalid. */
   | {
       readonly kind: "bad-variable";
       readonly name: string;
@@ -61,8 +63,8 @@ export type ConfigFinding =
   /** zoo.cfg has both server lines and dynamicConfigFile, which is not allowed. */
   | { readonly kind: "misplaced-line"; readonly key: string; readonly keys: readonly string[] }
   /**
-   * Several server lines have the same id. `alone`: there is no other id, so each server assumes that it is the only
-   * one.
+   * Several server lines have the same id. `alone` is true if the file has no other id, so each server assumes that it
+   * is the only server.
    */
   | {
       readonly kind: "id-twice";
@@ -73,8 +75,8 @@ export type ConfigFinding =
       readonly free?: number;
     }
   /**
-   * Server lines name the wrong hosts. If `self` is true, they name whichever host reads them. Otherwise they name none
-   * of the `known` containers.
+   * Server lines have wrong host names. If `self` is true, the names refer to the local host. Otherwise the names match
+   * none of the containers in `known`.
    */
   | {
       readonly kind: "no-such-host";
@@ -84,13 +86,14 @@ export type ConfigFinding =
       /** Whether the servers run in containers. */
       readonly contained: boolean;
       readonly known: readonly string[];
-      /** Present if these containers, whose ids are `ids`, share no network with `hosts`. */
+      /** The containers that share no network with `hosts`, if there are any. Their server ids are in `ids`. */
       readonly isolated?: readonly string[];
     }
   /**
-   * The pods of a StatefulSet do not get the DNS names in `hosts`. The Service selects other pods (`selector`), the
-   * Service is not headless (`address`), or the server lines name another Service than the StatefulSet does
-   * (`service`).
+   * The pods of a StatefulSet do not get the DNS names in `hosts`. `why` gives the reason:
+   * - `selector`: the Service selects other pods
+   * - `address`: the Service is not headless
+   * - `service`: the server lines and the StatefulSet name different Services
    */
   | {
       readonly kind: "pods-unnamed";
@@ -98,8 +101,8 @@ export type ConfigFinding =
       readonly set: string;
       readonly service: string;
       /**
-       * The Service's selector, or the Service that the server lines name. `has` is the corresponding value of the
-       * pods.
+       * The expected value: the Service's selector, or the Service name in the server lines. `has` is the value that
+       * the pods actually have.
        */
       readonly wanted: string;
       readonly has: string;
@@ -107,8 +110,8 @@ export type ConfigFinding =
       readonly hosts: readonly string[];
     }
   /**
-   * Containers are meant to form an ensemble, but have no server list. `id` and `list` are the image's variables, or ""
-   * if it has none.
+   * Containers are meant to form an ensemble, but have no server list. `id` and `list` name the image's environment
+   * variables for the server id and the server list. Each is "" if the image has no such variable.
    */
   | {
       readonly kind: "no-server-list";
@@ -119,11 +122,14 @@ export type ConfigFinding =
       readonly scaled?: Scaled;
     }
   /**
-   * Clients in containers connect to other containers on ports that are published on the host. The servers listen on
-   * `port`.
+   * A client container connects to a server container using the port published on the host. It should use the server's
+   * internal `port`.
    */
   | { readonly kind: "host-port"; readonly addresses: readonly string[]; readonly port: number }
-  /** A container sets a variable that belongs to another image. Its own image reads `wanted` instead. */
+  /**
+   * A container sets the environment variable `name`, which belongs to a different Docker image. This container's image
+   * reads `wanted` instead.
+   */
   | {
       readonly kind: "ignored-variable";
       readonly name: string;
@@ -131,8 +137,9 @@ export type ConfigFinding =
       /** Present if the container exits without the wanted variable. */
       readonly isRequired?: true;
       /**
-       * Present if the container has one variable per server instead of a list: the variable names, their values
-       * (`zk1:2888:3888`), and the image's variable for the id.
+       * Present if the container defines one variable per server instead of a single list. `names` lists those
+       * variables, and `places` lists their values, such as `zk1:2888:3888`. `id` is the image's variable for the
+       * server id.
        */
       readonly servers?: { readonly names: readonly string[]; readonly places: readonly string[]; readonly id: string };
     }
@@ -147,23 +154,26 @@ export type ConfigFinding =
       /** Present if the addresses differ only in their ports. */
       readonly ports?: true;
       /**
-       * For each host that has different ids in different files: its `id` in `files`, and its `other` id in the rest.
+       * The hosts that have different server ids in different files. `id` is the host's id in `files`, and `other` is
+       * its id in the remaining files.
        */
       readonly renamed?: readonly { readonly host: string; readonly id: number; readonly other: number }[];
-      /** The line that these files should have, as in the other files. Present only if that is clear. */
+      /** The correct server line, as the other configuration files have it. Present only if it can be determined. */
       readonly right?: string;
       /**
-       * The state of the quorum without the affected servers. Present if the logs show that they are cut off as a
-       * result.
+       * The state of the quorum without the affected servers. Present if the logs show that the differing lists cut
+       * those servers off.
        */
       readonly standing?: QuorumState;
     }
   /** The pods have an Istio sidecar, but quorumListenOnAllIPs is not set. */
   | { readonly kind: "sidecar" }
   /**
-   * Servers use an old member list, and connect to `strangers`, which are in no configuration. `unread`: the servers
-   * have not been restarted since the change. `handed-on`: they received the list from other servers. `dynamic`: they
-   * received it by dynamic reconfiguration, as intended.
+   * Servers use an outdated member list. They connect to the ids in `strangers`, which no configuration lists. `how`
+   * gives the reason:
+   * - `unread`: the servers have not been restarted since the change
+   * - `handed-on`: the servers received the list from other servers
+   * - `dynamic`: the servers received the list by dynamic reconfiguration, as intended
    */
   | {
       readonly kind: "old-list";
@@ -185,8 +195,9 @@ export type ConfigFinding =
     }
   | { readonly kind: "tiny-ensemble" | "even-ensemble"; readonly participants: number }
   /**
-   * `observer-votes`: the server has `peerType=observer` but no `:observer`, so it votes. `observer-untold`: it has
-   * only `:observer`, which is enough.
+   * A server's `peerType` setting disagrees with its server line. `observer-votes`: `peerType=observer` is set but the
+   * line lacks `:observer`, so the server votes. `observer-untold`: the line has `:observer` but `peerType` is not set
+   * to match, which is harmless.
    */
   | { readonly kind: "observer-votes" | "observer-untold" }
   /** Voting servers that are in no group. `weightsOnly`: the file has weights, but no group at all. */
@@ -195,8 +206,8 @@ export type ConfigFinding =
   /** tickTime is so short that followers disconnect after only `ms` without a message. */
   | { readonly kind: "short-ticks"; readonly tickMs: number; readonly ms: number }
   /**
-   * initLimit or syncLimit is so large that it was probably meant as ms instead of ticks. `ms` is the real length of
-   * the limit `key`.
+   * initLimit or syncLimit is so large that the user probably meant milliseconds instead of ticks. `ms` is the actual
+   * timeout that the setting `key` produces.
    */
   | {
       readonly kind: "long-limit";

@@ -5,26 +5,27 @@ export type ConnectionFinding =
   | {
       readonly kind: "unreachable";
       readonly peer: number;
-      /** All servers that cannot be reached for this reason. `peer` is the first. */
+      /** All servers that are unreachable with the same `cause`. `peer` is the first of them. */
       readonly peers: readonly number[];
       readonly address: string;
       readonly cause: ConnectCause;
       /** Whether the peer's own log shows that it was running the whole time. */
       readonly peerRuns: boolean;
       /**
-       * The address that `peer` listens on, if the callers resolved its name to a different address. Otherwise null.
+       * The address that `peer` really listens on, if other servers resolved its name to a different address. Otherwise
+       * null.
        */
       readonly movedTo: string | null;
-      /** The port that `peer` listens on. Present if the callers use a different port. */
+      /** The port that `peer` really listens on. Present if other servers connect to a different port. */
       readonly port?: number;
       /**
-       * Present if `peer` logs that it listens on exactly the address that refuses connections. A proxy or similar is
-       * then refusing them.
+       * Present if connections are refused although `peer` logs that it listens on that exact address. A proxy or
+       * similar component must be refusing them.
        */
       readonly fronted?: true;
       /**
-       * Present if the servers in `by` do not connect back to those in `sids`, which suggests that they have an old
-       * address.
+       * Present if the servers in `by` never connect back to the servers in `sids`. The servers in `by` probably use an
+       * outdated address.
        */
       readonly uncalled?: { readonly sids: readonly number[]; readonly by: readonly number[] };
       /** Present if the input shows that the firewalls of the peers are off. */
@@ -38,7 +39,10 @@ export type ConnectionFinding =
       readonly kind: "unresolved";
       readonly peer: number | null;
       readonly host: string;
-      /** All servers whose names do not resolve; `hosts` has those names. `peer` and `host` are the first. */
+      /**
+       * The ids of all servers whose host names do not resolve. The names are in `hosts`. `peer` and `host` repeat the
+       * first entries.
+       */
       readonly peers: readonly number[];
       readonly hosts: readonly string[];
       /** Whether the DNS server did not respond, in which case the names may be right. */
@@ -49,8 +53,8 @@ export type ConnectionFinding =
       readonly kind: "tls";
       readonly peer: number | null;
       /**
-       * All servers to which a TLS connection fails. Empty if this server is the one that rejects connections. `peer`
-       * is the first.
+       * All servers to which a TLS connection fails; `peer` is the first of them. Empty if the failing connections are
+       * incoming ones that this server rejects.
        */
       readonly peers: readonly number[];
       readonly address: string;
@@ -68,27 +72,27 @@ export type ConnectionFinding =
       readonly mutual: boolean;
       /** The longest continuous silence in ms. Null if the server received nothing from the peer while LOOKING. */
       readonly silentMs: number | null;
-      /** Whether the peer received this server's votes during that time. */
+      /** Whether the peer received this server's votes while the server received nothing from the peer. */
       readonly isHeard: boolean;
       readonly longestWaitMs: number;
     }
   /**
-   * A server stopped or never ran, while the others continue. `since` is the timestamp at which it was first missed, or
-   * null if it never appears.
+   * A server stopped or never ran, while the other servers keep running. `since` is the timestamp at which the server
+   * was first found missing, or null if the server never appears in the logs.
    */
   | {
       readonly kind: "server-down";
       readonly since: string | null;
       /**
-       * The timestamp at which peers last failed to reach the server, if the logs have only warnings and cannot show
-       * its return. Null if it is missing until the end.
+       * The timestamp of the last failed connection to the server. Set if the logs contain only warnings, and so cannot
+       * show whether the server came back. Null if the server is missing until the logs end.
        */
       readonly until: string | null;
       readonly standing: QuorumState;
     }
   /**
-   * A server uses 0.0.0.0 as its own election address. `peer` is a server that never connects back to it, or null if
-   * the finding is only from a configuration.
+   * A server uses 0.0.0.0 as its own election address. `peer` is a server that never connects back to this server.
+   * `peer` is null if the only evidence is a configuration.
    */
   | {
       readonly kind: "wildcard-address";
@@ -99,8 +103,11 @@ export type ConnectionFinding =
     }
   /**
    * A connection to the election port starts with bytes that the server does not understand. `speaks` is the likely
-   * sender: another protocol, a server of 3.6 or later with multiAddress.enabled (`newer`), a server of 3.4.6 or later
-   * that connects to an older one (`much-newer`), or a server with an IPv6 address (`ipv6`). It is null if unknown.
+   * sender, or null if unknown:
+   * - a protocol name: a program that uses another protocol
+   * - `newer`: a server of version 3.6 or later with multiAddress.enabled
+   * - `much-newer`: a server of version 3.4.6 or later that connects to an older server
+   * - `ipv6`: a server with an IPv6 address
    */
   | {
       readonly kind: "bad-greeting";
@@ -110,12 +117,12 @@ export type ConnectionFinding =
 
 /** A certificate that other servers reject. */
 export interface Certificate {
-  /** The servers that own the certificate; `by` has those that reject it. Either list is empty if unknown. */
+  /** The servers that own the certificate. `by` lists the servers that reject it. Either list is empty if unknown. */
   readonly of: readonly number[];
   readonly by: readonly number[];
   /**
-   * The expiry date, such as "2026-12-19"; `begins` is the start date. Each is null unless it is the problem and the
-   * log shows it.
+   * The date on which the certificate expired, such as "2026-12-19". `begins` is the date on which it becomes valid.
+   * Each is set only if the log gives that date as the reason for the rejection.
    */
   readonly ends: string | null;
   readonly begins: string | null;
@@ -126,7 +133,10 @@ export interface ClientTls {
   readonly problem: TlsProblem;
   /** The side that rejects the other side's certificate. */
   readonly by: "server" | "client";
-  /** The expiry date; `begins` is the start date. Each is null unless it is the problem and the log shows it. */
+  /**
+   * The date on which the certificate expired. `begins` is the date on which it becomes valid. Each is set only if the
+   * log gives that date as the reason for the rejection.
+   */
   readonly ends: string | null;
   readonly begins: string | null;
   /** The innermost exception, or null if the log has none. */
@@ -135,9 +145,13 @@ export interface ClientTls {
 
 /**
  * Why a TLS connection fails:
- * - `plain`: the other side does not use TLS; `version`: there is no common protocol version or cipher
- * - `untrusted`: a certificate is not trusted; `name`: it is for another host; `time`: it is not currently valid
- * - `missing`: no certificate was presented; `refused`: the other side rejected it, and only that side logs why
+ * - `plain`: the other side does not use TLS
+ * - `version`: there is no common protocol version or cipher
+ * - `untrusted`: the certificate is not trusted
+ * - `name`: the certificate is for another host
+ * - `time`: the certificate has expired or is not yet valid
+ * - `missing`: no certificate was presented
+ * - `refused`: the other side rejected the certificate, and only that side logs why
  */
 export type TlsProblem = "plain" | "untrusted" | "refused" | "name" | "time" | "version" | "missing" | "other";
 

@@ -10,8 +10,8 @@ export type DataFinding =
       readonly holder: { readonly sid: number; readonly zxid: string } | null;
     }
   /**
-   * A server replaced its data, up to zxid `had`, with that of a leader that was elected with zxid `taken` (0x0: with
-   * no data).
+   * A server discarded its own data and took the leader's. `had` is the server's zxid before that. `taken` is the zxid
+   * with which the leader was elected; 0x0 means that the leader had no data.
    */
   | {
       readonly kind: "overwritten";

@@ -14,8 +14,8 @@ export type MachineFinding =
       readonly open: readonly number[];
       readonly callers: readonly number[];
       /**
-       * All servers that the `callers` cannot reach because of a timeout or a missing route. They probably have the
-       * same firewall.
+       * All servers that the `callers` cannot reach because of a timeout or a missing route. These servers probably
+       * have the same firewall rules.
        */
       readonly peers: readonly number[];
       readonly standing: QuorumState;
@@ -38,8 +38,8 @@ export type MachineFinding =
       readonly peers: readonly number[];
     }
   /**
-   * Other servers reach the host `name` at the address `called`, which is not one of its `own`. `peers` has the servers
-   * on that host.
+   * Other servers use the wrong IP address for the host `name`. `called` is the address that they use, and `own` lists
+   * the host's real addresses. `peers` lists the servers on that host.
    */
   | {
       readonly kind: "other-address";

@@ -1,8 +1,8 @@
 /** Findings about leaders. */
 export type LeaderFinding =
   /**
-   * Several servers lead at the same time. `hosts` has the leaders whose id is unknown, and `both` has the servers that
-   * each leader counts as its follower.
+   * Several servers lead at the same time. `hosts` lists the leaders whose id is unknown. `both` lists the servers that
+   * both leaders count as followers.
    */
   | {
       readonly kind: "two-leaders";
@@ -10,8 +10,8 @@ export type LeaderFinding =
       readonly hosts: readonly string[];
       readonly both: readonly number[];
       /**
-       * The configuration `files` that split the servers into two ensembles, the leaders that use them (if known), and
-       * whether only the ports differ.
+       * Present if differing server lists split the servers into two ensembles. `files` are the differing
+       * configurations, and `sids` are the leaders that use them, if known. `ports` is true if only the ports differ.
        */
       readonly lists?: {
         readonly files: readonly string[];
@@ -19,7 +19,9 @@ export type LeaderFinding =
         readonly ports: boolean;
       };
     }
-  /** The leader may not commit (allowedToCommit=false), because the configuration designates another leader. */
+  /**
+   * The leader is not allowed to commit (allowedToCommit=false), because the configuration designates another leader.
+   */
   | { readonly kind: "cannot-commit" }
   /** A reconfiguration was refused. */
   | {
@@ -35,27 +37,33 @@ export type LeaderFinding =
       readonly kind: "leader-lost";
       readonly leader: number | null;
       readonly times: number;
-      /** Present if the followers lost the leader at the same moments, so that their own network is not the cause. */
+      /**
+       * Present if the followers lost the leader at the same moments. This rules out a network problem of a single
+       * follower.
+       */
       readonly together?: true;
     }
   | { readonly kind: "other-epoch"; readonly from: number }
   /**
-   * A server's snapshot is newer than the zxid that the leader truncated it to, so it has data that the others lack
-   * (ZOOKEEPER-1549).
+   * The leader told a server to truncate its log, but the server kept a newer snapshot. The server therefore has data
+   * that the other servers lack (ZOOKEEPER-1549).
    */
   | { readonly kind: "diverged"; readonly snapshot: string; readonly truncated: string }
   /** A server's data digest differs from the leader's after the same transactions. */
   | { readonly kind: "digest" }
   /**
-   * A server stalled for `ms`. `dataMs` is the part spent reading or writing data, if logged. `left`: this happened
-   * after the server stopped following or leading, so the other servers lacked its vote.
+   * A server stalled for `ms` milliseconds. `dataMs` is the part spent reading or writing data, if logged. `left` is
+   * true if the stall came after the server stopped following or leading, so its vote was missing from the election.
    */
   | { readonly kind: "standstill"; readonly ms: number; readonly dataMs: number | null; readonly left: boolean }
   /** The JVM or its host paused. */
   | { readonly kind: "paused"; readonly longestMs: number };
 
 /**
- * Reasons for refusing a reconfiguration that do not depend on which servers are up: it is disabled (`off`), not
- * authorized (`auth`), would leave too `few` voters, or is incremental although there are `groups`.
+ * Reasons for refusing a reconfiguration, other than a missing quorum:
+ * - `off`: reconfiguration is disabled
+ * - `auth`: the client is not authorized
+ * - `few`: too few voters would remain
+ * - `groups`: the change is incremental, but the ensemble uses groups
  */
 export const reconfigRefusals = ["off", "auth", "few", "groups"] as const;

@@ -3,9 +3,9 @@ import type { ForeignProtocol } from "./connections.ts";
 /** Findings about listening addresses and authentication. */
 export type ListenerOrAuthFinding =
   /**
-   * A server listens for elections only on the loopback interface, although the other servers are on other hosts.
-   * `reached` is present if it listens on another address instead, and has the addresses that the others use.
-   * `unlisted`: the host's own name resolves to loopback, but no server line with that name was seen.
+   * A server listens for elections on an address that its peers on other hosts cannot reach, usually loopback. If the
+   * address is not loopback, `reached` lists the addresses that the peers use. `unlisted` is present if the host's own
+   * name resolves to loopback, but the input has no server line with that name.
    */
   | {
       readonly kind: "loopback";
@@ -18,9 +18,12 @@ export type ListenerOrAuthFinding =
       readonly kind: "sasl-refused";
       readonly peer: number | null;
       readonly addresses: readonly string[];
-      /** Whether the peer is an observer. Before 3.9.4, an observer may not authenticate. */
+      /** Whether the peer is an observer. Before 3.9.4, an observer might connect without authenticating. */
       readonly observes: boolean;
-      /** The peer's Kerberos principal, if it authenticates but no server line has the principal's host. */
+      /**
+       * The peer's Kerberos principal. Set if the peer authenticated, but the principal's host is not in any server
+       * line.
+       */
       readonly principal: string | null;
       /** The Java error message, if the peer tries to authenticate and fails. */
       readonly reason: string | null;
@@ -32,7 +35,8 @@ export type ListenerOrAuthFinding =
   /** A server cannot authenticate to `peers`. `reason` is the Kerberos error message. */
   | { readonly kind: "sasl-failed"; readonly peers: readonly number[]; readonly reason: string | null }
   /**
-   * Only the servers in `with` set sslQuorum, and portUnification is off, so they cannot talk to those in `without`.
+   * The servers in `with` set sslQuorum and the servers in `without` do not. The two groups cannot communicate, because
+   * portUnification is off.
    */
   | { readonly kind: "tls-differs"; readonly with: readonly number[]; readonly without: readonly number[] }
   /** Connections to `peers` are accepted, but close before any vote arrives. */

@@ -1,4 +1,4 @@
-/** Findings about how server processes end, and about what they lack. */
+/** Findings about server processes that exit, do not start, or lack a resource. */
 export type ProcessFinding =
   /**
    * A server exited by itself. `said` is its last error, `reason` is the root cause, and `code` is the exit code. Each
@@ -15,7 +15,8 @@ export type ProcessFinding =
     }
   /**
    * An error that no rule recognizes. `reason` is its innermost exception. `serves` is present if the server kept
-   * leading or following. Otherwise this is the last error in a log that shows no server serving.
+   * leading or following. If `serves` is absent, no server is known to be serving, and this is the last error in the
+   * log.
    */
   | {
       readonly kind: "unknown-error";
@@ -24,15 +25,15 @@ export type ProcessFinding =
       readonly serves?: true;
     }
   /**
-   * An error after which the server keeps running. `about` is the file or user that it names, or "". `reason` is its
-   * exception, if any.
+   * An error after which the server keeps running. `about` is the file or user that the error names, or "". `reason` is
+   * the exception, if any.
    */
   | { readonly kind: "mishap"; readonly what: RecoverableError; readonly about: string; readonly reason: string | null }
   /** The JVM ran out of memory. `reason` is its message, such as "Java heap space". */
   | {
       readonly kind: "out-of-memory";
       readonly reason: string;
-      /** The variable that sets the heap size, if the server's image has its own. */
+      /** The environment variable that sets the heap size, if the server's Docker image defines one. */
       readonly heapVariable?: string;
     }
   /** A key store or trust store that cannot be used. */
@@ -48,8 +49,8 @@ export type ProcessFinding =
       readonly mute: boolean;
     }
   /**
-   * The system reports that the server was stopped, or never started. `restarts` is the restart count, or null if
-   * unknown.
+   * Kubernetes, Docker, systemd or the kernel reports that the server was stopped or never started. `restarts` is the
+   * restart count, or null if unknown.
    */
   | {
       readonly kind: "killed";
@@ -68,31 +69,40 @@ export type ProcessFinding =
     }
   /** A user killed the server from a terminal, by its `pid` or as the process on `port`. Each is null if not shown. */
   | { readonly kind: "killed-by-hand"; readonly pid: string | null; readonly port: number | null }
-  /** Another program, whose output is mixed with ZooKeeper's, exited for its own reason. */
+  /**
+   * A program other than ZooKeeper exited for an unrelated reason. Its output is mixed with ZooKeeper's in the input.
+   */
   | { readonly kind: "neighbour"; readonly name: string; readonly reason: string }
-  /** A start command started no server. `call` is the correct way to call the script. */
+  /** A command that was meant to start a server failed. `call` is the correct way to call the script. */
   | { readonly kind: "not-started"; readonly why: FailedStartCause; readonly script: string; readonly call: string }
-  /** A rolling update stopped the pod `ended` only `age` seconds after it started the pod `started`. */
+  /**
+   * A rolling update stopped the next pod (`ended`) only `age` seconds after it had started the previous pod
+   * (`started`).
+   */
   | { readonly kind: "hasty-update"; readonly started: string; readonly ended: string; readonly age: number }
   /**
-   * A server runs standalone. `meant`: the input shows that it should be in an ensemble. `hosts` has the servers whose
-   * id is unknown.
+   * A server runs standalone. `meant` is true if the input shows that the server should be in an ensemble. `hosts`
+   * lists the servers whose id is unknown.
    */
   | {
       readonly kind: "stand-alone";
       readonly meant: boolean;
       readonly hosts: readonly string[];
       /**
-       * Present if the input has server lines that the server did not read. They are in another `file` than the one
-       * `read` (`elsewhere`), were added after startup (`later`), or are set for a container whose image kept its
-       * existing file (`kept`).
+       * Present if the input has server lines that the server did not read. `why` gives the reason:
+       * - `elsewhere`: the lines are in `file`, but the server loaded the file `read`
+       * - `later`: the lines were added after startup
+       * - `kept`: the lines are set for a container whose image kept an existing configuration file
        */
       readonly unread?: {
         readonly read: string;
         readonly file: string;
         readonly why: "elsewhere" | "later" | "kept";
       };
-      /** The servers in a client's connect string, if that is the only sign of other servers. */
+      /**
+       * The servers in a client's connect string. Present if that string is the only evidence that an ensemble was
+       * intended.
+       */
       readonly listed?: readonly string[];
       /** The image's variables for the server id and the server list. `id` is "" if the image has none. */
       readonly image?: { readonly id: string; readonly list: string };
@@ -107,13 +117,19 @@ export type ProcessFinding =
 
 /**
  * Why a server is not running:
- * - `memory`: it exceeded its memory limit; `probe`: it failed a liveness probe; `signal`: it received SIGKILL
- * - `itself`: it exited by itself; `stopped`: it was shut down cleanly, and not started again
- * - `evicted`: its node ran out of resources; `node`: its node does not respond
- * - `crashed`: the JVM crashed; `emulated`: the same, with an image for another CPU
+ * - `memory`: it exceeded its memory limit
+ * - `probe`: it failed a liveness probe
+ * - `signal`: it received SIGKILL
+ * - `itself`: it exited by itself
+ * - `stopped`: it was shut down cleanly, and not started again
+ * - `evicted`: its node ran out of resources
+ * - `node`: its node does not respond
+ * - `crashed`: the JVM crashed
+ * - `emulated`: the JVM crashed in an image built for another CPU
  * - `uncalled`: its command is missing or cannot be run
- * - `pending`: no node accepts its pod; `forbidden`: a quota or policy forbids the pod
- * - `image`, `volume`, `setup`: its image, a volume, or something like a ConfigMap is not available
+ * - `pending`: no node accepts its pod
+ * - `forbidden`: a quota or policy forbids its pod
+ * - `image`, `volume`, `setup`: its image, a volume, or a resource such as a ConfigMap is not available
  * - `unit`: systemd cannot run the command in its unit
  */
 export type Killer =
@@ -182,7 +198,7 @@ export interface PodEnsemble {
 }
 
 /**
- * Why a start command started nothing. `usage`: the script only printed its usage. `path`: Windows cannot run the
+ * Why a start command failed. `usage`: the script only printed its usage message. `path`: Windows cannot run the
  * program that the script calls. `unknown`: the shell cannot find the script.
  */
 export type FailedStartCause = "usage" | "path" | "unknown";
@@ -191,9 +207,11 @@ export type FailedStartCause = "usage" | "path" | "unknown";
 export type Supervisor = "Exhibitor" | "Supervisor" | "Monit";
 
 /**
- * A problem with `servers` servers in a supervisor's log. `nameless`: its server `list` has an entry without a host
- * name. `together`: it stopped too many servers at once, which caused an outage between `from` and `to`. `down`: the
- * servers are not serving at the end.
+ * A problem in the log of Exhibitor, Supervisor or Monit. `servers` is the number of affected servers. `problem` is one
+ * of:
+ * - `nameless`: the server `list` has an entry without a host name
+ * - `together`: too many servers were stopped at once, which caused an outage between `from` and `to`
+ * - `down`: the servers are not serving when the log ends
  */
 export interface SupervisedFinding {
   readonly kind: "supervised";

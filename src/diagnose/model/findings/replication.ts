@@ -11,13 +11,13 @@ export type ReplicationFinding =
       readonly support: Support;
       readonly ms: number;
       /**
-       * Missing servers that could form a quorum among themselves, and that no log shows to be down or LOOKING.
-       * Otherwise empty.
+       * Missing servers that may have formed a quorum of their own. No log shows them as down or LOOKING. Empty if they
+       * are too few for a quorum.
        */
       readonly perhaps: readonly number[];
       /**
-       * Present if other servers are running but have no vote, because they are not members. `isStatic`: the members
-       * come only from zoo.cfg.
+       * Running servers that cannot vote because they are not members, if there are any. `isStatic` is true if the
+       * member list comes only from zoo.cfg.
        */
       readonly voteless?: { readonly sids: readonly number[]; readonly isStatic: boolean };
       /** Present if the input shows that the firewalls of the missing servers are off. */
@@ -34,7 +34,10 @@ export type ReplicationFinding =
       /** Why the server has not joined the leader, or null if that is unknown. */
       readonly why: LeftOutCause | null;
     }
-  /** A leader was elected, but no quorum synchronized with it. `synced` has the servers that did, if logged. */
+  /**
+   * A leader was elected, but too few followers synchronized with it. `synced` lists the servers that did synchronize,
+   * if logged.
+   */
   | {
       readonly kind: "never-synchronised";
       readonly synced: readonly number[] | null;
@@ -64,9 +67,9 @@ export type ReplicationFinding =
       readonly cause: FollowCause;
       /** Whether one of the followers has newer data than the leader. */
       readonly newer: boolean;
-      /** Whether a configuration of these servers has a server line with 0.0.0.0. */
+      /** Whether the configuration of an affected server has a server line with 0.0.0.0. */
       readonly wildcard: boolean;
-      /** Whether the affected servers are all observers, so that there may be a quorum without them. */
+      /** Whether all affected servers are observers. If so, the ensemble may still have a quorum. */
       readonly observes: boolean;
       readonly reason: string;
       /** Present if several leaders were elected and none could be reached. `ports` has the ports that were tried. */
@@ -105,7 +108,7 @@ export type ReplicationFinding =
       readonly ended: boolean;
       /** Whether the followers timed out by not acknowledging writes. */
       readonly late: boolean;
-      /** Present if the followers were still synchronizing, for which they have initLimit ticks. */
+      /** Present if the followers were still synchronizing. The timeout is then initLimit instead of syncLimit. */
       readonly loading?: true;
       /** Whether the followers received nothing from the leader either, which points to the network between them. */
       readonly mutual: boolean;
@@ -115,15 +118,17 @@ export type ReplicationFinding =
       readonly kind: "follower-returns";
       readonly follower: number;
       /**
-       * Why the follower last disconnected. Present if its own log shows the disconnection, and "" if that log omits
-       * the reason.
+       * Why the follower last disconnected. Absent if the follower's log does not show the disconnection, and "" if
+       * that log gives no reason.
        */
       readonly reason?: string;
     }
   | {
       readonly kind: "slow-disk";
       readonly longestMs: number;
-      /** A leader that lost its quorum during the slow writes, and when. */
+      /**
+       * The leader that lost its quorum while the disk was slow, and the time of the loss. Null if that did not happen.
+       */
       readonly lost: { readonly leader: number; readonly at: string } | null;
     }
   /** A server could not write its files. `problem` gives the reason; `full` is true if the disk is full. */
@@ -142,8 +147,8 @@ export type ReplicationFinding =
       readonly how: "sender" | "vote" | "target" | "leader";
     }
   /**
-   * A server follows a leader that does not have it in its member list. `isStatic`: the lists come only from each
-   * zoo.cfg.
+   * A server follows a leader, but is not in the leader's member list. `isStatic` is true if the member lists come only
+   * from zoo.cfg files.
    */
   | {
       readonly kind: "no-vote";
@@ -163,8 +168,8 @@ export type ReplicationFinding =
     }
   | { readonly kind: "zxid-rollover" | "voter-left" }
   /**
-   * Four-letter words are refused. `probed`: a liveness probe uses one, so the server is restarted repeatedly.
-   * `variable` is the container variable that allows them.
+   * The server refuses four-letter words. `probed` is true if a liveness probe uses such a command, which causes
+   * repeated restarts. `variable` is the container variable that allows the commands.
    */
   | {
       readonly kind: "command-blocked";
@@ -190,19 +195,22 @@ export type LeftOutCause =
   | { readonly is: "leads" }
   /** The leader's supporters respond with different election epochs (n.round in the logs). */
   | { readonly is: "rounds"; readonly rounds: readonly { readonly sid: number; readonly round: number }[] }
-  /** The servers that this server hears from are not a quorum for the leader. */
+  /** Too few of the servers that this server receives votes from support the leader, so this server sees no quorum. */
   | { readonly is: "few"; readonly followers: readonly number[]; readonly unheard: readonly number[] };
 
 /**
- * Why a server takes no part in an election. `local`: its address points to the host of the other servers, which
- * refuses the connection. `mute`: it accepts a connection from a server with a lower id, but does not connect back.
- * `unheard`: it is running and receives votes, but its own votes do not arrive.
+ * Why a server takes no part in an election.
+ * - `local`: its address is a loopback address, so its peers connect to their own host and are refused
+ * - `mute`: it accepts a connection from a server with a lower id, but does not connect back
+ * - `unheard`: it is running and receives votes, but its own votes do not arrive
  */
 export type MissingCause = ConnectCause | "unresolved" | "tls" | "exited" | "silent" | "local" | "mute" | "unheard";
 
 /**
- * Why a follower gave up before it was synchronized. `no-address`: it has no address for the leader. `closed`: the
- * leader, or something in between, closed the connection. `gap`: transactions are missing from what the leader sent.
+ * Why a follower gave up before it was synchronized.
+ * - `no-address`: the follower has no address for the leader
+ * - `closed`: the leader, or something in between, closed the connection
+ * - `gap`: transactions are missing from the data that the leader sent
  */
 export type FollowCause =
   | "read-timeout"
@@ -217,8 +225,11 @@ export type FollowCause =
   | "other";
 
 /**
- * Why a server cannot use its files. `sealed`: they are in a read-only image or ConfigMap. `denied`: it may not write
- * them. `unreadable`: it may not read them. `gone`: the data folder is missing. `relative`: the data folder has a
- * relative path.
+ * Why a server cannot use its files.
+ * - `sealed`: the files are in a read-only image or ConfigMap
+ * - `denied`: the server has no write permission
+ * - `unreadable`: the server has no read permission
+ * - `gone`: the data folder is missing
+ * - `relative`: the data folder has a relative path
  */
 export type DiskProblem = "full" | "read-only" | "sealed" | "denied" | "unreadable" | "gone" | "relative" | "broken";

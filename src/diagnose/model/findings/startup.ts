@@ -5,8 +5,8 @@ import type { QuorumState } from "./quorum-state.ts";
 /** Findings about server ids and startup. */
 export type StartupFinding =
   /**
-   * Server ids are not in the server list. `ids` has all of them; `id` is the first. `setup` names the container
-   * variables that set them. `dynamic`: the list changes by reconfiguration.
+   * Servers have ids that are not in the server list. `ids` lists those ids, and `id` is the first. `setup` names the
+   * container variables that set the ids. `dynamic` is present if the list is changed by reconfiguration.
    */
   | {
       readonly kind: "not-in-list";
@@ -15,11 +15,13 @@ export type StartupFinding =
       readonly listed: readonly number[];
       readonly setup?: Setup;
       readonly dynamic?: true;
-      /** Present if a reconfiguration was refused that may have been meant to add these servers. */
+      /**
+       * Present if a reconfiguration was refused. That reconfiguration may have been an attempt to add these servers.
+       */
       readonly refused?: true;
       /**
-       * For pods whose start script writes myid: the StatefulSet, its pod count, the id that the first pod gets
-       * (`from`), and the id of that pod's server line (`wanted`).
+       * Present if a pod's start script writes myid. `set` is the StatefulSet and `count` is its number of pods. The
+       * script gives the first pod the id `from`, but that pod's server line has the id `wanted`.
        */
       readonly pods?: {
         readonly set: string;
@@ -54,16 +56,17 @@ export type StartupFinding =
       readonly missing: readonly number[];
       readonly standing: QuorumState;
     }
-  /** Hosts have the ids of other hosts. `wanted` is the id of the host's own server line. */
+  /** Some hosts have a myid that belongs to a different host. `wanted` is the id in the host's own server line. */
   | {
       readonly kind: "ids-moved";
       readonly hosts: readonly { readonly host: string; readonly id: number; readonly wanted: number }[];
     }
-  /** A server has the addresses of `peers` swapped, compared with where those servers listen. */
+  /** A server's configuration has the addresses of the servers in `peers` swapped. */
   | { readonly kind: "addresses-exchanged"; readonly peers: readonly number[] }
   /**
-   * A server runs with a different id than `file`, the id in its myid file. `changed`: the file was changed after
-   * startup. `elsewhere`: the file is older, so the server reads another file. `host` is "" if unknown.
+   * A server runs with a different id than its myid file contains. `file` is the id in the file. `how` is `changed` if
+   * the file was changed after startup, or `elsewhere` if the server must have read a different file. `host` is "" if
+   * unknown.
    */
   | {
       readonly kind: "id-not-read";
@@ -72,16 +75,20 @@ export type StartupFinding =
       readonly how: "changed" | "elsewhere" | "unknown";
     }
   /**
-   * The myid file is missing. `cut`: Java dropped the backslashes in dataDir. `swept`: dataDir is in a folder that the
-   * system cleans up. `variable`: the image writes myid from this variable into its own data folder.
+   * The myid file is missing. `cut` is true if Java dropped the backslashes in dataDir. `swept` is present if dataDir
+   * is in a temporary folder that the system cleans up. `variable` is the container variable for the id, if the image
+   * writes myid to a different folder.
    */
   | { readonly kind: "myid-missing"; readonly cut: boolean; readonly swept?: true; readonly variable?: string }
-  /** The myid file has no number. `field` is the pod field from which a manifest sets `variable`. */
+  /**
+   * The myid file does not contain a number. In Kubernetes, `field` is the pod field that the manifest assigns to the
+   * id variable `variable`.
+   */
   | { readonly kind: "myid-not-number"; readonly found: string; readonly variable?: string; readonly field?: string }
   | { readonly kind: "invalid-config"; readonly reason: string; readonly problem: SettingProblem }
   /**
-   * A server failed to start. `program` is the program that now has the process id in the pid file. `unfit` has the
-   * container's image, and the path at which it lacks ZooKeeper; each is "" if unknown.
+   * A server failed to start. `program` names an unrelated program whose process id is in the pid file. `unfit` is
+   * present if the container's `image` has no ZooKeeper at the expected `path`; each is "" if unknown.
    */
   | {
       readonly kind: "aborted";
@@ -108,12 +115,13 @@ export type StartupFinding =
       /** Present if the server is already serving, and was started a second time. */
       readonly serves?: true;
       /**
-       * The container's variable for the id. Present if it is not set, so that the server may have another server's id.
+       * The container's environment variable for the server id. Present if that variable is not set, in which case the
+       * server may be using another server's id.
        */
       readonly unset?: string;
       /**
-       * Present if all servers are containers of one compose file: their names, and the variables for the server list
-       * and the id.
+       * Present if all servers are containers in one Compose file. `names` lists the containers. `list` and `id` name
+       * the variables for the server list and the server id.
        */
       readonly services?: { readonly names: readonly string[]; readonly list: string; readonly id: string };
       /**

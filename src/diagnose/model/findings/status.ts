@@ -1,19 +1,25 @@
 /** Findings from responses to four-letter words and from the AdminServer. */
 export type StatusFinding =
   /**
-   * A server reports that it is not serving: it has no leader, or leads with leaderServes=no. If `isUp` is false, it
-   * may not be running at all. `hosts` has the servers whose id is unknown.
+   * A server reports that it is not serving: it has no leader, or it is the leader and has leaderServes=no. If `isUp`
+   * is false, the server may not be running at all. `hosts` lists the servers whose id is unknown.
    */
   | {
       readonly kind: "not-serving";
       readonly isUp: boolean;
       readonly hosts: readonly string[];
-      /** Present if the log shows that the server served a client, and then started again at this time with no error before. */
+      /**
+       * The time of the server's restart. Present if the server had served a client and then restarted without logging
+       * an error.
+       */
       readonly restartedAt?: string;
     }
   /** A pod or container is running, but is not ready. `hosts` has the servers whose id is unknown. */
   | { readonly kind: "not-ready"; readonly hosts: readonly string[] }
-  /** A leader reports `synced` followers, fewer than the other `voters`. `host` is the host that was queried. */
+  /**
+   * A leader reports that some followers are not synchronized. `synced` is the number of synchronized followers, and
+   * `voters` is the number of voting servers. `host` is the host that was queried.
+   */
   | {
       readonly kind: "followers-missing";
       readonly host: string;
@@ -21,8 +27,8 @@ export type StatusFinding =
       readonly voters: number;
     }
   /**
-   * At `zxid`, a server has `nodes` znodes, but the leader or most other servers have `usual`. `hosts` has the servers
-   * whose id is unknown.
+   * Servers with the same `zxid` have different numbers of znodes. This server has `nodes`, while the leader or most
+   * other servers have `usual`. `hosts` lists the servers whose id is unknown.
    */
   | {
       readonly kind: "znodes-differ";
@@ -36,7 +42,7 @@ export type StatusFinding =
       readonly kind: "no-answer";
       readonly hosts: readonly string[];
       readonly ports: readonly number[];
-      /** Whether the connections are dropped on the way, instead of refused. */
+      /** Whether the connections are dropped by the network, rather than refused by the host. */
       readonly blocked: boolean;
       /** Present if a running server reports that it is not serving, and the servers that respond are not a quorum. */
       readonly left?: { readonly sids: readonly number[]; readonly need: number; readonly of: number };
