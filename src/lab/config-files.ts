@@ -9,7 +9,10 @@ export type Member = Pick<Server, "sid" | "role" | "weight" | "group">;
 
 export type Ticks = Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
 
-/** Short ticks, so that a pause or a partition is noticed after 2.5 s. `initLimit` leaves time for a busy machine. */
+/**
+ * The default timing of lab servers. Ticks are short, so that the servers notice a pause or a partition after 2.5 s.
+ * `initLimit` is long enough for a busy machine.
+ */
 export const labTicks: Ticks = { tickTime: 500, initLimit: 20, syncLimit: 5 };
 
 /** The ports that are reserved for one server. */
@@ -21,7 +24,10 @@ export interface Ports {
   readonly admin: number;
   /** A port for an extra `secureClientPort` setting. */
   readonly secure: number;
-  /** The ports at which the other servers reach this one, if the ensemble has proxies. */
+  /**
+   * The ports of the proxies in front of this server. If the ensemble uses proxies, the other servers connect to these
+   * ports.
+   */
   readonly proxy: Pick<Ports, "quorum" | "election">;
 }
 
@@ -52,9 +58,9 @@ export function buildServerSettings(ports: Ports, { tickTime, initLimit, syncLim
 }
 
 /**
- * Returns the `server`, `group` and `weight` lines of zoo.cfg.
+ * Returns the `server`, `group` and `weight` lines of one server's zoo.cfg.
  *
- * @param portsOf returns the ports at which the reader of this zoo.cfg reaches a member
+ * @param portsOf returns the ports at which that server reaches a member
  */
 export function buildMemberLines(
   members: readonly Member[],
@@ -70,14 +76,17 @@ export function buildMemberLines(
     return `group.${id}=${sids.join(":")}`;
   });
   const weights = grouped.map(({ sid, weight = 1 }) => `weight.${sid}=${weight}`);
-  // Otherwise a server that is the only member runs standalone, without an election.
+  // Disable standalone mode. Without this setting, a single-member ensemble would start without an election.
   return ["standaloneEnabled=false", ...servers, ...groups, ...weights];
 }
 
 /** ZooKeeper's default log layout. */
 const layout = "%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n";
 
-/** Files that send the log to standard output, by name. An installation has either Log4j 1 or Logback. */
+/**
+ * Logging configurations that send a server's log to standard output, keyed by file name. Both are written, because a
+ * ZooKeeper installation uses either Log4j 1 or Logback.
+ */
 export const loggingFiles = {
   "log4j.properties": `log4j.rootLogger=INFO, console
 log4j.appender.console=org.apache.log4j.ConsoleAppender

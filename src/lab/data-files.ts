@@ -17,7 +17,7 @@ export function buildDataFiles({ currentEpoch, acceptedEpoch, snapshot, log }: D
   const files = new Map([
     ["currentEpoch", utf8(String(currentEpoch))],
     ["acceptedEpoch", utf8(String(acceptedEpoch))],
-    // A snapshot's zxid is only in its name.
+    // ZooKeeper reads a snapshot's zxid from the file name, so the content can always be the same.
     [`snapshot.${snapshot.toString(16)}`, buildEmptySnapshot()],
   ]);
   if (log[0] !== undefined) files.set(`log.${log[0].toString(16)}`, buildTransactionLog(log));
@@ -37,7 +37,7 @@ function buildEmptySnapshot(): Uint8Array {
   );
   const end = withLength("/");
   const body = concat(utf8("ZKSN"), int32(2), int64(-1), sessions, acls, ...nodes, end);
-  // Without the second end mark, the server ignores the snapshot and starts at zxid 0.
+  // Write the end marker again after the checksum. Without it, the server ignores the snapshot and starts at zxid 0.
   return concat(body, int64(adler32(body)), end);
 }
 
@@ -45,8 +45,8 @@ const logHeader = concat(utf8("ZKLG"), int32(2), int64(0));
 const endOfRecord = utf8("B");
 
 /**
- * Builds a transaction log (FileTxnLog.append). Each transaction sets the data of the root node, so that the log fits
- * the empty snapshot wherever it starts.
+ * Builds a transaction log (FileTxnLog.append). Each transaction only sets the data of the root node. The log is
+ * therefore valid on top of an empty snapshot, whatever its first zxid is.
  */
 function buildTransactionLog(zxids: readonly bigint[]): Uint8Array {
   const [session, cxid, time, version] = [int64(1), int32(0), int64(0), int32(0)];
@@ -66,7 +66,7 @@ export function parseLastLoggedZxid(log: Uint8Array): bigint {
   let last = 0n;
   for (let entry = logHeader.length; entry + recordOffset < log.length; ) {
     const end = entry + recordOffset + view.getUint32(entry + lengthOffset);
-    // The server preallocates the file with zeros.
+    // Stop at the first incomplete record. The server preallocates the file, so the rest is filled with zeros.
     if (log[end] !== endOfRecord[0]) break;
     last = view.getBigUint64(entry + zxidOffset);
     entry = end + 1;

@@ -1,4 +1,7 @@
-/** Simulates a scenario the way the lab would run it, to refuse it before any server starts. */
+/**
+ * Simulates a scenario as `zk-elect lab` would run it, so that an unsuitable scenario is rejected before any server
+ * starts.
+ */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import type { ResultEvent } from "../trace/format/events.ts";
 import { Simulation } from "../zookeeper/simulation/simulation.ts";
@@ -15,11 +18,13 @@ export function simulateEachStep(cluster: Cluster): ResultEvent[] {
 }
 
 /**
- * Returns the first reason why the lab would not run this scenario faithfully. The lab runs every step until the servers
- * have settled, and may change the zxids. If that changed the result, a different leader would be the lab's own doing.
+ * Returns the first reason why real servers would not reproduce the scenario, or undefined.
+ *
+ * The lab deviates from a scenario in two ways: it runs every step until the servers have settled, and it may change
+ * the zxids. The scenario is rejected if either deviation changes the simulated result.
  *
  * @param servers the servers with the zxids that the lab gives them
- * @param expected the scenario's own state after each step
+ * @param expected the state after each step of the unchanged scenario
  */
 export function checkLabRun(
   cluster: Cluster,
@@ -52,20 +57,25 @@ export function checkLabRun(
   return undefined;
 }
 
-/** Returns each server's state and, unless it is LOOKING or down, its leader. Equal strings mean equal results. */
+/**
+ * Serializes each server's state and leader, so that two results can be compared as strings. The leader of a LOOKING or
+ * down server is ignored.
+ */
 function rolesOf(result: ResultEvent | undefined): string {
   const roles = result?.servers.map(({ state, leader }) => [state, state !== "LOOKING" && state !== "DOWN" && leader]);
   return JSON.stringify(roles);
 }
 
-/** Returns whether the steps up to this index leave a server started. */
+/** Returns whether the scenario has server `sid` running after the step with this index. */
 function isMeantToRun({ leader, steps }: Cluster, sid: number, index: number): boolean {
   const kinds = steps.map(({ action }) => ("sids" in action && action.sids.includes(sid) ? action.kind : undefined));
   const last = kinds.slice(0, index + 1).findLast((kind) => kind !== undefined);
   return last === undefined ? leader !== null && !kinds.includes("start") : last !== "fail" && last !== "wipe";
 }
 
-/** Returns whether the lab would recognize this simulated state as settled. A server that has exited never is. */
+/**
+ * Returns whether the lab would treat a simulated state as settled. Returns false if a server in `active` has exited.
+ */
 function isSettled(cluster: Cluster, active: readonly Server[], result: ResultEvent | undefined, partition: Partition) {
   const servers = (result?.servers ?? []).filter(({ sid }) => active.some((server) => server.sid === sid));
   const learners = servers.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");

@@ -1,8 +1,9 @@
 /**
- * Plans how real servers get the state of a scenario that starts with a leader.
+ * Plans how to bring real servers into the initial state of a scenario that starts with a leader.
  *
- * Data files cannot give that state, because a new leader starts a new epoch and synchronizes its followers. So the lab
- * lets the wanted server win an election first, and then writes until each server has its zxid's counter.
+ * Writing data files is not enough, because a new leader starts a new epoch and synchronizes its followers. So the lab
+ * first lets the scenario's leader win an election. It then sends writes until each server's zxid has the counter from
+ * the scenario.
  */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import { sidsOf } from "../trace/cluster/sids.ts";
@@ -11,15 +12,18 @@ import type { Disk } from "./data-files.ts";
 import type { LabProblem } from "./lab-error.ts";
 import { canReach, formsQuorum } from "./settled.ts";
 
-/** The maximum number of writes in one step, or before the first step. More could outlast syncLimit. */
+/** The maximum number of writes in one step, or before the first step. More writes could take longer than syncLimit. */
 export const maxWrites = 2000;
 
 /** The election and the writes that come before the first step. */
 export interface Prelude {
   readonly leader: number;
-  /** The servers that start, with their disks before that election. */
+  /** The data of each server before the initial leader is elected, keyed by sid. Only these servers are started. */
   readonly disks: ReadonlyMap<number, Disk>;
-  /** Each batch of writes reaches fewer servers than the one before. */
+  /**
+   * The batches of writes that give the servers their zxids. `reach` lists the servers that receive a batch. Each batch
+   * reaches fewer servers than the previous batch.
+   */
   readonly writes: readonly { readonly count: number; readonly reach: readonly number[] }[];
 }
 
@@ -42,18 +46,22 @@ export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem
     (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
     log === undefined &&
     snapshot === undefined &&
-    // An observer receives only committed writes.
+    // An observer receives only committed writes, so a quorum must have the observer's zxid too.
     (role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid)));
   const impossible = running.filter((server) => !canFollow(server));
   return impossible.map(({ sid }) => ({ path: "servers", kind: "not-a-follower", sid, leader: leader.sid }));
 }
 
-/** Returns the prelude, and the servers with the zxids and epochs that they really have when the first step acts. */
+/**
+ * Plans the election and the writes that precede the first step (the "prelude"). Also returns the servers with the
+ * zxids and epochs that they will really have at the first step.
+ */
 export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelude; servers: Server[] } {
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // Without a write, a follower's zxid would depend on when it was synchronized.
+  // Add one write if any zxid has counter 0. Without a write, a follower's zxid would depend on when the follower
+  // synchronized.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {
     const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);
@@ -84,7 +92,10 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   return { prelude: { leader: leader.sid, disks, writes }, servers };
 }
 
-/** Returns whether the first step separates a server from the leader. Otherwise the server gets the writes it lacks. */
+/**
+ * Returns whether the first step separates server `sid` from the leader, by a crash or a partition. A server that stays
+ * connected catches up with the leader's writes.
+ */
 function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {
   const action = steps[0]?.action;
   if (action?.kind === "fail") return action.sids.includes(sid) || action.sids.includes(leader);

@@ -1,6 +1,6 @@
 /** The reasons why the lab cannot start or finish, as data. `locales/` has their messages. */
 
-/** A part of a scenario that real servers cannot be made to follow. */
+/** A reason why a scenario cannot be run on real servers. */
 export type Refusal =
   | { readonly kind: "other-protocol"; readonly protocol: string }
   | { readonly kind: "too-many"; readonly of: "servers" | "steps" | "writes"; readonly max: number }
@@ -9,20 +9,23 @@ export type Refusal =
   | { readonly kind: "election-epoch" | "large-epoch"; readonly sid: number }
   /** The initial leader's zxid would take more than `max` writes to reach. */
   | { readonly kind: "large-counter"; readonly max: number }
-  /** The step ends before the servers have settled, or the result depends on its exact length. */
+  /**
+   * A step's fixed duration cannot be reproduced: the step ends before the servers have settled, or the result depends
+   * on its exact duration.
+   */
   | { readonly kind: "exact-time"; readonly ms: number }
   | { readonly kind: "never-settles" }
-  /** The server's data cannot be that of a server that follows the initial leader. */
+  /** Server `sid` has data that a follower of the initial leader could not have. */
   | { readonly kind: "not-a-follower"; readonly sid: number; readonly leader: number }
   | { readonly kind: "leader-without-quorum" }
-  /** The zxids that real servers can be given lead to another result than the scenario's. */
+  /** The lab would have to change the scenario's zxids, and that would change the result. */
   | { readonly kind: "zxids-change-result" };
 
 export type LabProblem = (
   | Refusal
   | { readonly kind: "no-java" | "no-zookeeper" | "windows" | "no-ports" }
   | { readonly kind: "no-jars" | "folder-not-empty"; readonly folder: string }
-  /** `logLine` is the most telling line of the server's log. */
+  /** A server exited by itself. `logLine` is the line of its log that best explains why. */
   | { readonly kind: "server-exited"; readonly sid: number; readonly logLine: string }
 ) & {
   /** The top-level scenario field or the option that has the problem. */

@@ -40,7 +40,7 @@ function initialMessageLength(bytes: Uint8Array): number {
 
 /**
  * Replaces the sender's address in the InitialMessage that starts an election connection. A receiver with a higher sid
- * connects back to that address, so the original address would bypass the proxies.
+ * connects back to that address. With the original address, that connection would bypass the proxies.
  */
 export function replaceSenderAddress(bytes: Uint8Array, address: string): Uint8Array {
   return concat(bytes.subarray(0, addressOffset), withLength(address), bytes.subarray(initialMessageLength(bytes)));

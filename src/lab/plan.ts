@@ -17,16 +17,20 @@ export interface Plan {
   readonly settings: readonly string[];
   /** The disks to write before any server starts, by sid. Other servers start with an empty data folder. */
   readonly disks: ReadonlyMap<number, Disk>;
-  /** Present if the scenario starts with a leader. */
+  /** The election and writes that set up the initial leader. Present only if the scenario starts with a leader. */
   readonly prelude?: Prelude;
-  /** The zxid of each server when the first step acts. Empty if all of them are the scenario's. */
+  /** The zxid that each real server has at the first step. Empty if all zxids match the scenario. */
   readonly changedZxids: readonly { readonly sid: number; readonly zxid: bigint }[];
   readonly actions: readonly Action[];
   /** The simulation's leader before the first step, and after each step. */
   readonly simulatedLeaders: readonly (number | null)[];
 }
 
-/** @throws LabError with every reason why real servers cannot follow the scenario */
+/**
+ * Builds the plan for running a scenario on real servers.
+ *
+ * @throws LabError with the reasons why real servers cannot run the scenario
+ */
 export function planLab(cluster: Cluster): Plan {
   const leader = cluster.servers.find(({ sid }) => sid === cluster.leader);
   const unsupported = findUnsupported(cluster);
@@ -43,7 +47,8 @@ export function planLab(cluster: Cluster): Plan {
   const hasOwnTicks = (["tickTime", "initLimit", "syncLimit"] as const).some(
     (name) => cluster.timing[name] !== defaultTiming[name],
   );
-  // Only a pause or a partition has to wait for syncLimit. Otherwise a short limit only risks timeouts on a busy machine.
+  // Use a short syncLimit only if the servers must detect a pause or a partition. In other scenarios, a short limit
+  // would only risk timeouts on a busy machine.
   const needsTimeout = cluster.steps.some(({ action }) => action.kind === "pause" || action.kind === "partition");
   const defaultTicks = needsTimeout ? labTicks : { ...labTicks, syncLimit: labTicks.initLimit };
   const isChanged = servers.some(({ zxid }, index) => zxid !== cluster.servers[index]?.zxid);

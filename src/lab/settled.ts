@@ -25,10 +25,11 @@ export function formsQuorum(members: readonly Member[], sids: readonly number[])
 }
 
 /**
- * Returns the leader of a settled ensemble, null if it has settled without one, or undefined if it has not settled.
+ * Returns the leader of a settled ensemble. Returns null if the ensemble has settled without a leader, and undefined if
+ * it has not settled yet.
  *
- * With a leader, every server that can reach the leader is connected to it, and all others are LOOKING. Without one,
- * all servers are LOOKING and none can reach a quorum.
+ * Settled with a leader: every server that can reach the leader is connected to it, and all other servers are LOOKING.
+ * Settled without a leader: all servers are LOOKING, and none can reach a quorum.
  *
  * @param active the servers that are running and not paused
  */
@@ -73,7 +74,10 @@ export function parsePeerStatus(sid: number, log: string): PeerStatus {
   return { sid, state, learners: [...learners.values()] };
 }
 
-/** Returns whether the last Zab phase in a log is not broadcast. Releases before 3.6 log no phases. */
+/**
+ * Returns whether a server's log shows that it is still in a Zab phase before broadcast. Returns false for releases
+ * before 3.6, which do not log the phases.
+ */
 export function isBeforeBroadcast(log: string): boolean {
   const last = log.match(/ - Peer state changed: .*/g)?.at(-1);
   return last !== undefined && !last.endsWith(" - broadcast");

@@ -5,7 +5,7 @@ import { epochOf } from "../zxid.ts";
 import { maxWrites } from "./initial-leader.ts";
 import type { LabProblem } from "./lab-error.ts";
 
-/** Each server is a JVM that needs about 100 MB of memory. */
+/** The maximum number of servers in a lab. Each server is a JVM that needs about 100 MB of memory. */
 const maxServers = 12;
 const maxSteps = 100;
 /** Java compares zxids as signed numbers, so an epoch must stay well below 2^31. */
@@ -33,7 +33,8 @@ export function findUnsupported(cluster: Cluster): LabProblem[] {
 
 function checkServer({ sid, zxid, acceptedEpoch, electionEpoch }: Server, hasLeader: boolean): LabProblem[] {
   if (Math.max(epochOf(zxid), acceptedEpoch) > maxEpoch) return [{ path: "servers", kind: "large-epoch", sid }];
-  // The election of an initial leader has number 1.
+  // Real servers start with election epoch 0, or 1 after electing the initial leader. The lab cannot set a higher
+  // value.
   return electionEpoch > (hasLeader ? 1 : 0) ? [{ path: "servers", kind: "election-epoch", sid }] : [];
 }
 

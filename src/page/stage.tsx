@@ -19,7 +19,7 @@ interface Props {
   readonly isPlaying: boolean;
   /** The selected server, in the form that the URL uses: a sid or a column heading. */
   readonly server: string | undefined;
-  /** A warning to show if the URL has a problem. */
+  /** A warning to show if some of the changes in the URL could not be applied. */
   readonly notice: string | undefined;
   readonly onScene: (index: number) => void;
   readonly onServer: (server: string | undefined) => void;

@@ -13,7 +13,8 @@ const signals = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"] as const;
 export function registerCleanup(cleanup: Cleanup): () => void {
   const onExit = () => cleanup.disposeNow();
   const onSignal = (signal: NodeJS.Signals) => {
-    // `dispose` unregisters this handler. The second signal then ends the program in the way that a shell expects.
+    // Clean up, and then raise the signal again. `dispose` has unregistered this handler by then, so the signal ends
+    // the program as a shell expects.
     void cleanup.dispose().finally(() => process.kill(process.pid, signal));
   };
   process.on("exit", onExit);

@@ -18,7 +18,7 @@ export function sendFourLetterWord(port: number, word: string): Promise<string> 
   });
 }
 
-/** A session that sends a number of writes at once. */
+/** A ZooKeeper client session that sends `count` writes at once. */
 export class Writer {
   readonly #socket: Socket;
   readonly #count: number;
@@ -28,7 +28,7 @@ export class Writer {
   constructor(port: number, count: number) {
     this.#count = count;
     this.#socket = connect({ host: loopback, port }, () => this.#socket.write(buildConnectRequest()));
-    // After an error the writes never complete, which the caller's timeout reports.
+    // Ignore socket errors. The writes then never complete, and the caller reports a timeout.
     this.#socket.on("error", () => {}).on("data", (bytes) => this.#receive(bytes));
   }
 

@@ -30,8 +30,8 @@ export interface EnsembleOptions {
   readonly members: number | readonly Member[];
   readonly ticks?: Ticks;
   /**
-   * Whether the servers reach each other through proxies. `partition`, `hold` and the `reach` of a write need them.
-   * Without proxies, all servers have the same `server.N` lines.
+   * Whether the servers connect to each other through proxies. `partition`, `hold` and the `reach` parameter of `write`
+   * require proxies. Without proxies, all servers have the same `server.N` lines.
    */
   readonly proxied?: boolean;
   /** Returns extra lines for a server's zoo.cfg. They override the lab's own, which are in `buildServerSettings`. */
@@ -50,9 +50,12 @@ export interface EnsembleOptions {
 }
 
 const pollEveryMs = 25;
-/** The time that any wait may take in addition to ZooKeeper's own timeouts. JVMs start slowly on a busy machine. */
+/**
+ * How long to wait for the servers beyond ZooKeeper's own timeouts, in ms. It is long because JVMs start slowly on a
+ * busy machine.
+ */
 const patienceMs = 90_000;
-/** The time that LOOKING servers without a quorum get to exchange their votes. */
+/** If no quorum is possible, how long the LOOKING servers are given to exchange votes, in ms. */
 const voteExchangeMs = 300;
 
 export class Ensemble {
@@ -106,7 +109,7 @@ export class Ensemble {
   }
 
   #createFiles(): void {
-    // Not recursive: Node.js would loop forever on a path in /proc.
+    // Do not use `recursive: true`, because Node.js would then loop forever if the path is under /proc.
     if (this.#options.keep === undefined) fs.mkdirSync(this.folder, { mode: 0o700 });
     else if (!fs.existsSync(this.folder)) fs.mkdirSync(this.folder);
     for (const [name, text] of Object.entries(loggingFiles)) fs.writeFileSync(join(this.folder, name), text);
@@ -136,7 +139,10 @@ export class Ensemble {
     });
   }
 
-  /** Rewrites a server's zoo.cfg. `lines` replace the member lines, so an empty list makes the server standalone. */
+  /**
+   * Rewrites a server's zoo.cfg. `lines` replaces the `server.N`, `group` and `weight` lines. An empty list makes the
+   * server standalone.
+   */
   configure(sid: number, lines: readonly string[] = this.memberLines(sid)): void {
     const server = this.server(sid);
     const own = buildServerSettings(server.ports, this.#options.ticks ?? labTicks);
@@ -144,7 +150,10 @@ export class Ensemble {
     fs.writeFileSync(server.configFile, `${all.join("\n")}\n`);
   }
 
-  /** Starts or restarts servers without waiting for them. Use it for a standalone server, or one that is meant to exit. */
+  /**
+   * Starts or restarts servers without waiting for an election. Use this method for a standalone server, or for a
+   * server that is expected to exit.
+   */
   async launch(sids: readonly number[]): Promise<void> {
     this.#checkNotDisposed();
     const opened = await Promise.all(sids.map((sid) => this.#proxies?.open(sid)));
@@ -154,8 +163,8 @@ export class Ensemble {
   }
 
   /**
-   * Starts or restarts servers, and waits until each has begun an election. JVMs start up to a second apart, so the
-   * proxies hold their votes back until all of them are ready.
+   * Starts or restarts servers, and waits until each has begun an election. The JVMs start up to a second apart, so the
+   * proxies delay the servers' votes until all the servers are ready.
    */
   async start(sids: readonly number[]): Promise<void> {
     const release = this.#proxies?.hold((_, from, to) => sids.includes(from) || sids.includes(to));
@@ -169,7 +178,7 @@ export class Ensemble {
 
   /** Crashes servers with SIGKILL, and waits until they are gone. Traffic that the proxies hold for them is lost. */
   async kill(sids: readonly number[]): Promise<void> {
-    // Freeze them all first, so that none of them sees another one die.
+    // Pause all these servers first, so that none of them can react to the crash of another.
     this.pause(sids);
     for (const sid of sids) this.#proxies?.crash(sid);
     await Promise.all(sids.map((sid) => this.server(sid).kill()));
@@ -197,23 +206,26 @@ export class Ensemble {
     this.#endPartition();
   }
 
-  /** Holds back the traffic that `hold` selects, and returns the function that delivers it. */
+  /**
+   * Delays the traffic between servers that the predicate `hold` selects. Returns a function that releases the traffic.
+   */
   hold(hold: Hold): () => void {
     if (!this.#proxies) throw new Error("holding back traffic needs an ensemble with the option `proxied`");
     return this.#proxies.hold(hold);
   }
 
   /**
-   * Writes through the leader of a settled ensemble. Each write takes one zxid. Without a leader, it does nothing.
+   * Sends `count` writes to the leader of a settled ensemble. Each write uses one zxid. Does nothing if there is no
+   * leader.
    *
-   * @param reach if given, waits only until these servers and the leader have logged the writes, and not for a commit.
-   * Use `hold` to keep the writes from the other servers.
+   * @param reach if given, the method does not wait for a commit. It waits only until these servers and the leader have
+   * logged the writes. Use `hold` to keep the writes from reaching the other servers.
    */
   async write(count: number, reach?: readonly number[]): Promise<void> {
     const status = this.#readStatuses().find(({ state }) => state === "LEADING");
     if (!status || count === 0) return;
     const leader = this.server(status.sid);
-    // A new leader has logged nothing in its epoch, but `srvr` shows the start of that epoch.
+    // Ask `srvr` for the current zxid too, because a new leader's transaction log has no entry in the new epoch yet.
     const shown = await this.waitFor("the leader's zxid", async () => /^Zxid: (\w+)/m.exec(await leader.ask("srvr")));
     const [committed, logged] = [BigInt(shown[1] ?? 0), leader.readLastLoggedZxid()];
     const last = (logged > committed ? logged : committed) + BigInt(count);
@@ -299,7 +311,10 @@ export class Ensemble {
     return this.servers.filter(({ condition }) => condition === "running").map((server) => server.readStatus());
   }
 
-  /** Returns whether the servers serve clients, and have logged that they do. A server logs it a moment later. */
+  /**
+   * Returns whether the servers are serving clients, according to both `srvr` and their logs. The log line appears a
+   * moment after a server starts serving.
+   */
   async #areServing(sids: readonly number[]): Promise<boolean> {
     if (sids.some((sid) => isBeforeBroadcast(this.server(sid).readLog("latest")))) return false;
     for (const sid of sids) {

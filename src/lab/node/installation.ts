@@ -12,7 +12,10 @@ export interface Installation {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Debian's libzookeeper-java. The manifest of the first jar names the other libraries, except for logging. */
+/**
+ * The class path for Debian's package libzookeeper-java. The manifest of zookeeper.jar refers to all other libraries,
+ * except those for logging.
+ */
 const debianJars = ["zookeeper", "slf4j-log4j12", "log4j-1.2"].map((name) => `/usr/share/java/${name}.jar`);
 
 /**

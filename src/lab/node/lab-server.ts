@@ -18,15 +18,15 @@ export class LabServer {
   /** The working directory of the process. It contains `configFile`, `logFile` and `dataDir`. */
   readonly folder: string;
   readonly configFile: string;
-  /** The standard output and standard error of all the server's processes. */
+  /** The file that collects the server's standard output and standard error, across restarts. */
   readonly logFile: string;
   /** The folder with `myid` and `version-2`. */
   readonly dataDir: string;
-  /** `exited` means that the process ended without being killed. */
+  /** The state of the server's process. `exited` means that the process ended without being killed. */
   #condition: "down" | "running" | "paused" | "exited" = "down";
   #process: ChildProcess | undefined;
   #ended: Promise<unknown> = Promise.resolve();
-  /** The position in `logFile` at which the latest process started. */
+  /** The offset in `logFile` at which the output since the latest start begins. */
   #logOffset = 0;
 
   constructor(sid: number, labFolder: string, ports: Ports) {

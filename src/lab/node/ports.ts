@@ -5,8 +5,8 @@ import { loopback, type Ports } from "../config-files.ts";
 import { LabError } from "../lab-error.ts";
 
 /**
- * A server binds its quorum port only while it leads, so the port must stay free in between. These ports are below the
- * range from which the system picks ports for outgoing connections.
+ * The ports that labs use, divided into blocks. They are below the system's range for outgoing connections, so that no
+ * such connection takes one. This matters because a server binds its quorum port only while it leads.
  */
 const range = { first: 10_000, blocks: 200, blockSize: 100 };
 const portsPerServer = 7;

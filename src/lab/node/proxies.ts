@@ -12,7 +12,10 @@ export type Hold = (channel: Channel, from: number, to: number) => boolean;
 const quorumRetryMs = 2000;
 const retryEveryMs = 20;
 
-/** One direction of a connection: the bytes and the close that have not been delivered yet. */
+/**
+ * The undelivered data in one direction of a proxied connection. `isClosed` is true if the sender has closed the
+ * connection.
+ */
 interface Pending {
   bytes: Uint8Array;
   isClosed: boolean;
@@ -29,13 +32,16 @@ interface Connection {
   callee: Socket | undefined;
   readonly forward: Pending;
   readonly backward: Pending;
-  /** True after one of the two servers has crashed. No more bytes are delivered, only the close. */
+  /**
+   * True after either server has crashed. The proxy then drops all data, and passes on only the closing of the
+   * connection.
+   */
   isLost: boolean;
 }
 
 /**
- * One proxy in front of each server's election port and quorum port. A proxy holds back bytes and closes while a hold
- * applies, and delivers them afterwards, as TCP does after a partition.
+ * The TCP proxies in front of each server's election port and quorum port. A proxy can delay data and the closing of a
+ * connection, and deliver both later, as TCP does after a partition.
  */
 export class Proxies {
   readonly #ports: ReadonlyMap<number, Ports>;
@@ -65,7 +71,7 @@ export class Proxies {
     return !(await Promise.all(opened.map(({ isListening }) => isListening))).includes(false);
   }
 
-  /** Adds a hold, and returns the function that ends it. */
+  /** Delays the traffic that the predicate `hold` selects. Returns a function that releases the traffic. */
   hold(hold: Hold): () => void {
     this.#holds.add(hold);
     return () => {

@@ -38,7 +38,8 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
         leaders.push(leader);
         continue;
       }
-      // As in the simulation, a fault acts before the writes that were held back arrive, so that it can drop them.
+      // For a crash, pause or partition, release the delayed writes only after the fault. The fault can then drop those
+      // writes, as in the simulation.
       const isFault = action.kind === "fail" || action.kind === "pause" || action.kind === "partition";
       if (!isFault) release();
       await perform(ensemble, action);
@@ -51,16 +52,20 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
   }
   const logs = ensemble.servers.map((server) => ({
     file: relative(ensemble.folder, server.logFile),
-    // A running server may be in the middle of a line.
+    // Drop an incomplete last line, which a running server may still be writing.
     text: server.readLog().replace(/(?<=^|\n)[^\n]+$/, ""),
     preludeLines: preludeLines.get(server.sid) ?? 0,
   }));
   return { leaders, logs: logs.filter(({ text }) => text !== "") };
 }
 
-/** Elects the initial leader and gives each server its zxid. Returns the function that lets lagging servers catch up. */
+/**
+ * Elects the initial leader, and sends the writes that give each server its zxid. Returns a function that releases the
+ * delayed writes, so that lagging servers catch up.
+ */
 async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude): Promise<() => void> {
-  // The leader has the best vote. It could still lose if it were slow, so at first the others hear only the leader.
+  // Block all links except those of the intended leader until it is elected. It has the best vote, but could lose by
+  // starting slowly.
   const openAllLinks = ensemble.hold((_, from, to) => from !== leader && to !== leader);
   await ensemble.start([...disks.keys()]);
   await ensemble.waitFor("the first election", () => ensemble.server(leader).readStatus().state === "LEADING");
@@ -77,7 +82,10 @@ async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude
   };
 }
 
-/** Lets only `reach` log some writes, and holds back their acknowledgements. Returns the function that delivers all. */
+/**
+ * Sends writes that are logged but not committed. Only the leader and the servers in `reach` log them, and the
+ * acknowledgements are delayed. Returns a function that releases all delayed traffic.
+ */
 async function writeWithoutCommit(ensemble: Ensemble, leader: number | null, count: number, reach: readonly number[]) {
   const release = ensemble.hold(
     (channel, from, to) => channel === "quorum" && (from !== leader || !reach.includes(to)),

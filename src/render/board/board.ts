@@ -72,8 +72,8 @@ export interface AdoptedVote {
   /** The comparison that decided between the two votes, such as `zxid 8 > 7`. */
   readonly why: string;
   /**
-   * Whether the replaced vote was the best among the votes that lost on the same field (epoch, zxid or sid). Pictures
-   * highlight this comparison.
+   * Whether this was the closest comparison. Several servers may adopt the same vote because of the same field, such as
+   * the zxid. The closest is the server whose old vote had the highest value in that field.
    */
   readonly closest: boolean;
 }

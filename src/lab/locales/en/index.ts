@@ -56,9 +56,12 @@ const simulated = (leader: number | null) => (leader === null ? "no server does"
 
 export const texts = {
   problem: describeProblem,
-  /** Names a step as the place of a problem. */
+  /** The location of a problem in an error message, such as "step 2". */
   step: (number: number) => `step ${number}`,
-  /** `zxids` is a list such as `S1 1:8, S2 1:7`. */
+  /**
+   * A note that the real servers got other zxids than the scenario specifies. `zxids` is a list such as `S1 1:8, S2
+   * 1:7`.
+   */
   changedZxids: (zxids: string) => `note: a real leader writes in its own epoch, so the zxids are ${zxids}`,
   prelude: (servers: number, leader: number) => `Starting ${plural(servers, "server")} with S${leader} as the leader`,
   waiting: (seconds: number) => `waiting for the servers: ${seconds} s`,
@@ -70,7 +73,10 @@ export const texts = {
     `After step ${step}, ${leads(real)} on the real servers, but in the simulation ${simulated(expected)}.`,
   timing: "The votes follow the algorithm, so the likely cause is timing. Another run may differ.",
   contradiction: "The real logs contradict the model. Please report this, with the files that --keep DIR saves.",
-  /** `step` is 1-based, or 0 for the election of the initial leader. */
+  /**
+   * The verdict if the servers did not settle in time. `step` starts at 1, and is 0 for the election of the initial
+   * leader.
+   */
   unfinished: (step: number) =>
     `The servers did not settle ${step === 0 ? "under the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,
   kept: (folder: string) => `configurations, data and logs are in ${folder}`,
