@@ -20,11 +20,11 @@ export interface WonElection {
   readonly decide: EventAtLine<DecideEvent>;
   readonly standings: ReadonlyMap<number, VoteTracker>;
   readonly reach: NetworkReach;
-  /** For each server, by sid: the first vote for itself that it cast after this election was decided. */
+  /** Maps each sid to the first initial vote that the server cast after this election was decided. */
   readonly later: ReadonlyMap<number, EventAtLine<VoteEvent>>;
   /**
-   * Set if the elected leader later stopped leading, and then learned from other servers that it is still their leader:
-   * that decision.
+   * The `decide` event in which this leader resumed leading. Set only if it stopped, and then learned that other
+   * servers still follow it.
    */
   readonly returned?: EventAtLine<DecideEvent>;
 }
@@ -34,13 +34,10 @@ export interface NetworkReach {
   /** The groups of the current partition; null if there is none. */
   readonly groups: readonly (readonly number[])[] | null;
   readonly partitioned: number;
-  /**
-   * Which individual network links are cut. `linksCut` is the trace line of the last scenario step that cut one, or 0
-   * if they were cut from the start.
-   */
+  /** The network links that are cut. `linksCut` is the trace line of the last `cut` step, or 0 if there was none. */
   readonly links: NetworkSplit;
   readonly linksCut: number;
-  /** For each paused server, by sid: the trace line of the scenario step that paused it. */
+  /** Maps each paused server's sid to the trace line of the scenario step that paused it. */
   readonly paused: ReadonlyMap<number, number>;
 }
 
@@ -57,15 +54,12 @@ interface Election extends WonElection {
 export class ElectionTracker {
   #header: Header;
   readonly #standings = new Map<number, VoteTracker>();
-  /**
-   * For each current leader, by sid: the election that it won. `#former` holds elections of servers that stopped
-   * leading.
-   */
+  /** Maps each current leader's sid to the election that it won. `#former` is the same map for former leaders. */
   readonly #elections = new Map<number, Election>();
   readonly #former = new Map<number, Election>();
   /**
-   * For each server, by sid: the first trace line from which its state is known. Real logs may not show it from the
-   * start.
+   * Maps each sid to the first trace line at which that server's state is known. Real logs may not show the state from
+   * the start.
    */
   readonly #knownFrom = new Map<number, number>();
   #reach: NetworkReach;
@@ -127,7 +121,7 @@ export class ElectionTracker {
   }
 
   /**
-   * Returns true if the logs do not show the server's state just after this trace line. Call it after the last event.
+   * Checks whether a server's state is unknown just after this trace line. Valid only after all events have been added.
    */
   isUnknownAt(sid: number, line: number): boolean {
     const known = this.#knownFrom.get(sid);
@@ -168,8 +162,8 @@ export class ElectionTracker {
   }
 
   /**
-   * Records that a server chose a leader. The leader's own decision describes its election; a follower's is used only
-   * until then, or if the leader's is missing.
+   * Records that a server chose a leader. An election is described by the leader's own decision if possible, and
+   * otherwise by a follower's decision.
    */
   #decided(decide: EventAtLine<DecideEvent>): void {
     const { sid, leader, via, electionEpoch } = decide.event;
@@ -177,7 +171,7 @@ export class ElectionTracker {
     if (via === "quorum") this.#hasElected = true;
     const known = this.#elections.get(leader);
     if (sid !== leader) {
-      // A follower's decision is not a new election if its leader has led all along and the follower only lost contact.
+      // A follower may decide again after it lost contact with a leader that kept leading. That is not a new election.
       const leads = known?.certain === true || this.#leadsSince(leader, electionEpoch);
       const isNew = !leads && known?.decide.event.electionEpoch !== electionEpoch;
       if (via === "quorum" && isNew) this.#won(decide, false);
@@ -197,8 +191,8 @@ export class ElectionTracker {
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // In logs, compare electionEpochs: followers' decisions from the same election may appear after the leader is first
-    // seen leading.
+    // In real logs, a follower's decision can appear after the leader is already LEADING. Compare electionEpochs to see
+    // whether both belong to one election.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

@@ -1,12 +1,12 @@
-/** Which server leads at the end of a trace. Every view and both explanations get the answer from here. */
+/** Determines which server leads at the end of a trace. All output formats use this module, so that they agree. */
 
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { ElectionTracker } from "./election-tracker.ts";
 import type { VoteTracker } from "./vote-tracker.ts";
 
 /**
- * Returns the leader at the end of a trace, or null. For real logs, it may be a leader whose quorum the logs do not
- * show.
+ * Returns the leader at the end of a trace, or null. For real logs, a LEADING server is returned even if the logs do
+ * not show its quorum.
  */
 export function findFinalLeader(tracker: ElectionTracker): number | null {
   const { result, header } = tracker;
@@ -16,7 +16,7 @@ export function findFinalLeader(tracker: ElectionTracker): number | null {
 
 /** Returns the server that is LEADING. If there are several, it returns the one that decided last. */
 function findLeaderByStates(tracker: ElectionTracker): number | null {
-  // In real logs, ignore a server that never changes state: nothing shows that it is still in its initial state.
+  // In real logs, ignore a server without `state` events. Its state from the trace header may be outdated.
   const isShown = ({ changed }: VoteTracker) => changed !== undefined || tracker.header.source === "simulation";
   const leading = [...tracker.standings.values()].filter((one) => one.state === "LEADING" && isShown(one));
   const decidedAt = ({ sid, changed }: VoteTracker) => tracker.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
@@ -36,15 +36,15 @@ export function isFollowedByQuorum({ header, standings }: ElectionTracker, leade
 }
 
 /**
- * Returns true if a quorum may follow `leader` at the end of real logs, as far as they show. Servers whose state or
- * leader is unknown count as its followers.
+ * Checks whether `leader` could have a quorum at the end of real logs. Servers with an unknown state or an unknown
+ * leader are counted as followers.
  *
- * @param leader null for any server that the logs do not rule out as leader
+ * @param leader the leader to check, or null to check whether any server could be leading
  */
 export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): boolean {
   const { header, standings } = tracker;
   if (header.source !== "log") return false;
-  // If the leader is not in the known member list, it uses a different list, so its quorum cannot be ruled out.
+  // A leader outside the known member list must be using another list, so it may have a quorum there.
   if (leader !== null && !header.cluster.servers.some(({ sid, member }) => sid === leader && member !== false))
     return true;
   const isUnknown = (sid: number) => tracker.isUnknownAt(sid, Number.POSITIVE_INFINITY);
@@ -52,13 +52,12 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
     leader === null ? isUnknown(sid) || standings.get(sid)?.state === "LEADING" : sid === leader;
   const possible = [...standings.values()].filter(({ sid, state, changed, decision }) => {
     if (isUnknown(sid) || mayLead(sid)) return true;
-    // Still count a follower that seems to have crashed if its leader has served. Logs show crashes only indirectly,
-    // and a leader that had really lost its quorum would log that.
+    // Logs show crashes only indirectly, so still count a follower that seems to have crashed, if the leader has
+    // started serving. A leader that really lost its quorum would have logged that.
     const isGone = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
     if (isGone) return leader !== null && standings.get(leader)?.hasServed === true;
     const chosen = changed ? decision?.event.leader : header.cluster.leader;
-    // After a reconfiguration, any follower may follow this leader, because servers switch to it without a logged
-    // decision.
+    // After a reconfiguration, count every follower. Servers switch to the new leader without logging a decision.
     return state === "FOLLOWING" && (chosen == null || mayLead(chosen) || tracker.hasChangedMembers);
   });
   const support = supportOf(

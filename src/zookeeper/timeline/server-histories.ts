@@ -31,7 +31,8 @@ interface Role {
   readonly leader: number | null;
   readonly serves: boolean;
   /**
-   * The index of the trace event in which the server last became LOOKING, or -1. Its votes before that no longer count.
+   * The index of the trace event in which the server last became LOOKING, or -1. Earlier votes belong to an old
+   * election.
    */
   readonly lookedAt: number;
 }
@@ -43,7 +44,7 @@ interface Role {
 export class ServerHistories {
   readonly #view: ZooKeeperView;
   readonly #roles: ServerTimeline<Role>;
-  /** For each server, by sid: the indexes of its `vote` events in the trace, ascending. */
+  /** Maps each sid to the indexes of that server's `vote` events, in ascending order. */
   readonly #votes = new Map<number, number[]>();
 
   constructor(view: ZooKeeperView) {
@@ -118,8 +119,8 @@ function roleAfter(
     case "state":
       if (event.to === "LOOKING") return { leader: null, serves: false, lookedAt: index };
       if (event.reason !== "heard") return role;
-      // The log shows this state but not how it was reached. Assume that such a leader already serves clients. A
-      // follower's leader is unknown unless it has just decided.
+      // The logs show the server in this state, but not how it got there. Assume that a LEADING server is already
+      // serving. Keep the known leader only if the server was just LOOKING.
       return { ...role, serves: event.to === "LEADING", leader: event.from === "LOOKING" ? role.leader : null };
     case "decide":
       return { ...role, leader: event.leader };

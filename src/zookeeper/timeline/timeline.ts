@@ -22,7 +22,10 @@ import { type ServerActivity, ServerHistories, votersOf } from "./server-histori
 import { isElectionUnfinished } from "./unfinished-election.ts";
 import { findUnknownStretches, type UnknownStretch } from "./unknown-stretches.ts";
 
-/** What a server is doing, or `unknown` if the logs do not show it. Unknown never means off, down or not leading. */
+/**
+ * What a server is doing, or `unknown` if the logs do not show it. A server in an unknown state may be running, or even
+ * leading.
+ */
 export type ServerSituation = ServerActivity | { readonly kind: "unknown" };
 
 /** Two or more servers are LEADING at the same time, for 1 ms or longer. A paused server does not count. */
@@ -49,8 +52,8 @@ export type Outcome =
       readonly kind: "leader";
       readonly leader: number;
       /**
-       * Whether a quorum follows the final leader. "unknown": the logs do not show it. "missing": too many servers are
-       * known not to follow it, so it was elected but cannot serve.
+       * Whether a quorum follows the final leader. "unknown" means that the logs do not show it. "missing" means that
+       * the leader has too few followers to serve.
        */
       readonly quorum: "shown" | "unknown" | "missing";
     }
@@ -72,7 +75,7 @@ export class Timeline {
   #service: OutageSummary | undefined;
   #outcome: Outcome | undefined;
 
-  /** Use `timelineOf`, which returns the same timeline for the same view. */
+  /** Do not call this directly. Use `timelineOf`, which caches one timeline per trace view. */
   constructor(view: ZooKeeperView) {
     this.view = view;
     this.end = view.trace.events.length;
@@ -120,8 +123,8 @@ export class Timeline {
   }
 
   /**
-   * Given a server's decision on a leader, returns the sorted sids that voted for that leader: those whose votes the
-   * deciding server counted, and other running servers that had cast the same vote in that election.
+   * Returns the sorted sids of all servers that voted for the leader in this `decide` event. This includes servers that
+   * cast the same vote but had not been counted yet.
    */
   votersFor({ event, index }: Occurrence<DecideEvent>): number[] {
     const others = [...votersOf(this.view.clusterAt(index))].filter((sid) => {
@@ -173,8 +176,8 @@ export class Timeline {
       const moment = (began?.index ?? -1) + 1;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
-        // Count an unreachable leader only if it later logs that it stopped leading. Otherwise it may have crashed,
-        // which leaves no log line.
+        // A leader that has gone silent may have crashed without a log line. Count it only if its log later shows that
+        // it stopped leading.
         if (kind === "silent") return one.ended !== undefined;
         return kind === "leads" || kind === "elected";
       });
@@ -196,8 +199,8 @@ export class Timeline {
       if (silent) for (const { sid } of silent) tracker.silence(sid);
     });
     tracker.finish();
-    // Report an ongoing outage only if the trace's result says there is no leader. A truncated trace does not show how
-    // it continued, and a leader whose log is missing may already be serving.
+    // Report an ongoing outage only if the trace's result line says that there is no leader. Otherwise the trace may be
+    // truncated, or a leader with a missing log may be serving.
     return { outages: tracker.outages, isLost: tracker.isLost && result?.leader === null };
   }
 

@@ -5,8 +5,8 @@ import type { Header, ServerState, TraceServer } from "../../trace/format/events
 import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 
 /**
- * An election without a vote change for this long, in ms, is stuck. Normally votes settle sooner, and servers decide
- * 200 ms later.
+ * An election counts as stuck after this many ms without a vote. A normal election ends about 200 ms after the last
+ * vote.
  */
 const stuckMs = 2000;
 
@@ -22,7 +22,7 @@ interface End {
 export function endsMidElection({ source, cluster }: Header, { t, lastVote, states }: End): boolean {
   if (source !== "log" || lastVote === undefined || t - lastVote > stuckMs) return false;
   if (![...states.values()].includes("LOOKING")) return false;
-  // Treat a server as down only if the logs show that. One that appears in no log may be running.
+  // Treat a server as down only if the logs show that. A server that appears in no log may be running.
   const isDown = ({ sid, state, inferred = [] }: TraceServer) =>
     (states.get(sid) ?? (inferred.includes("zxid") ? undefined : state)) === "DOWN";
   const others = cluster.servers.filter((server) => !isDown(server)).map(({ sid }) => sid);

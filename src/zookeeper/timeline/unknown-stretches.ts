@@ -7,8 +7,8 @@ import type { ZooKeeperView } from "../../trace/view/zookeeper-view.ts";
 export interface UnknownStretch {
   readonly sid: number;
   /**
-   * Why the server's state is unknown. "no-events": the trace never shows it. "before-log": the server was already
-   * running when the logs first show it. "gap": its state changed, and the change is not in the trace.
+   * Why the server's state is unknown. "no-events": the server has no state events. "before-log": the server was
+   * already running when its log begins. "gap": a state change is missing from the trace.
    */
   readonly reason: "no-events" | "before-log" | "gap";
   /** The first event index at which the server's state is unknown. `to` is the last one, inclusive. */
@@ -19,8 +19,8 @@ export interface UnknownStretch {
 }
 
 /**
- * Finds where logs do not show a server's state. The trace format has no unknown state: the header lists such a server
- * as DOWN, and its first `state` event comes from DOWN with a reason other than a start.
+ * Finds the ranges of a trace in which a server's state is unknown. The trace format has no "unknown" state, so such a
+ * server appears as DOWN. The sign is a first `state` event that leaves DOWN without a start.
  */
 export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
   const { header, events } = view.trace;
@@ -37,8 +37,8 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // The unknown range starts two indexes after the server's last event, because its state just after that event
-        // is known.
+        // Index i means "just before event i". The state just after the server's last event (index + 1) is still known,
+        // so the unknown range starts at index + 2.
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }

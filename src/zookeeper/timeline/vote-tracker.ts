@@ -34,8 +34,8 @@ export class VoteTracker {
   tally: EventAtLine<TallyEvent> | undefined;
   decision: EventAtLine<DecideEvent> | undefined;
   /**
-   * True if the server has started serving clients since its last state change, or was already in its state when first
-   * seen in a log.
+   * True if the server has started serving clients in its current state. Also assumed if the logs do not show how the
+   * server reached that state.
    */
   hasServed = false;
   /** The server's initial vote and last vote in its previous election. */
@@ -43,8 +43,8 @@ export class VoteTracker {
     | { readonly initial: EventAtLine<VoteEvent> | undefined; readonly vote: EventAtLine<VoteEvent> | undefined }
     | undefined;
   /**
-   * The votes of this server that the network lost in the current election: for each recipient's sid, the trace line of
-   * the first one.
+   * Maps each recipient's sid to the trace line of the first vote that the network lost on the way there, in the
+   * current election.
    */
   lost: ReadonlyMap<number, number> = new Map();
 

@@ -67,7 +67,7 @@ const epochNames = [
   ...["周期", "週期", "leader 周期", "leader 週期"],
 ];
 
-/** Search keywords in all languages, by the id of the rule, question or misconception that they find. */
+/** Maps the id of each rule, question or misconception to extra search keywords, in all languages. */
 const otherNames: Readonly<Record<string, readonly string[]>> = {
   majority: ["quorum", "more than half", "过半", "過半"],
   odd: ["even", "odd number", "even number", "奇数", "奇數", "偶数", "偶數", "单数", "單數", "双数", "雙數"],

@@ -18,13 +18,17 @@ export function renderSourceTour(texts: SourceTourMessages): Block[] {
   ];
 }
 
-/** @param who the servers that ran the branch, shown as a note */
+/**
+ * Renders the description of one branch of the Java method lookForLeader.
+ *
+ * @param who the servers that ran the branch, shown as a note
+ */
 function branchBlock(branch: JavaBranch, texts: SourceTourMessages, who?: string): Block {
   const text = texts.branches[branch];
   return { kind: "entry", label: String(branchSteps[branch].line), text, ...(who !== undefined && { note: who }) };
 }
 
-/** Renders one place in the source tour, under the name of the method that contains it. */
+/** Renders one step of the guided tour through ZooKeeper's source code. The heading is the Java method of that step. */
 export function renderTourStop(place: TourStop, texts: SourceTourMessages): Block[] {
   if (place === "loop" || "branch" in place) {
     const shown = place === "loop" ? javaBranches : [place.branch];

@@ -7,7 +7,9 @@ export interface Entry {
   readonly id: TermId;
   readonly term: string;
   readonly text: string;
-  /** The election rule that uses the term, if the term also has a separate definition. */
+  /**
+   * The election rule that involves this term. Present only if the term has its own definition in addition to the rule.
+   */
   readonly rule?: { readonly term: string; readonly text: string };
   /** A common misunderstanding of the term. It is printed after the label "is not". */
   readonly not?: string;
@@ -42,7 +44,7 @@ export function listGlossaryEntries(texts: GlossaryMessages, rules: readonly Rul
 }
 
 /**
- * Returns the term that has this name, or else all terms that have it as a search keyword.
+ * Returns the glossary term with this name. If there is none, returns all terms that list the name as a search keyword.
  *
  * @param languages the glossaries whose names are searched
  */
@@ -73,7 +75,7 @@ function foundBy(id: TermId, languages: readonly GlossaryMessages[]): readonly s
 }
 
 /**
- * Renders a term's definition, what it is not, its Java names, its synonyms, and a command that demonstrates it.
+ * Renders a glossary entry: its definition, a common misunderstanding, Java names, synonyms and an example command.
  *
  * @param isOneOf whether the page shows several terms
  */

@@ -25,7 +25,7 @@ export function epochQuestions(view: ZooKeeperView): EpochQuestion[] {
   });
 }
 
-/** The events of one server since it became LOOKING. */
+/** Tracks a LOOKING server's election epoch and vote changes, to build a quiz question from them. */
 interface LookingServer {
   readonly was: number;
   changes: number;

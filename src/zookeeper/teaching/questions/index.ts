@@ -35,11 +35,11 @@ function byTime(a: Placed, b: Placed): number {
   return a.question.before - b.question.before || a.at - b.at;
 }
 
-/** How often each kind of question and each mistake has already been used. */
+/** Counts how often each question kind, and each misconception behind a wrong choice, has appeared in the quiz. */
 export type QuestionCounts = Map<string, number>;
 
 /**
- * Selects the most instructive questions, preferring kinds and mistakes that have not been used yet.
+ * Selects the most instructive quiz questions. Prefers question kinds and misconceptions that have not appeared yet.
  *
  * @param most the maximum number of questions
  * @param asked the counts from earlier elections; updated with the selected questions
@@ -54,7 +54,7 @@ export function selectQuestions(
   while (chosen.length < most && left.size > 0) {
     const next = [...left].reduce((best, one) => (scoreQuestion(one, asked) > scoreQuestion(best, asked) ? one : best));
     left.delete(next);
-    // Skip a question that only repeats an earlier one for another server.
+    // Skip a question that has the same kind and the same wrong rules as one that is already selected.
     if (chosen.some((other) => signatureOf(other) === signatureOf(next))) continue;
     for (const key of keysOf(next)) asked.set(key, (asked.get(key) ?? 0) + 1);
     chosen.push(next);

@@ -53,8 +53,8 @@ export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQu
 }
 
 /**
- * Returns the index of the first event in an election that depends on another server. The events before it can be shown
- * without revealing the answer.
+ * Returns the index of an election's first event that depends on another server, such as a received vote. A quiz can
+ * show the earlier events without revealing the answer.
  */
 function findFirstExchange({ events, from }: ZooKeeperSegment): number | undefined {
   const isOwn = (event: TraceEvent) => {
@@ -120,7 +120,9 @@ function buildLeaderQuestion(
     : [];
 }
 
-/** Builds the question of how many votes are needed. It is asked only if some voters are down. */
+/**
+ * Builds the quiz question "how many votes does a leader need?". The question is asked only if some voters are down.
+ */
 function buildNeededQuestion(view: ZooKeeperView, segment: ZooKeeperSegment, before: number): NeededQuestion[] {
   const { cluster } = view.trace.header;
   const { unit, need, of } = supportOf(cluster, []);
@@ -143,7 +145,8 @@ function buildNeededQuestion(view: ZooKeeperView, segment: ZooKeeperSegment, bef
 const moments: readonly DecisionTiming[] = ["at-once", "after-wait", "all-voted"];
 
 /**
- * Builds the questions about when a server with a quorum decides. Only waits that no better vote interrupted are used.
+ * Builds quiz questions about when a server decides after it reaches a quorum. Skips cases in which a better vote
+ * interrupted the wait.
  */
 export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
   const { cluster } = view.trace.header;

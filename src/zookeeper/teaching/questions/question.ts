@@ -6,7 +6,7 @@
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 
-/** For each mistake, a built-in scenario that disproves it. */
+/** Maps each misconception that the quiz uses for a wrong choice to a built-in scenario that disproves it. */
 export const refutingScenarios = {
   "largest-sid": "five-server-zxid-wins",
   "zxid-alone": "three-server-same-zxid",
@@ -43,7 +43,9 @@ export interface Choice<Value> {
 
 interface Asked<Value> {
   readonly choices: readonly Choice<Value>[];
-  /** An event index. Earlier events may be shown with the question; this and later events would reveal the answer. */
+  /**
+   * The index of the first trace event that would reveal the answer. Only earlier events are shown with the question.
+   */
   readonly before: number;
   /** The lines of the trace that prove the answer. */
   readonly lines: readonly number[];
@@ -118,7 +120,7 @@ export interface ClockQuestion extends Asked<number> {
   /** The server's election epoch before it became LOOKING. */
   readonly was: number;
   readonly changes: number;
-  /** The server from which it received a newer election epoch, if any. */
+  /** The newer election epoch that the server received, and its sender. Undefined if the server received none. */
   readonly newer: { readonly sid: number; readonly electionEpoch: number } | undefined;
 }
 
@@ -136,7 +138,7 @@ export interface DataQuestion extends Asked<LearnerDataOutcome> {
   readonly leaderZxid: bigint;
 }
 
-/** Asks which is the last write that survives a leader's failure. */
+/** A quiz question about a leader failure: what is the newest write that survives? */
 export interface LastWriteQuestion extends Asked<bigint> {
   readonly kind: "last-write";
   readonly failed: number;
@@ -155,10 +157,10 @@ export type Question =
   | LastWriteQuestion;
 
 /**
- * Builds up to four distinct choices from the right value and the results of wrong rules. They are sorted by `order`,
- * so their position does not reveal the answer. Returns undefined if no wrong rule gives a different value.
+ * Builds up to four distinct choices for a quiz question: the right value, and values that misconceptions lead to. The
+ * choices are sorted by `order`. Returns undefined if there is no wrong value.
  *
- * @param wrong each mistake with the value that it leads to, or with undefined if it does not apply
+ * @param wrong pairs of a misconception and its value; the value is undefined if the misconception does not apply
  */
 export function buildChoices<Value>(
   right: Value,

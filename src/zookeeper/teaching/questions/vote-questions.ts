@@ -16,7 +16,9 @@ class Listener {
   #hasQuorum = false;
   #since: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
   #heard: (IncomingVote & { readonly index: number })[] = [];
-  /** The event index of the first vote change by any server since `begin`. */
+  /**
+   * The event index of the first vote change, by any server, since the current quiz question began collecting votes.
+   */
   #changedAt: number | undefined;
 
   constructor(sid: number, vote: Vote, clock: number) {
@@ -112,7 +114,8 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
       }
     } else if (event.type === "tally") listener?.counts(event.quorum);
     else if (event.type === "receive" && event.from !== sid && isCompared(event)) {
-      // A delayed vote from a server that has since decided would look like a current vote, so it ends the question.
+      // Check that the sender is still LOOKING. A delayed vote from a server that has decided would mislead, so it is
+      // left out and the quiz question ends.
       const isNow = event.state === "LOOKING" && view.servers.of(event.from, index)?.state === "LOOKING";
       if (!isNow || !listener?.hears(event, index)) end(sid);
     }

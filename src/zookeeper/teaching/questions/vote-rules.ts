@@ -1,4 +1,4 @@
-/** Applies common mistaken rules to the votes that a server receives, to produce the wrong choices of a question. */
+/** Computes the wrong choices of a quiz question, by comparing votes according to common misconceptions. */
 
 import { isBetterVote } from "../../../trace/cluster/vote-order.ts";
 import type { Vote } from "../../../trace/format/events.ts";
@@ -12,7 +12,10 @@ export const winsBySid: Wins = (a, b) => (a.leader ?? -1) > (b.leader ?? -1);
 export const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
 export const winsByZxidThenSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && winsBySid(a, b));
 
-/** Returns each mistake with the vote that it leads to, or with undefined if the mistake does not apply. */
+/**
+ * Pairs each misconception with the vote that it would predict. The vote is undefined if the misconception does not
+ * apply.
+ */
 export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
   const { holds, heard, electionEpoch, hasQuorum } = voter;
   const others = heard.map(({ vote }) => vote);
@@ -35,8 +38,8 @@ export function pickBestVote(wins: Wins, first: Vote, others: readonly Vote[]): 
 }
 
 /**
- * Returns the final vote of a server that wrongly keeps its current vote, not its initial one, when it joins a newer
- * election.
+ * Returns the vote predicted by one misconception: that a server keeps its current vote when it joins a newer election.
+ * In fact, the server goes back to its initial vote.
  */
 function heldVote({ holds, electionEpoch, heard }: Voter): Vote {
   let [vote, clock] = [holds, electionEpoch];

@@ -13,7 +13,10 @@ import {
 
 const outcomeOrder: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
 
-/** For each sync reason: the right outcome, and the wrong outcomes with the mistakes that lead to them. */
+/**
+ * The quiz choices for each reason to synchronize a learner: first the right outcome, then pairs of a misconception and
+ * its wrong outcome.
+ */
 const outcomesByReason: Partial<
   Record<SyncReason, readonly [LearnerDataOutcome, readonly (readonly [Mistake, LearnerDataOutcome])[]]>
 > = {
@@ -65,8 +68,8 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
 }
 
 /**
- * Returns the last committed zxid at an event index. Before the first commit event, that comes from the initial cluster
- * state.
+ * Returns the last committed zxid before the event at `index`. If no commit precedes it, the zxid comes from the trace
+ * header.
  */
 function committedAt(view: ZooKeeperView, index: number): bigint {
   const commit = view.ofType("commit", { from: 0, to: index }).at(-1)?.event;
@@ -77,7 +80,10 @@ function committedAt(view: ZooKeeperView, index: number): bigint {
   return cluster.committed ?? had[majorityOf(voters.length) - 1] ?? 0n;
 }
 
-/** Builds the questions about which write survives when a leader fails while the servers have different last writes. */
+/**
+ * Builds quiz questions about which writes survive a leader failure. They apply only if the servers have different last
+ * writes.
+ */
 export function lastWriteQuestions(view: ZooKeeperView): LastWriteQuestion[] {
   const writes = trackLastWrites(view);
   return view.segments.flatMap((segment) => {

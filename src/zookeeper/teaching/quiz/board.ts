@@ -12,9 +12,7 @@ import { buildBoard } from "../../views/board/rows.ts";
 import { type BoardNotation, chooseBoardNotation, needsEpochs } from "../../views/common/notation.ts";
 import type { Question } from "../questions/question.ts";
 
-/**
- * If a board has more rows than this, only its last step is shown, so that the question and the board fit one screen.
- */
+/** The maximum number of rows in a quiz question's election table. A longer table shows only the last scenario step. */
 const maxRows = 8;
 
 /** Chooses one notation for the votes and zxids in all questions about an election. */
@@ -38,7 +36,8 @@ interface BoardContext {
 }
 
 /**
- * Renders the board up to an event index, with a legend. The board stops before the row that would reveal the answer.
+ * Renders the election table for a quiz question, with a legend. Events from `index` on are omitted, because they would
+ * reveal the answer.
  */
 export function renderBoardBefore(view: ZooKeeperView, index: number, context: BoardContext): Block[] {
   const { header, events } = view.trace;
@@ -59,7 +58,10 @@ export function renderBoardBefore(view: ZooKeeperView, index: number, context: B
   return legend === "" ? [board] : [{ kind: "line", text: legend }, board];
 }
 
-/** Returns the first vote on the board. The legend uses it as an example because it does not reveal the winner. */
+/**
+ * Returns the first vote in the election table. A quiz uses it as the legend's example, because it does not reveal the
+ * winner.
+ */
 function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
   for (const { holdings } of frames) {
     for (const holding of holdings.values()) if (holding.kind === "vote") return holding.vote;

@@ -4,11 +4,14 @@ import { allMyths, type MythId } from "../content/myths.ts";
 import type { RenderedQuestion } from "./question-text.ts";
 
 /**
- * Splits off the first sentence of a correction. A choice that is much longer than the claim would reveal the answer.
+ * Splits a text after its first sentence. The quiz shortens the right choice this way, so that length does not reveal
+ * the answer.
  */
 const firstSentence = /^(.+?(?:\.(?= )|。))\s*(.+)$/;
 
-/** Builds a question with two choices: a correction, and then the misconception. The caller may reorder them. */
+/**
+ * Builds a quiz question from a misconception. Choice "a" is the true statement, and choice "b" is the misconception.
+ */
 export function buildMythQuestion(id: MythId, language: Language): RenderedQuestion {
   const { which, myths } = mythMessagesOf(language);
   const { claim, truth } = myths[id];

@@ -44,7 +44,7 @@ interface Words {
 }
 
 const keys = ["a", "b", "c", "d"];
-/** The maximum number of servers for which the board can show votes with their epochs. */
+/** The maximum number of servers for which a quiz's election table is wide enough to show each vote's epoch. */
 const maxServersWithEpochs = 4;
 
 export function renderQuestionTexts(

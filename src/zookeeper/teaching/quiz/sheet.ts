@@ -24,13 +24,19 @@ function rightChoiceText({ choices, answer }: RenderedQuestion): string {
   return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
 }
 
-/** Returns the explanation for a chosen answer: why it is wrong, or else why the right answer is right. */
+/**
+ * Returns the explanation for the user's quiz answer. A wrong choice gets its own explanation if it has one. Otherwise
+ * the right answer is explained.
+ */
 function explainChoice({ because }: RenderedQuestion, chosen: RenderedChoice | undefined, { board }: Words): string[] {
   if (chosen?.why !== undefined) return [chosen.why];
   return because === undefined ? [] : [board.ends(because)];
 }
 
-/** Renders the feedback for the chosen key. If `key` is undefined, it only reveals the answer. */
+/**
+ * Renders the feedback for a quiz answer. `key` is the letter that the user typed; if undefined, only the right answer
+ * is shown.
+ */
 export function renderFeedback(question: RenderedQuestion, key: string | undefined, words: Words): Block[] {
   const { answer, choices } = question;
   const chosen = choices.find((choice) => choice.key === key);
@@ -46,9 +52,9 @@ export function renderFeedback(question: RenderedQuestion, key: string | undefin
 }
 
 /**
- * Renders all questions, followed by the answer key.
+ * Renders all quiz questions, followed by the answer key.
  *
- * @param open the final open question: the server that should become leader, and a change that achieves it
+ * @param open an optional last question that asks how server `sid` could become leader; `smallest` is its answer
  */
 export function renderQuizSheet(
   questions: readonly RenderedQuestion[],
@@ -99,7 +105,7 @@ export function renderMarkedAnswers(
   ];
 }
 
-/** Returns a key for what a board shows. Equal cells may come from different lines of the trace. */
+/** Returns a string that is equal for two election tables that look the same. Trace line numbers are ignored. */
 function appearanceOf(board: readonly Block[]): string {
   return JSON.stringify(board, (key, value) => (key === "line" ? undefined : value));
 }

@@ -10,7 +10,7 @@ interface Context {
   readonly notation: BoardNotation;
 }
 
-/** Renders a scene's caption: the label of its row on the board, then its statement. It has at least one of them. */
+/** Renders the caption of an animation scene. The caption has a label from the election table, a sentence, or both. */
 export function renderCaption({ label, statement }: PlannedScene, context: Context): string {
   const { words } = context;
   return words.sentences([

@@ -9,11 +9,10 @@ import type { SceneContext } from "./scene.ts";
 const maxServers = 9;
 
 /**
- * Returns the votes that each server has counted by the end of a frame (its recvset): its own vote, and the latest vote
- * from each other server in this election. For a frame of changed votes, only notifications from earlier rounds count.
+ * Returns each server's recvset at one row of the election table: its own vote, and the latest vote from each other
+ * server. If the row shows vote changes, only votes from earlier rounds are included.
  *
- * @param now each server's state in the scene; a server that has not yet reached its state in the frame has only its
- * own vote
+ * @param now each server's state in the animation scene; a server that is still behind the row gets only its own vote
  */
 export function findCountedVotes(
   frame: Frame,

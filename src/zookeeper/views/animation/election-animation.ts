@@ -1,4 +1,4 @@
-/** Builds the animation of a ZooKeeper election from the frames of its board. */
+/** Builds the animation of a ZooKeeper election. Each row of the election table becomes one or more scenes. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Animation, Moment, Scene } from "../../../render/animation/animation.ts";
@@ -31,7 +31,10 @@ interface Options {
   readonly title: string | undefined;
 }
 
-/** Plans the scenes for all rows of the board. Without `send` and `receive` events, no votes travel or are rejected. */
+/**
+ * Builds the animation scenes for all rows of the election table. Moving and rejected votes are shown only if the trace
+ * has `send` and `receive` events.
+ */
 export function planScenes(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
@@ -59,13 +62,20 @@ export function planScenes(
   });
 }
 
-/** Returns the point in its step that a scene shows. The last scene of a step stands for the step's end. */
+/**
+ * Returns a scene's position in the scenario: the step number, and the ms since that step began. The last scene of a
+ * step is placed at the end of the step.
+ */
 function momentOf({ t }: PlannedScene, { segment }: Chapter, isLast: boolean): Moment {
   const { number: steps, start, end, settled } = segment;
   return isLast && settled ? { steps } : { steps, ms: Math.max(0, (isLast ? end : t) - start) };
 }
 
-/** @param view a ZooKeeper trace, which may lack `timeout` events */
+/**
+ * Builds the animation of an election for the HTML page.
+ *
+ * @param view a ZooKeeper trace, which may lack `timeout` events
+ */
 export function buildElectionAnimation(view: ZooKeeperView, { words, messages, signs, title }: Options): Animation {
   const chapters = buildChapters(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
@@ -101,7 +111,10 @@ function buildClosingScene(caption: string, last: Scene | undefined, rowCount: n
   return { caption, cells: settled, rowCount, network, follows: follows ?? [], isOver: true, ...simulated };
 }
 
-/** Explains the quorum and the votes. The board's legend is not used, because its example vote names the winner. */
+/**
+ * Returns the animation's legend, which explains the quorum and the vote notation. Unlike the table's legend, it has no
+ * example vote, because that would reveal the winner.
+ */
 function describeRule(
   view: ZooKeeperView,
   frames: readonly Frame[],
@@ -118,10 +131,10 @@ function describeRule(
   ]);
 }
 
-/** Returns the scene before the first step, which says which servers lack the leader's data. */
+/** Returns the opening scene of the animation. Its caption says which servers lack the leader's data. */
 function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
   const scene = buildLabelScene(frame, row, context);
-  // Logs show a server's data only when it votes.
+  // Do not compare the servers' data for real logs. Logs show a server's zxid only when the server votes.
   if (context.view.trace.header.source === "log") return scene;
   const moment = { steps: 0 };
   const [leader, rival] = [...frame.holdings].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
@@ -132,8 +145,8 @@ function buildInitialScene(frame: Frame, row: number, context: SceneContext): Pl
 }
 
 /**
- * Finds the servers that lack the leader's last write, and those that have later writes. A zxid with counter 0 marks
- * the start of an epoch, so it does not show which writes a server has.
+ * Compares each server's last write with the leader's, and lists the servers that are behind or ahead. A zxid with
+ * counter 0 is not a write, so it never counts as newer.
  */
 function comparedWith(leader: number, writes: Writes) {
   const own = writes.get(leader)?.zxid ?? 0n;

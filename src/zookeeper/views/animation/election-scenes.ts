@@ -1,4 +1,6 @@
-/** The scenes of an election, row by row: first votes, a rejected vote, changed votes, the quorum and the leader. */
+/**
+ * Builds the animation scenes of an election: first votes, a rejected vote, changed votes, the quorum and the leader.
+ */
 
 import type { ComparedField } from "../../../render/animation/animation.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
@@ -18,9 +20,9 @@ import { sceneSourceCode } from "./scene-source-code.ts";
 import { FlightFinder } from "./vote-flights.ts";
 
 /**
- * Returns the scenes for one row of the board.
+ * Returns the animation scenes for one row of the election table.
  *
- * @param above the row above this one
+ * @param above the previous row
  * @param row the index of this row
  */
 export function buildElectionScenes(
@@ -36,7 +38,10 @@ export function buildElectionScenes(
   return buildOpeningScenes(frame, above, row, context);
 }
 
-/** Returns the scene with a row's label. If the row opens an election, two scenes with the first votes follow. */
+/**
+ * Returns the animation scene that introduces a row of the election table. If an election starts in that row, two more
+ * scenes show the first votes being cast and sent.
+ */
 function buildOpeningScenes(
   frame: Frame,
   above: Frame | undefined,
@@ -46,7 +51,7 @@ function buildOpeningScenes(
   const { view } = context;
   const { holdings, moment, cause, counts } = frame;
   const voters = [...holdings].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
-  // Other servers may have been LOOKING since an earlier row.
+  // Collect only the initial votes cast in this table row. Some servers may have voted in an earlier row.
   const casts = voters.flatMap((sid) => {
     const cast = timelineOf(view).voteAt(sid, moment);
     return cast?.event.was === null && cast.event.vote.leader === sid && cast.index >= (above?.moment ?? 0)
@@ -65,7 +70,7 @@ function buildOpeningScenes(
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
   const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
-  // Logs may not show every server that is LOOKING.
+  // Say how many servers are LOOKING only for a simulation with a simple majority. Real logs may not show every server.
   const isCounted = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(frame, row + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
@@ -108,12 +113,15 @@ function buildTakenScenes(frame: Frame, above: Frame, row: number, context: Scen
   });
 }
 
-/** Returns the change whose old vote was the best. */
+/** Returns the vote change with the best previous vote, which is the closest comparison with the new vote. */
 function closestOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
   return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
 }
 
-/** Many readers expect the highest sid to win. This scene shows its vote being rejected for a lower zxid or epoch. */
+/**
+ * Returns an animation scene in which the vote for the highest sid is rejected, because its zxid or epoch is lower.
+ * Many readers expect the highest sid to win.
+ */
 function buildRefusedScene(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
   const { view, rows } = context;
   const firsts = new Map(
@@ -176,7 +184,7 @@ function buildElectedScenes(
     ({ sid, began }) => sid === leader && began && began.index < moment,
   )?.decision;
   const wait = decision && findWait(decision, timeline);
-  // The cells of the next two scenes show votes, which hold until the millisecond in which the first server decides.
+  // The next two scenes show servers still voting, so their time must be at least 1 ms before the first decision.
   const lastMs = Math.max(held.t, (view.trace.events[above.moment]?.t ?? 0) - 1);
   const [column = 0] = columnsOf(frame, [leader]);
   const majority: PlannedScene = {

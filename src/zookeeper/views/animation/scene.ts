@@ -1,4 +1,4 @@
-/** Builds the parts that every scene has: the servers, the network and the vote count at one moment. */
+/** Builds the parts that every animation scene has: the servers, the network and the vote count. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { Scene, Tally } from "../../../render/animation/animation.ts";
 import type { NetworkLookup } from "../../../render/board/network.ts";
@@ -24,24 +24,28 @@ export interface SceneContext {
 
 /** A scene whose caption is not rendered yet. */
 export interface PlannedScene extends Omit<Scene, "caption"> {
-  /** The label of its row on the board, if the caption starts with it. */
+  /** The label of the scene's row in the election table. If set, the caption starts with this label. */
   readonly label?: string;
   readonly statement?: CaptionStatement;
   /** The time that the scene shows, in ms since the trace began. */
   readonly t: number;
 }
 
-/** Every server's state, and the index of the first event that comes after it. */
+/** The state of every server just before the trace event at index `moment`. */
 export type Snapshot = Pick<Frame, "holdings" | "moment">;
 
-/** Returns a scene that shows the board's row with index `row`, with the row's label as its caption. */
+/** Returns an animation scene that shows one row of the election table, with the row's label as its caption. */
 export function buildLabelScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
   const label = formatRowLabel(frame.cause, context.rows.words);
   const isStep = frame.cause.kind === "step" || frame.cause.kind === "first" || "at" in frame.cause;
   return { label, ...buildScene(frame, row + 1, context), ...(isStep && { begins: label }) };
 }
 
-/** @param changed the servers whose votes are highlighted */
+/**
+ * Builds an animation scene, without a caption, from the servers' states at one moment.
+ *
+ * @param changed the servers whose votes are highlighted
+ */
 export function buildScene(
   { holdings, moment }: Snapshot,
   rowCount: number,
@@ -61,13 +65,14 @@ export function buildScene(
     ...{ cells, rowCount, follows, network: networkAt(cells), t: findLastChangeTime(view, moment) },
     tallies: buildTallies(countVotes(holdings, moment, view), rows.words),
   };
-  // Logs show a server's data only when it votes.
+  // Omit the servers' last writes for real logs. Logs show a server's zxid only when the server votes.
   if (view.trace.header.source === "log") return scene;
   return {
     ...scene,
     writes: [...holdings].map(([sid, { kind }]) => {
       const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
-      // A server may vote with the zxid that starts an epoch, which is not a write. Showing both would confuse.
+      // Hide the server's last write if its vote has a different zxid. That happens if the vote's zxid only marks the
+      // start of an epoch.
       const isReplaced = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
       return isReplaced ? "" : formatBoardZxid(zxid, rows.notation);
     }),
@@ -82,7 +87,10 @@ export function trackOwnVotes(view: ZooKeeperView) {
   );
 }
 
-/** Returns the two highest counts above one vote, or else a single count. A guessed quorum gives none. */
+/**
+ * Builds the vote counters of an animation scene. It shows up to two candidates that have several votes, or else only
+ * the first candidate. Shows nothing if the quorum size is a guess.
+ */
 export function buildTallies(counts: readonly VoteCount[], words: BoardMessages): Tally[] {
   const shared = counts.filter(({ sids }) => sids.length > 1);
   const isNamed = shared.length > 0 || counts.length === 1;
@@ -96,7 +104,9 @@ export function buildTallies(counts: readonly VoteCount[], words: BoardMessages)
 
 const visibleEvents: ReadonlySet<string> = new Set(["step", "state", "vote", "phase", "propose", "logged"]);
 
-/** Returns the time of the last event before a moment that changes what a scene shows. */
+/**
+ * Returns the time of the last event before index `moment` that is visible in the animation, such as a vote or a crash.
+ */
 function findLastChangeTime({ trace }: ZooKeeperView, moment: number): number {
   for (let index = moment - 1; index >= 0; index--) {
     const event = trace.events[index];

@@ -1,4 +1,7 @@
-/** Finds the notifications that a scene draws on their way, from the `send` and `receive` events of the trace. */
+/**
+ * Finds the notifications that the animation draws moving between servers ("flights"), from `send` and `receive`
+ * events.
+ */
 import { type Fate, type Flight, maxLinkedServers } from "../../../render/animation/animation.ts";
 import type { NetworkState } from "../../../render/board/board.ts";
 import { isLinked } from "../../../render/board/network.ts";
@@ -21,7 +24,7 @@ interface Notification {
   readonly fate: Fate;
 }
 
-/** Finds the flights for the scenes of one row of the board. */
+/** Finds the notifications to animate between servers ("flights") for one row of the election table. */
 export class FlightFinder {
   readonly #frame: Frame;
   readonly #context: SceneContext;
@@ -33,7 +36,10 @@ export class FlightFinder {
     this.#sids = [...frame.holdings.keys()];
   }
 
-  /** Returns the flights of first votes. A vote for a running voter behind a split or a cut link is `lost`. */
+  /**
+   * Returns the initial votes to animate between servers. A vote is marked `lost` if a partition or a cut link blocks
+   * it.
+   */
   firstVotes(casts: readonly Occurrence<VoteEvent>[], network: NetworkState | undefined): Flight[] {
     const { view } = this.#context;
     const { holdings, moment, election } = this.#frame;
@@ -57,7 +63,10 @@ export class FlightFinder {
     });
   }
 
-  /** Returns the notification that caused each change, and the old vote of that server if the sender rejected it. */
+  /**
+   * Returns the notifications to animate for vote changes. Each change shows the adopted vote arriving. It also shows
+   * the old vote going the other way, if that vote was rejected.
+   */
   changedVotes(changes: readonly VoteChange[]): Flight[] {
     const { view } = this.#context;
     const { moment, election } = this.#frame;
@@ -78,7 +87,10 @@ export class FlightFinder {
     return this.#draw(() => events.map((event) => received(event, "rejected")));
   }
 
-  /** Returns the notifications in which supporters repeat the winning vote to servers that already hold it. */
+  /**
+   * Returns the notifications to animate while a quorum is counted: copies of the winning vote, sent to servers that
+   * already agree.
+   */
   countedVotes(vote: Vote): Flight[] {
     const { moment, election } = this.#frame;
     return this.#draw(() =>
@@ -101,7 +113,7 @@ export class FlightFinder {
     );
   }
 
-  /** Returns the votes that were on their way when this row's step crashed a server or broke their link. */
+  /** Returns the votes that were lost in flight when this scenario step crashed a server or cut a link. */
   droppedVotes(network: NetworkState | undefined): Flight[] {
     const { view } = this.#context;
     const { cause, moment } = this.#frame;
@@ -136,7 +148,10 @@ export class FlightFinder {
     return isLinked(network, this.#sids.indexOf(from), this.#sids.indexOf(to));
   }
 
-  /** Converts notifications to flights, keeping the last one on each link. Large clusters have no flights. */
+  /**
+   * Converts notifications to animated messages, keeping only the last one on each link. Returns none for a large
+   * cluster.
+   */
   #draw(find: () => readonly Notification[]): Flight[] {
     if (this.#sids.length > maxLinkedServers) return [];
     const { notation, words } = this.#context.rows;
@@ -144,7 +159,8 @@ export class FlightFinder {
     for (const { vote, fate, ...ends } of find()) {
       const [from, to] = [this.#sids.indexOf(ends.from), this.#sids.indexOf(ends.to)];
       if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
-      // A reply repeats the vote of an earlier election, whose zxid would only confuse.
+      // Label a reply with only the leader's name. The reply's zxid is from an earlier election and would confuse the
+      // reader.
       const text = fate === "reply" ? words.server(vote.leader) : formatBoardVote(vote, notation);
       flights.set(`${from} ${to}`, { from, to, fate, text, short: String(vote.leader) });
     }

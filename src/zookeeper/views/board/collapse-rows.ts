@@ -19,8 +19,8 @@ export function collapseChapters(chapters: readonly Chapter[], most: number): re
 }
 
 /**
- * Flattens the scenario steps into the rows of the election table. Round 1 of every election gets a row of its own if
- * the row limit allows that. Otherwise only the last election's does, or none.
+ * Returns the rows of all scenario steps as one list. If `maxRows` allows, round 1 of each election gets its own row.
+ * With less room, only the last election gets such a row.
  */
 export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
   const frames = chapters.flatMap((chapter) => chapter.frames);
@@ -65,8 +65,8 @@ function collapseToOneRow(chapter: Chapter): Chapter {
 function omitStepsToFit(chapters: readonly Chapter[], last: number, most: number): readonly Chapter[] {
   const end = chapters.length - 1;
   const kept = new Set([0, Math.max(last, 0), end]);
-  // The order in which further scenario steps are kept while they fit: the second, the third, then backwards from the
-  // end.
+  // Add more scenario steps while they fit, in this order: the second step, the third step, then backwards from the
+  // last.
   const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
   for (const at of next) {
     const more = new Set([...kept, at]);

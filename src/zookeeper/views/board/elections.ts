@@ -25,12 +25,9 @@ export interface Election {
   readonly decisions: DecideEvent[];
   /** The servers that left LOOKING during this election, including those whose decision is not in the logs. */
   readonly found: Set<number>;
-  /**
-   * The servers that became leader in this election according to other servers' logs, because their own logs are
-   * missing.
-   */
+  /** The servers whose own logs are missing, but that other servers' logs show becoming leader in this election. */
   readonly heard: Set<number>;
-  /** By sid: when the server last counted a quorum for its vote, in ms. */
+  /** Maps each sid to the time at which that server last counted a quorum for its vote, in ms. */
   readonly quorumAt: Map<number, number>;
   /**
    * The trace event index just after the election's last decision, or the election's first index if it has no decision.

@@ -14,8 +14,8 @@ export interface PassedOver {
   readonly sid: number;
   readonly leader: number;
   /**
-   * The field in which the losing server's vote was better than the winner's. Undefined for a former leader with a
-   * worse vote.
+   * The vote field in which this server beat the winner. Undefined if its vote was worse, which is possible for a
+   * former leader.
    */
   readonly by: BetterBy | undefined;
   readonly why: PassedOverReason;
@@ -32,7 +32,10 @@ export function findLastWonElection({ outcome, terms }: Timeline): Occurrence<De
   return decision?.event.via === "quorum" ? decision : undefined;
 }
 
-/** Returns the server with the best vote that did not win the last election, or else a former leader that is back. */
+/**
+ * Finds a server that a reader might have expected to win the last election. It is either a server with a better vote
+ * than the winner's, or a former leader that has come back.
+ */
 export function findPassedOverServer(timeline: Timeline): PassedOver | undefined {
   const won = findLastWonElection(timeline);
   if (!won) return undefined;
@@ -57,8 +60,8 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
 }
 
 /**
- * Returns the vote for itself that a server had when the leader won. If it was not voting then, returns its next such
- * vote, unless it synchronized with a leader in between.
+ * Returns a server's initial vote, for comparison with an election's winner. If the server did not take part, its next
+ * initial vote is used. Returns undefined if it synchronized with a leader before that vote.
  */
 function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timeline: Timeline): Cast | undefined {
   const sid = votes[0]?.event.sid;
@@ -71,10 +74,10 @@ function findOwnVote(votes: readonly Cast[], won: Occurrence<DecideEvent>, timel
 }
 
 /**
- * Returns why a server that a reader would expect to win did not, or undefined if it was no contender or the reason is
- * unknown.
+ * Explains why a server lost although it had a better vote or was the former leader. Returns undefined if neither
+ * applies, or if the reason is unknown.
  *
- * @param began the leader's vote for itself in the election that it won
+ * @param began the leader's initial vote in the election that it won
  */
 function findReason(
   { sid, weight }: TraceServer,

@@ -50,7 +50,7 @@ function formatVoteComparison(
 }
 
 /**
- * If the election table has more rows than this, the result is repeated below it, as the headline may be out of view.
+ * The result is repeated below an election table with more rows than this, because the headline may have scrolled away.
  */
 const maxRowsWithoutRepeat = 13;
 
@@ -58,8 +58,7 @@ const maxRowsWithoutRepeat = 13;
  * Renders the notes below the election table: surprising results, what happened to writes, and how long clients could
  * not write.
  *
- * @param before the trace up to the shown scenario step, if only one is shown; notes that were already true then are
- * left out
+ * @param before the trace before the shown step, if only one step is shown; used to omit notes about earlier steps
  */
 export function renderFooter(
   view: ZooKeeperView,
@@ -88,7 +87,10 @@ export function renderFooter(
   return texts.flatMap((text): Block[] => (known.has(text) ? [] : [{ kind: "line", text }]));
 }
 
-/** Explains the result below a slide: by the order of votes, or else by the reason why the best vote did not win. */
+/**
+ * Returns the sentences below a slide that explain the result. They state the vote comparison rule or, if the best vote
+ * lost, the reason for that.
+ */
 export function describeSlideResult(view: ZooKeeperView, chapters: readonly Chapter[], words: BoardMessages): string[] {
   const exceptions = findElectionStatements(view, chapters)
     .filter((one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast))
@@ -108,8 +110,7 @@ export function describeIdleCluster(view: ZooKeeperView, words: BoardMessages): 
 }
 
 /**
- * Puts one note below the election table into words. `isOneStep` is true if the table shows one step of a longer
- * scenario.
+ * Renders the text of one note below the election table. `isOneStep` is true if the table shows only one scenario step.
  */
 function describeStatement(statement: FooterStatement, words: BoardMessages, isOneStep = false): string {
   switch (statement.kind) {

@@ -1,6 +1,6 @@
 /**
- * A run of consecutive trace events of the same kind, such as several servers changing their votes. The election table
- * draws one row for each. Runs never overlap and are never reordered, so a row is a true snapshot under any latency.
+ * A group of consecutive trace events of the same kind, such as several vote changes. Each group becomes one row of the
+ * election table. Groups never overlap, so each row shows a state that really existed.
  */
 import { sameVote } from "../../../trace/cluster/vote-order.ts";
 import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
@@ -26,7 +26,7 @@ export interface Move {
   readonly sids: Set<number>;
   readonly states: StateEvent[];
   readonly decisions: DecideEvent[];
-  /** Set if servers switched to a newer election during this table row's events or just before: its electionEpoch. */
+  /** The electionEpoch of a newer election, if servers switched to one in this table row or just before it. */
   newEpoch?: number;
 }
 
@@ -48,7 +48,7 @@ class EventGrouper {
   readonly #timeline: Timeline;
   /** The current vote of each LOOKING server. */
   readonly #votes = new Map<number, Vote>();
-  /** For each elected candidate, by sid: the servers whose votes formed its quorum. */
+  /** Maps each elected leader's sid to the servers whose votes formed its quorum. */
   readonly #decisive = new Map<number | null, Set<number>>();
   #voters: ReadonlySet<number>;
   #electionAt = -1;
@@ -111,8 +111,8 @@ class EventGrouper {
     this.#votes.delete(sid);
     if (to === "LOOKING") this.#newEpoch = undefined;
     const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
-    // Add no row for a state change that only follows from a reconfiguration, or that is just a log's first sight of a
-    // follower.
+    // Some state changes get no table row: those caused by a reconfiguration, and a follower's first appearance in a
+    // log.
     const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
     if (last && kind === "decide" && isSideEffect) return;
     const move = this.#extend(kind, event, index, to === "LEADING" && this.#hasNewLeader());
@@ -125,8 +125,8 @@ class EventGrouper {
   }
 
   /**
-   * Returns the table row that an event belongs to: the last one if the event is of the same kind and soon after, or a
-   * new one.
+   * Returns the table row for an event. The last row is reused if it has the same kind and is recent. Otherwise a new
+   * row is started.
    */
   #extend(kind: Move["kind"], event: TraceEvent, index: number, mustBeNew = false): Move {
     while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;

@@ -1,6 +1,6 @@
 /**
- * The content of the sentences above and below the election table, as data. Each item has the trace lines that prove
- * it, and `footer.ts` and `header.ts` only put it into words. The notes about writes are in `write-notes.ts`.
+ * Computes the facts for the text above and below the election table, each with the trace lines that prove it.
+ * `header.ts` and `footer.ts` turn them into sentences. Facts about writes are in `write-notes.ts`.
  */
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
@@ -17,27 +17,29 @@ interface Proof {
   readonly events: readonly number[];
 }
 
-/**
- * The result in the headline above the election table: who leads at the end of the shown steps, or that no server does.
- */
+/** The result that the headline of the election table reports: which server leads at the end, or that none does. */
 export type OutcomeStatement = Proof &
   (
     | {
         readonly kind: "leader";
         readonly leader: number;
         /**
-         * How the headline describes the leader. "stays": it led before. "is": the logs do not show its election.
-         * "becomes": it is the only new leader. "becomes-again": it also led before that. "becomes-and-stays": more
-         * scenario steps follow its election. "last": it is the last of several new leaders. "without-majority": too
-         * few servers follow it.
+         * Selects the headline's wording for the leader:
+         * - "stays": it was already the leader.
+         * - "is": the logs do not show its election.
+         * - "becomes": it is the only new leader.
+         * - "becomes-again": it was also the previous leader.
+         * - "becomes-and-stays": it still leads after later scenario steps.
+         * - "last": it is the last of several new leaders.
+         * - "without-majority": it has too few followers.
          */
         readonly how: "stays" | "is" | "becomes" | "becomes-again" | "becomes-and-stays" | "last" | "without-majority";
       }
     /** Several servers are LEADING at the end. */
     | { readonly kind: "several-leaders"; readonly sids: readonly number[] }
     /**
-     * No leader is known. "none": no server leads. "deserted": one is LEADING, but without a quorum. "open": the logs
-     * end during an election. "unknown": the logs do not show it.
+     * There is no working leader, or none is known. "none": no server leads. "deserted": a server is LEADING without a
+     * quorum. "open": the logs end during an election. "unknown": the logs do not show who leads.
      */
     | { readonly kind: "none" | "deserted" | "open" | "unknown" }
   );
@@ -54,13 +56,13 @@ export type FooterStatement = Proof &
         readonly kind: "late-votes";
         readonly sids: readonly number[];
         readonly leader: number;
-        /** Whether that leader has stopped leading by the end of the trace. */
+        /** True if the leader that the late servers joined is no longer leading at the end of the trace. */
         readonly isPast: boolean;
       }
     | ({ readonly kind: "passed-over" } & PassedOver)
     /**
-     * The servers in `sids` switched to a newer election, with electionEpoch `epoch`. `there` is a server that was
-     * already in it.
+     * The servers in `sids` switched to a newer election, whose electionEpoch is `epoch`. `there` is the sid of a
+     * server that was already in that election.
      */
     | {
         readonly kind: "newer-election";
@@ -145,21 +147,22 @@ export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatem
   }));
 }
 
-/** Explains the votes that changed nothing: those of late servers, and the best vote that did not win. */
+/**
+ * Returns the notes about votes that had no effect: votes of servers that started late, and a better vote that lost.
+ */
 function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[]): FooterStatement[] {
   const found = findPassedOverServer(timeline);
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // If the server with the best vote is also one of the late servers, both notes give the same reason, so show only
-  // one.
+  // Show both notes only if they are about different servers or leaders. Otherwise they would repeat each other.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }
 
 /**
- * Finds the servers that voted for themselves while a leader was already serving, and then joined it. If this happened
- * under several leaders, only the last is reported.
+ * Finds the servers that started an election while a leader was already serving, and then joined that leader. Only the
+ * most recently joined leader is reported.
  */
 function findLateVotes(
   timeline: Timeline,

@@ -26,7 +26,9 @@ export function describeOutcome(view: ZooKeeperView, chapters: readonly Chapter[
   return outcome.kind === "several-leaders" ? words.severalLeaders(outcome.sids) : words.noLeaderOutcome[outcome.kind];
 }
 
-/** Describes what happened, for a scenario without a title: the cause of its election, or its only step. */
+/**
+ * Returns a headline subject for a trace without a title. It is the cause of the election, or the scenario's only step.
+ */
 export function describeSubject(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
@@ -87,7 +89,7 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
     needed,
     ...memberSentences(view, words),
     ...describeExampleVote(example, { words, notation }),
-    // If the example vote has zxid 0, it cannot show the epoch:counter format, so explain that with the highest zxid.
+    // A zxid of 0 is a poor example of the epoch:counter format. Add a second example with the highest zxid.
     ...(example?.zxid === 0n && notation.split && highest > 0n
       ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
       : []),
@@ -95,7 +97,8 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
 }
 
 /**
- * Explains the table cells for "elected but not serving yet" and "state unknown". Returns "" if the table has neither.
+ * Returns the legend for two special table cells: a leader that is not serving yet, and an unknown state. Returns "" if
+ * the table has neither.
  */
 export function describeSpecialCells(view: ZooKeeperView, frames: readonly Frame[], words: BoardMessages): string {
   const kinds = new Set(frames.flatMap(({ holdings }) => [...holdings.values()].map(({ kind }) => kind)));
@@ -112,7 +115,10 @@ function highestZxid(frames: readonly Frame[]): bigint {
   return zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
 }
 
-/** Names the voters after the last reconfiguration, and the running servers that are not members. */
+/**
+ * Returns legend sentences that list the voters after the last reconfiguration, and any running servers that are not
+ * members.
+ */
 function memberSentences(view: ZooKeeperView, words: BoardMessages): string[] {
   const end = view.trace.events.length;
   const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
@@ -133,8 +139,8 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
   const written = formatBoardZxid(zxid, notation);
-  // The example zxid is also given in hexadecimal if it would look different in a log: its epoch is hidden and its
-  // counter is 10 or more.
+  // The table may show a zxid as a plain decimal counter, such as 12 for 0x10000000c. If that would be hard to
+  // recognize in a log, also give the hexadecimal form.
   const isFamiliar = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
@@ -160,7 +166,7 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
   const votes = votesIn(frames);
-  // Prefer a vote that several servers hold. In a column shared by several servers, votes for oneself appear only as
+  // Prefer a vote that several servers hold. A server's vote for itself may appear in the table only as the word
   // "itself".
   const taken = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (taken.length > 0 ? taken : votes).reduce<Vote | undefined>(

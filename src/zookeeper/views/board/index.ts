@@ -31,8 +31,8 @@ export interface BoardOptions {
 }
 
 /**
- * Renders the default output, which fits on one screen: the result, a table with one column per server (the board), why
- * votes changed, and what happened to the writes.
+ * Renders the default output of a simulation or log. It has the result, the election table ("board") with one column
+ * per server, and notes on vote changes and writes.
  *
  * @param whole the view of the whole trace, which may lack `send` and `receive` events
  */
@@ -69,8 +69,8 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
 }
 
 /**
- * Chooses how votes and zxids are written on a slide or diagram. These leave rows out, but write votes in the same way
- * as the whole election table.
+ * Chooses the notation for votes and zxids on a slide or diagram. The choice considers the whole election table, even
+ * if the slide omits rows.
  *
  * @param shown the trace up to the last scenario step that is shown
  */
@@ -105,7 +105,7 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
 
 /** Adds a table row with each server's last zxid to every scenario step that changes zxids but shows no votes. */
 function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  // Add no zxid rows for real logs. They show a server's zxid only during an election, so other servers' may be
+  // Add no zxid rows for real logs. A log shows a server's zxid only during an election, so the known value may be
   // outdated.
   if (view.trace.header.source === "log") return [...chapters];
   const writes = trackLastWrites(view);

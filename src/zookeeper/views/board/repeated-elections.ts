@@ -5,7 +5,7 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { Election } from "./elections.ts";
 
-/** In an endlessly repeating election: servers that choose a leader and then give up on it, and why. */
+/** A group of servers that keep choosing a leader and then abandoning it, in an election that repeats forever. */
 export interface AbandonedChoice {
   readonly sids: readonly number[];
   /** The leader that the servers chose and then gave up on. Undefined if the trace does not show it. */

@@ -21,7 +21,9 @@ interface Time {
   readonly at?: string;
 }
 
-/** What a table row summarizes if the rows after it are collapsed into it: who joins a leader, and who is elected. */
+/**
+ * The summary that a table row shows when later rows are collapsed into it: the joining servers and the elected leader.
+ */
 interface Folded {
   /** The servers that join an existing leader. */
   readonly joins: readonly number[];
@@ -40,16 +42,16 @@ export type FrameCause =
   /** A placeholder row for the scenario steps `from` to `to` (1-based), which a long table leaves out. */
   | { readonly kind: "left-out"; readonly from: number; readonly to: number }
   /**
-   * A row in which servers become LOOKING. Those in `ahead` left their leader because they have a newer epoch or data.
-   * Those in `givingUp` timed out before they could serve clients.
+   * A row in which servers become LOOKING. `ahead` lists servers that left their leader because their own epoch or data
+   * is newer. `givingUp` lists servers that timed out before they could serve clients.
    */
   | ({ readonly kind: "looking"; readonly ahead: readonly number[]; readonly givingUp: readonly number[] } & Time &
       Folded)
   /** A row in which these servers cast their first votes late, after other servers have already changed theirs. */
   | { readonly kind: "first-votes"; readonly sids: readonly number[] }
   /**
-   * A row for one voting round: the first votes in round 1, changed votes later. `anewIn` is set to the electionEpoch
-   * if servers switched to a newer election.
+   * A table row for one voting round. If servers switched to a newer election, `anewIn` is that election's
+   * electionEpoch.
    */
   | { readonly kind: "round"; readonly round: number; readonly anewIn: number | undefined }
   | { readonly kind: "elected"; readonly leader: number }
@@ -95,10 +97,7 @@ export interface Frame {
    */
   readonly isFirstRound?: true;
   readonly election?: Election;
-  /**
-   * The round number that the trace's `vote` events give to this row's vote changes. It can differ from the row's
-   * label.
-   */
+  /** The `round` field of the `vote` events in this table row. The round number in the row's label can be different. */
   readonly depth?: number;
   /** Each server's last zxid, by sid. If set, the table shows them in an extra row below this one. */
   readonly lastWrites?: ReadonlyMap<number, bigint>;
@@ -117,7 +116,7 @@ export interface Chapter {
   readonly segment: ZooKeeperSegment;
   readonly frames: readonly Frame[];
   readonly elections: readonly Election[];
-  /** Set if this scenario step never ends: the cycle of events that keeps repeating. */
+  /** The cycle of events that repeats forever, if this scenario step never ends. */
   readonly repetition?: Repetition;
 }
 
@@ -161,7 +160,7 @@ class FrameBuilder {
   constructor(timeline: Timeline) {
     this.#timeline = timeline;
     this.#view = timeline.view;
-    // Also give a column, after the members, to any server that has a log but is not listed in the configuration.
+    // A server that has a log but is missing from the configuration also gets a column, after the members.
     const logged = sidsOf(this.#view.ofType("state").map(({ event }) => event));
     this.#sids = [...new Set([...sidsOf(this.#view.trace.header.cluster.servers), ...logged])];
   }
@@ -223,7 +222,8 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // If servers next change their votes, as after a partition heals, show the votes they still hold as round 1.
+      // If the next event is a vote change, show the servers' current votes as round 1. This happens after a partition
+      // heals, for example.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }
@@ -259,7 +259,8 @@ class FrameBuilder {
         const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
         frames.push(this.#snapshot({ kind: "members", sids, at: first.at, index: move.from }, move.to));
       } else {
-        // Add no row for stopped servers if an election follows at once, because its first row shows them too.
+        // Stopped servers need no row of their own if an election follows at once. The election's first row shows them
+        // as down.
         const reaction = rest[at + 1];
         if (reaction?.kind === "begin" && reaction.first.t - move.lastMs <= maxGapMs) return;
         frames.push(this.#snapshot({ kind: "states", down: sortUnique(move.sids), ...time }, move.to));
@@ -298,7 +299,7 @@ function electionOf({ election }: Move): Pick<Frame, "election"> {
   return election ? { election } : {};
 }
 
-/** Returns whether all decisions in a table row are servers joining a leader that was elected without them. */
+/** Checks whether every server that decides in this table row only joins an existing leader. */
 function isJoin({ decisions }: Move): boolean {
   return decisions.length > 0 && decisions.every(({ sid, leader, via }) => via === "joined" && sid !== leader);
 }
@@ -312,8 +313,8 @@ function lookingCause({ states }: Move, time: Time): FrameCause {
 function decisionCause(move: Move, time: Time): FrameCause {
   const { states, decisions, election } = move;
   const leading = states.find(({ to }) => to === "LEADING");
-  // Check whether the leader's own log says it was elected. If that log is missing, its followers' decisions are used
-  // below.
+  // Check whether the leader's own log shows its election. If that log is missing, the next line uses the followers'
+  // decisions.
   const isElected = leading?.reason === "elected" || leading?.reason === "joined";
   if (leading && (isElected || (election && findElectedLeader(election) === leading.sid)))
     return { kind: "elected", leader: leading.sid };
@@ -327,10 +328,7 @@ function decisionCause(move: Move, time: Time): FrameCause {
   };
 }
 
-/**
- * Splits the table rows of a trace from logs by election, so that a long log can be collapsed like a scenario with many
- * steps.
- */
+/** Groups the table rows of real logs by election. Each group can then be collapsed like a scenario step. */
 function splitByElection({ segment, elections, frames }: Chapter): Chapter[] {
   return elections.map((election, at) => {
     const { to, start } = election;

@@ -33,7 +33,7 @@ export function buildBoard(frames: readonly Frame[], general: RowContext): Board
   };
 }
 
-/** Returns the trace line up to which a row shows the servers. */
+/** Returns the last trace line whose effect is visible in this table row. */
 function lineOf({ holdings }: Frame): number {
   const [first] = holdings.values();
   return first?.line ?? 1;
@@ -85,10 +85,7 @@ function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): Bo
   };
 }
 
-/**
- * Returns whether a table row is indented below its scenario step. Logs have no steps, so their timestamped rows are
- * not.
- */
+/** Checks whether a table row is indented below its scenario step. Rows with a log timestamp are never indented. */
 function isWithin(cause: FrameCause): boolean {
   if (cause.kind === "looking" || cause.kind === "states") return cause.at === undefined;
   return !["first", "step", "left-out", "members"].includes(cause.kind);
@@ -224,7 +221,10 @@ function wordedCell(sid: number, holding: CellState, context: CellContext): Boar
   }
 }
 
-/** Counts the servers that lead or are followed. If there are several, a follower's cell names its leader. */
+/**
+ * Counts the distinct leaders in a table row, including leaders that only followers name. With several leaders, each
+ * follower's cell names its leader.
+ */
 export function countLeaders(holdings: ReadonlyMap<number, CellState>): number {
   const leaders = new Set<number>();
   for (const [sid, holding] of holdings) {

@@ -28,11 +28,12 @@ export interface VoteChangeReason {
    */
   readonly to: number | undefined;
   /**
-   * The servers' new and old vote, as an example. Undefined unless the deciding numbers are the same for all of them.
+   * The new and the old vote, for showing a comparison such as "8 > 7". Undefined if the numbers differ between the
+   * servers.
    */
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly held: ZxidKind;
-  /** Set if this rule caused every vote change in the table, across several elections. */
+  /** True if one comparison rule caused all vote changes, and the table shows several elections. */
   readonly always?: true;
   /** The trace lines of the new votes. */
   readonly events: readonly number[];
@@ -41,7 +42,10 @@ export interface VoteChangeReason {
 /** Maximum number of notes that explain vote changes. If there would be more, one note per comparison rule is shown. */
 const most = 4;
 
-/** Returns the reasons why votes changed, or a single reason if it was the same in several elections. */
+/**
+ * Builds the notes that explain why servers changed their votes. If one rule explains the changes in several elections,
+ * there is only one note.
+ */
 export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeReason[] {
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ changes }) => changes.length > 0);
   const changes = frames.flatMap((frame) => frame.changes);
@@ -54,8 +58,8 @@ export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeR
 }
 
 /**
- * Groups vote changes with the same rule, candidate and numbers, but never lists a server's later change before its
- * earlier one.
+ * Groups vote changes that have the same rule, candidate and compared values. A group is split if that is needed to
+ * keep each server's changes in time order.
  */
 function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChange[]][] {
   const groups: [VoteChange, ...VoteChange[]][] = [];
@@ -74,8 +78,8 @@ function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChang
 }
 
 /**
- * Returns the field in which a server's new vote beats its old one, or "restart" if it does not and a newer election
- * caused the change.
+ * Returns the field in which a server's new vote beats its old vote. Returns "restart" if the new vote is not better,
+ * which happens when a newer election begins.
  */
 export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
   const field = firstDifference(vote, was);
