@@ -14,14 +14,17 @@ import type { PropertyName } from "../check/report.ts";
 import { checkMessagesOf } from "../locales/messages.ts";
 import { renderElectionBoard } from "./board/index.ts";
 
-/** The facts about the scenario that the report needs and the result does not have. */
+/** Details of the checked scenario that the text report needs in addition to the check's result. */
 export interface ScenarioTraits {
   readonly hasSeveralSteps: boolean;
   /** True if the scenario sets a latency or a loss rate, which the check does not use. */
   readonly hasOwnNetwork: boolean;
 }
 
-/** Renders the winners, the bounds, a verdict per property, and the board of each counterexample. */
+/**
+ * Renders the text output of `zk-elect check`: the possible winners, the search limits, a verdict per property, and a
+ * table per counterexample.
+ */
 export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits, style: Style): Block[] {
   const { complete, violations, walks } = result;
   const { language } = style.messages;
@@ -52,7 +55,7 @@ export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits,
   ];
 }
 
-/** Describes how much was explored, and within which bounds. */
+/** Describes how many states or random runs the check explored, and the limits that applied. */
 export function describeCoverage(result: CheckResult, { messages: { language } }: Style): string {
   const { states = 0, walks, seed = 0, depth, complete, bounds } = result;
   const words = checkMessagesOf(language);
@@ -63,7 +66,7 @@ export function describeCoverage(result: CheckResult, { messages: { language } }
   ]);
 }
 
-/** Renders a counterexample up to its violation: why it happens, and the board. */
+/** Renders a run that violates a property, as a short explanation and an election table that ends at the violation. */
 function renderViolation(violation: Counterexample, isShortest: boolean, style: Style): Block[] {
   const { property, steps, actions, trace } = violation;
   const { language } = style.messages;
@@ -79,7 +82,7 @@ function renderViolation(violation: Counterexample, isShortest: boolean, style: 
   const isOneStep = step > 1 && view.steps.length === step;
   const options = { words: board, signs: symbolsFor(style.ascii), title: undefined, full: true };
   const blocks = renderElectionBoard(view, { ...options, step: isOneStep ? step : undefined });
-  // A first row in which every server is LOOKING says nothing, and two boards must fit on one screen.
+  // Omit the first row if it only shows every server as LOOKING. This helps two tables to fit on one screen.
   const isShown = (row: BoardRow, at: number) => at > 0 || row.cells.some(({ text }) => text !== "LOOKING");
   return [
     { kind: "subheading", text: words.run(property, steps, isShortest), note },
@@ -89,7 +92,10 @@ function renderViolation(violation: Counterexample, isShortest: boolean, style: 
   ];
 }
 
-/** Finds a server that decided without having received any vote for a better leader that another server chose. */
+/**
+ * Finds a server that decided too early: another server chose a better leader, but no vote for that leader had reached
+ * this server.
+ */
 function findEarlyDecision({ decisions }: Counterexample, events: readonly TraceEvent[]) {
   const decided = decisions.flatMap(({ sid }) =>
     events.flatMap((event) => (event.type === "decide" && event.sid === sid ? [event] : [])).slice(-1),

@@ -20,10 +20,7 @@ export type ChangeFact = {
       readonly field: "epoch" | "electionEpoch" | "weight" | "group";
       readonly sid: number;
       readonly value: number;
-      /**
-       * The value before the change. Null if the server had no weight or group, because it was an observer or there
-       * were no groups.
-       */
+      /** The value before the change. Null if the server had no such value, as with the weight of an observer. */
       readonly was: number | null;
     }
   | { readonly field: "role"; readonly sid: number; readonly value: string; readonly was: string }
@@ -35,8 +32,8 @@ export type ChangeFact = {
 export type StartOrder = readonly (readonly number[])[];
 
 /**
- * A trial run for `--why-not` in which one of the proposed changes is reduced or removed. The server loses this run,
- * which shows that the change is needed.
+ * A trial run for `--why-not`, with one of the proposed changes reduced or removed. The server loses this run, which
+ * proves that the full change is needed.
  */
 export interface Attempt {
   /** The proposed change to the scenario that this trial run reduced or removed. */
@@ -84,8 +81,8 @@ export type SmallestChange =
       readonly changes: readonly ChangeFact[];
       readonly text: string;
       /**
-       * The result of running the scenario with the changes that were tried, and why the server still loses. Absent if
-       * there is no such run.
+       * The result of the run with the changes that were tried, including why the server still loses. Absent if no such
+       * run was made.
        */
       readonly after?: Pick<Explanation, "servers" | "answer"> & { readonly loss: Loss };
     };

@@ -6,8 +6,8 @@ import { moveInStartOrder } from "./propose-changes.ts";
 import type { Trials } from "./trial-runs.ts";
 
 /**
- * A smaller variant of a set of scenario changes: `change` is replaced by the smaller `instead`, or removed if that is
- * null.
+ * A set of scenario changes in which one change was reduced. `change` is the original, and `instead` is its
+ * replacement, or null if it was removed.
  */
 interface Smaller {
   readonly change: Change;
@@ -15,20 +15,22 @@ interface Smaller {
   readonly changes: readonly Change[];
 }
 
-/** A reduced set of scenario changes, and the run which shows that the server no longer wins with it. */
+/** A reduced set of scenario changes that is no longer enough to make the server win, with the run that shows this. */
 interface Failed extends Smaller {
   readonly run: ExplainedRun;
 }
 
-/** A minimal set of scenario changes that make a server win, and the lost runs which prove that none can be reduced. */
+/**
+ * A minimal set of scenario changes that make a server win. `attempts` holds the runs in which smaller changes failed.
+ */
 interface Minimal {
   readonly changes: readonly Change[];
   readonly attempts: readonly Failed[];
 }
 
 /**
- * Reduces a winning set of changes until the server would lose with any one of them smaller or removed. Returns
- * undefined if the runs needed to prove that cannot be made.
+ * Shrinks a set of scenario changes that make a server win, until no change can be reduced or removed. Returns
+ * undefined if a run needed to confirm the result is invalid or exceeds the run limit.
  */
 export function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
   let kept = withoutNeedless(trials, changes);
@@ -61,8 +63,8 @@ function without(changes: readonly Change[], left: Change): Change[] {
 }
 
 /**
- * Returns the scenario changes with `change` made minimally smaller, such as a zxid lower by 1. Undefined for a change
- * of group, which has no size.
+ * Returns the set of scenario changes with `change` reduced by one step, such as a zxid lowered by 1. Returns undefined
+ * for a group change, which cannot be reduced.
  */
 function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): Smaller | undefined {
   if (change.field === "group") return undefined;
@@ -76,7 +78,8 @@ function replaceChange(changes: readonly Change[], change: Change, instead: Chan
 }
 
 /**
- * Returns a scenario change made minimally smaller, such as a zxid lower by 1, or null if that would undo the change.
+ * Reduces a scenario change by one step, such as a zxid lowered by 1. Returns null if nothing of the change would
+ * remain.
  */
 function smallerThan({ cluster, sid }: Trials, change: Change): Change | null {
   if (change.field === "start") return laterStart(change.order, startOrder(cluster), sid);
@@ -92,7 +95,7 @@ function laterStart(order: StartOrder, was: StartOrder, sid: number): Change | n
 }
 
 /**
- * Finds by binary search the lowest value of one change with which the server still wins, and returns the new changes.
+ * Uses binary search to lower one changed zxid or epoch as far as the server still wins. Returns the updated changes.
  *
  * @param smaller a reduced set of changes with which the server is known to win
  */

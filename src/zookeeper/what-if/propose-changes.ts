@@ -6,7 +6,7 @@ import { maxEpoch, maxZxid } from "../../zxid.ts";
 import type { Explanation, Loss } from "../facts/explanation.ts";
 import { startOrder } from "./describe-change.ts";
 
-/** Alternative sets of changes that might remove the reason for a server's loss, smallest first. */
+/** Alternative sets of scenario changes that might help a server win the election, smallest first. */
 export type Fixes = readonly (readonly Change[])[];
 
 /** The highest usable zxid. FastLeaderElection ignores a zxid of all ones (`lastLoggedZxid == -1`). */
@@ -50,8 +50,8 @@ function participant(sid: number, { servers }: Cluster, winner: Vote | null): Ch
 }
 
 /**
- * Proposes removing the server's crash from the scenario, if it has one. The crash may have cost it the leadership or
- * newer transactions.
+ * Proposes removing the server's crash from the scenario. Without the crash, the server might have stayed leader or had
+ * newer data.
  */
 function proposeNoCrash(sid: number, { steps }: Cluster): Fixes {
   const fails = steps.some(({ action }) => action.kind === "fail" && action.sids.includes(sid));
@@ -71,7 +71,10 @@ function proposeHigherVote(sid: number, winner: Vote): Fixes {
   return [...zxid(sid, winner.zxid + 1n), ...epoch(sid, winner.peerEpoch + 1)];
 }
 
-/** Proposes moving the server into each earlier start step that began before the decision, latest step first. */
+/**
+ * Proposes starting the server earlier. There is one proposal for each earlier `start` step that began before the
+ * election was decided, latest first.
+ */
 function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
   const order = startOrder(cluster);
   const indexes = cluster.steps.flatMap(({ action }, index) => (action.kind === "start" ? [index] : []));

@@ -8,8 +8,8 @@ import { proposeFixes } from "./propose-changes.ts";
 import { type RerunnableScenario, Trials } from "./trial-runs.ts";
 
 /**
- * Maximum number of changes that `--why-not` applies one after another to make a server win. A server rarely loses for
- * more than four reasons, but may need many other servers to be started.
+ * The maximum number of successive changes that `--why-not` tries. A few are usually enough, but a large ensemble may
+ * need many servers to be started.
  */
 const maxFixes = 30;
 
@@ -46,8 +46,8 @@ export function mergeChanges(changes: readonly Change[], others: readonly Change
 }
 
 /**
- * Returns a test for whether changes make progress: the server loses for another reason, to another vote, or with more
- * servers up.
+ * Returns a function that checks whether scenario changes bring a server closer to winning. That is the case if it now
+ * loses for another reason or to another vote, or if more servers are running.
  */
 function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
@@ -94,9 +94,9 @@ function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, 
 }
 
 /**
- * Returns why the search for a change that makes a server win gave up, given the reason why the server still loses.
+ * Returns the reason why `--why-not` found no change that makes the server win.
  *
- * @param tried true if there were candidate changes for that reason
+ * @param tried true if there were candidate changes for the server's remaining reason for losing
  */
 function reasonOf({ criterion, winner }: Loss, tried: boolean): NoChange {
   if (criterion === "cut-off" || criterion === "no-election") return criterion;

@@ -12,7 +12,8 @@ import {
 /** One server's copy of the transaction history, on disk and in memory. Immutable. */
 export interface History {
   /**
-   * The content of the acceptedEpoch file: the last new epoch that the server accepted from a leader, or chose as one.
+   * The content of the acceptedEpoch file: the last epoch that the server accepted as a learner or proposed as a
+   * leader.
    */
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
@@ -27,14 +28,14 @@ export interface History {
   /** On disk: the zxid of the last snapshot. At startup, the server replays only the transactions after it. */
   readonly snapshot: bigint;
   /**
-   * On disk: the first zxid of each log file, in order. Receiving a snapshot clears the list, because the old files
-   * cannot be continued from there. After a restart, the first logged transaction begins a new file.
+   * The first zxid of each transaction log file on disk, in order. The list is cleared when the server receives a
+   * snapshot. After a restart, the next transaction begins a new file.
    */
   readonly files: readonly bigint[];
   readonly beginsFile: boolean;
   /**
-   * The zxid that the server votes with. This is normally its last transaction. It is the start of an epoch if the
-   * server has led in that epoch (kept in memory only) or received such a snapshot from its leader.
+   * The zxid that the server votes with, normally that of its last transaction. It can also be a new epoch with counter
+   * 0. A new leader has such a zxid in memory, and its snapshots pass it on to learners.
    */
   readonly zxid: bigint;
   /** In memory: the last zxid applied to the data tree (DataTree.lastProcessedZxid). */
@@ -110,9 +111,9 @@ export function restoreSnapshot(history: History, { log, treeOnly, zxid }: Snaps
 }
 
 /**
- * Removes the logged transactions after `zxid` and reloads the last snapshot (ZKDatabase.truncateLog). Removed
- * transactions that the snapshot contains stay in the data tree, although the tree's zxid is set to `zxid`
- * (Learner.syncWithLeader).
+ * Handles a TRUNC: removes the logged transactions after `zxid` and reloads the last snapshot (ZKDatabase.truncateLog).
+ * If the snapshot contains removed transactions, they stay in the data tree. The tree's last zxid is still set to
+ * `zxid` (Learner.syncWithLeader).
  */
 export function truncateHistory(history: History, zxid: bigint, commitLogCount: number): History {
   const { log, treeOnly, snapshot } = history;

@@ -25,8 +25,8 @@ export interface LeaderState {
   readonly commitLogCount: number;
   readonly history: History;
   /**
-   * The packet that the leader needs from a quorum next: FOLLOWERINFO (`epoch`), ACKEPOCH (`ackepoch`) or the ACK of
-   * NEWLEADER (`newleader`). In `broadcast`, it is serving.
+   * The leader's handshake stage. It waits for a quorum of FOLLOWERINFO packets in `epoch`, of ACKEPOCH in `ackepoch`,
+   * and of NEWLEADER acknowledgements in `newleader`. In `broadcast`, it is serving.
    */
   readonly stage: "epoch" | "ackepoch" | "newleader" | "broadcast";
   /** The new epoch, which the leader chooses once a quorum has connected. */

@@ -46,8 +46,8 @@ export function initialLeader(
   const learners = new Map<number, LearnerView>();
   for (const [follower, view] of followers) {
     const has = view.zxid < zxid ? view.zxid : zxid;
-    // A follower that is ahead of the leader gets no proposals until it is synchronized, as they would overwrite its
-    // own.
+    // Send no proposals to a follower that is ahead of the leader. They would overwrite the follower's own transactions
+    // before it is synchronized.
     const sent = view.zxid > zxid ? maxZxid : has;
     learners.set(follower, { votes: view.votes, stage: "ready", zxid: view.zxid, sent, acked: has });
   }

@@ -49,15 +49,19 @@ export interface LearnerState {
    * The last zxid that the learner received with the leader's DIFF, TRUNC or SNAP packet, not counting later proposals.
    */
   readonly synced: bigint;
-  /** The last logged proposal that the learner will acknowledge when it starts serving, or 0 if there is none. */
+  /**
+   * The zxid of the last proposal that the learner has logged but not yet acknowledged, or 0. The learner acknowledges
+   * it when it starts serving.
+   */
   readonly owed: bigint;
 }
 
 /** The differences between ZooKeeper releases in how a learner handles NEWLEADER (Learner.syncWithLeader). */
 export interface SyncOrder {
   /**
-   * True if the learner writes currentEpoch and acknowledges NEWLEADER before the transactions are on disk, as releases
-   * up to 3.8.4 and 3.9.1 do (ZOOKEEPER-4643, 4646, 4785). After a crash in between, it claims newer data than it has.
+   * True if the learner writes currentEpoch and acknowledges NEWLEADER before the transactions are on disk. Releases up
+   * to 3.8.4 and 3.9.1 do this (ZOOKEEPER-4643, 4646, 4785). A crash at that point leaves the learner with a new epoch
+   * but old data.
    */
   readonly epochFirst: boolean;
   /**
@@ -195,8 +199,8 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
 }
 
 /**
- * Returns the transactions that a learner loses by taking the leader's snapshot, and those that it then has in its data
- * tree but not in its log.
+ * Returns the effect of a SNAP on a learner's transactions. `discarded` are lost. `inTree` end up in the data tree but
+ * not in the log.
  */
 function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
   const had = mergeLogs(before.log, before.treeOnly);
@@ -204,8 +208,8 @@ function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
 }
 
 /**
- * Returns the transactions that a learner loses in a TRUNC, and those that are cut from its log but stay in its data
- * tree.
+ * Returns the effect of a TRUNC on a learner's transactions. `discarded` are lost. `inTree` leave the log but stay in
+ * the data tree.
  */
 function truncationChanges(before: History, left: History) {
   const inTree = left === before ? emptyLog : logAfter(left.treeOnly, left.zxid);
@@ -256,8 +260,8 @@ function historyAfterSync(
   if (mode === "DIFF") return written;
   return {
     ...written,
-    // Record the zxid of the latest snapshot. After a TRUNC, an older snapshot may have a higher zxid and so still be
-    // it.
+    // Record the highest snapshot zxid. After a TRUNC, an older snapshot can have a higher zxid than the one just
+    // written.
     snapshot: mode === "TRUNC" ? max(before.snapshot, written.zxid) : written.zxid,
     // Transactions that come with a snapshot are applied without being added to committedLog.
     ...(mode === "SNAP" && { committedLog: emptyLog }),

@@ -20,8 +20,10 @@ export interface SyncPlan {
 
 /**
  * Chooses DIFF, TRUNC or SNAP for a learner whose last zxid is `zxid` (LearnerHandler.syncFollower and
- * queueCommittedProposals). The leader takes transactions from memory or from its newest log file. It never reads older
- * files: each counts as 64 MiB, which exceeds a third of any but a very large snapshot (snapshotSizeFactor).
+ * queueCommittedProposals).
+ *
+ * The leader reads transactions from memory or from its newest log file, but never from older files. ZooKeeper limits
+ * such reads to a third of the snapshot size (snapshotSizeFactor), and one 64 MiB log file usually exceeds that.
  *
  * @param leader the leader's history; only applied transactions are considered
  */
@@ -43,8 +45,8 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
 }
 
 /**
- * Returns the transactions in the leader's newest log file, up to zxid `least`. Returns none if the file starts too
- * late to continue from the learner's last zxid, `zxid`.
+ * Returns the transactions in the leader's newest log file, up to zxid `least`. Returns none if the file does not reach
+ * back to `zxid`, the learner's last zxid.
  */
 function readNewestLogFile(zxid: bigint, least: bigint, { files, log }: History): TransactionLog {
   const newest = files.at(-1);
@@ -57,8 +59,8 @@ function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
 }
 
 /**
- * Plans a DIFF of the transactions after `zxid`. If the leader's log lacks `zxid`, plans a TRUNC if the log continues
- * in the same epoch, and a SNAP otherwise.
+ * Plans the synchronization of a learner whose last zxid is `zxid`. If the leader's log has that zxid, the plan is a
+ * DIFF. Otherwise it is a TRUNC, or a SNAP if the leader's next transaction is from another epoch.
  */
 function proposalsFrom(log: TransactionLog, zxid: bigint, most: bigint, processed: bigint): SyncPlan {
   const proposals = logAfter(log, zxid);

@@ -10,8 +10,8 @@ export interface VoteCount extends Support {
   readonly vote: Vote;
   readonly sids: readonly number[];
   /**
-   * True if the servers holding this vote form a quorum, and one of them can reach enough of the rest. False if the
-   * quorum size is only a guess.
+   * True if the servers with this vote form a quorum that can communicate. Always false if the quorum size is only a
+   * guess.
    */
   readonly isEnough: boolean;
 }

@@ -13,7 +13,7 @@ import { type BoardOptions, chooseSlideNotation, renderElectionBoard } from "./i
 export function renderVoteDiagram(view: ZooKeeperView, options: BoardOptions): string {
   const { words, step, full = false } = options;
   const notation = chooseSlideNotation(view, step === undefined ? view : excerptStep(view, step).view);
-  // Logs show which notifications arrived, but usually not which were sent.
+  // For real logs, draw the arrows from `receive` events. Logs usually do not show which notifications were sent.
   const type = view.trace.header.source === "log" ? "receive" : "send";
   const messages = view.ofType(type).map(({ event, line }) => toDiagramMessage(event, line, notation));
   return blocksToMermaid(renderElectionBoard(view, options), messages, { words, full });
@@ -24,7 +24,7 @@ function toDiagramMessage(event: SendEvent | ReceiveEvent, line: number, notatio
   const { sid, vote, state } = event;
   const [from, to] = event.type === "send" ? [sid, event.to] : [event.from, sid];
   const hasDecided = state !== "LOOKING";
-  // An observer asks for the leader with an empty vote.
+  // An observer's notification has an empty vote, which is not shown.
   const shown = vote.leader === null ? [] : [formatBoardVote(vote, notation)];
   const text = [...shown, ...(hasDecided || shown.length === 0 ? [state] : [])].join(" ");
   const kind = event.type === "send" && event.lost ? "lost" : hasDecided ? "reply" : undefined;

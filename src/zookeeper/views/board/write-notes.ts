@@ -75,8 +75,8 @@ function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { 
 }
 
 /**
- * Describes writes that a TRUNC removed from the log but not from the data tree (ZOOKEEPER-1549). They stay until a
- * snapshot replaces the tree, and a snapshot of that tree passes them on to other servers.
+ * Describes writes that a TRUNC removed from a server's log but not from its data tree (ZOOKEEPER-1549). Such writes
+ * remain until a snapshot replaces the tree. They spread to other servers if this server sends them a snapshot.
  */
 function inTreeTexts(view: ZooKeeperView, context: Context): string[] {
   const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
@@ -95,7 +95,7 @@ function inTreeTexts(view: ZooKeeperView, context: Context): string[] {
   });
 }
 
-/** Explains votes whose zxid belongs to no write, because it came with a snapshot. */
+/** Explains why some votes have a zxid that is not a write. Such a zxid came from a leader's snapshot. */
 function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Context): string[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
@@ -107,8 +107,8 @@ function snapshotTexts({ facts }: TransactionTracker, { words, notation }: Conte
 }
 
 /**
- * If the last election was won by a zxid that only marks the start of an epoch, says which server would have won had
- * any write followed.
+ * Adds a note if the winner's zxid only marks the start of an epoch. The note says which server would have won if there
+ * had been a write in that epoch.
  */
 function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
   const won = findLastWonElection(timelineOf(view));
@@ -123,8 +123,8 @@ function anyWriteTexts(view: ZooKeeperView, { words }: Context): string[] {
 }
 
 /**
- * Returns whether to mention that committed writes survived. That is so only if the scenario wrote data and no other
- * outcome is reported.
+ * Checks whether to add a note that committed writes survived. The note is shown only if the scenario wrote data and
+ * there is nothing else to report about writes.
  */
 function shouldMentionSurvivingWrites(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);
@@ -158,8 +158,8 @@ function describeCatchUps(view: ZooKeeperView, { words, notation }: Context): st
 }
 
 /**
- * Maximum number of sentences about the writes that a leader sent to followers. If more are needed, one summarizes
- * them.
+ * The maximum number of sentences about the writes that a leader sent to followers. Above this, a single summary is
+ * shown.
  */
 const maxCatchUpSentences = 2;
 

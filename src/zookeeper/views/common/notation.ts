@@ -9,7 +9,9 @@ import { rangeOf, toValidRanges } from "../../rounds/zxid-set.ts";
 interface Notation {
   /** True if zxids are written as epoch:counter, such as `1:8`, instead of as one number. */
   readonly split: boolean;
-  /** True if every vote is written with its peerEpoch, as in `(2, 8, e1)`, because the votes differ in it. */
+  /**
+   * True if every vote is written with its peerEpoch, as in `(2, 8, e1)`. Used if the votes have different peerEpochs.
+   */
   readonly withEpoch: boolean;
 }
 
@@ -73,7 +75,8 @@ function writesIn(view: ZooKeeperView): bigint[] {
 }
 
 /**
- * Checks whether zxids that are shown together need their epochs, because their counters would suggest the wrong order.
+ * Checks whether these zxids must be shown with their epochs. That is the case if the counters alone would mislead: 2:1
+ * is newer than 1:8, but 1 is less than 8.
  */
 export function needsEpochs(zxids: readonly bigint[]): boolean {
   const sorted = [...new Set(zxids)].sort((a, b) => (a < b ? -1 : 1));
@@ -89,13 +92,16 @@ export function needsEpochs(zxids: readonly bigint[]): boolean {
 export interface RoundNotation extends Notation {
   /** The epoch that all votes share; undefined if they differ. */
   readonly epoch: number | undefined;
-  /** True if the votes have an epoch but their zxids are plain counters without one, as in many articles. */
+  /**
+   * True if the votes have a peerEpoch, but their zxids are plain counters with epoch 0. Many articles write votes this
+   * way.
+   */
   readonly short: boolean;
 }
 
 export function chooseSectionNotation(section: Section): RoundNotation {
-  // Collect the votes that determine the format. Notifications from servers that have decided, and votes of older
-  // elections, are left out because they are never compared.
+  // Collect the votes that determine the notation. Skip votes that are never compared: those from decided servers or
+  // older elections.
   const votes = section.rounds.flatMap((round) =>
     round.rows.flatMap((row) => [
       row.held,
@@ -103,8 +109,7 @@ export function chooseSectionNotation(section: Section): RoundNotation {
       ...row.heard.map(({ event }) => (event.state === "LOOKING" && event.outcome !== "replied" ? event.vote : null)),
     ]),
   );
-  // If there were no voting rounds, base the format on the votes that LOOKING servers still hold, which a sentence
-  // names.
+  // Without voting rounds, use the current votes of the LOOKING servers, because the text mentions those votes.
   return chooseVoteNotation(section.rounds.length > 0 ? votes : section.proposals.map(({ vote }) => vote));
 }
 

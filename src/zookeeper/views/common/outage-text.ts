@@ -5,17 +5,14 @@ import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 
 /**
- * If a simulated outage was caused by a silent leader, returns the timeout settings after which followers noticed it.
- * Undefined otherwise, and for real servers, whose settings may differ.
+ * Returns the timeout settings that determined when followers noticed a silent leader. Returns undefined if the outage
+ * had another cause, or for real logs, whose settings may differ.
  */
 export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): SyncTimeout | undefined {
   return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;
 }
 
-/**
- * A server's wait before deciding is explained as unusually long only if it exceeds finalizeWait by more than this
- * factor.
- */
+/** A wait before a decision counts as unusually long if it exceeds finalizeWait multiplied by this factor. */
 const waitTolerance = 1.1;
 
 /** Returns whether a wait for a better vote took clearly longer than finalizeWait, because messages restarted it. */

@@ -17,15 +17,15 @@ export interface ReplayReport {
   readonly decisions: number;
   readonly divergences: readonly Divergence[];
   /**
-   * The number of logged votes and decisions that could not be checked, because the logs do not show what the server
-   * knew.
+   * The number of logged votes and decisions that could not be checked, for example because the received votes were not
+   * logged.
    */
   readonly unknown: number;
 }
 
 /**
- * Renders one line if the logs agree with the algorithm, or else each difference with the expected and the logged
- * action.
+ * Renders the result of checking logs against the election algorithm. Each mismatch gets a line with the expected and
+ * the logged action.
  */
 export function renderReplayText(replayed: ReplayReport, words: LogMessages, messages: TableMessages): string {
   const { elections, notifications, votes, decisions, divergences, unknown } = replayed;

@@ -36,8 +36,8 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
     const count = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // The sentence about the quorum size can be empty: for a hierarchical quorum, the number of running servers says
-    // little.
+    // `count` can be empty for a hierarchical quorum, where the number of running servers does not show whether a
+    // quorum is possible.
     texts.push(...(count === "" ? [] : [count]), ...epochTexts(part, before, context));
   }
   return texts;
@@ -79,8 +79,8 @@ function lookingTexts(
 }
 
 /**
- * Describes servers that cannot follow their leader because their acceptedEpoch is higher. Servers that are refused for
- * newer data are described with the phases.
+ * Describes servers that cannot follow their leader because their acceptedEpoch is higher than the leader's epoch.
+ * `describePhases` covers servers that are refused for having newer data.
  */
 function describeRejectedFollowers(
   part: Part,
@@ -104,7 +104,10 @@ function describeRejectedFollowers(
   });
 }
 
-/** Describes the scenario step in a sentence, unless a heading or the sentences about crashes and starts already do. */
+/**
+ * Returns a sentence that describes the scenario step. Returns nothing if a heading or another sentence already
+ * describes the step.
+ */
 function stepTexts({ step, facts }: Part, { explanation, messages, words }: ExplainContext): string[] {
   if (!step || explanation.parts.length > 1) return [];
   const shown = facts.some(({ kind }) => kind === "crashed") || step.action["start"] !== undefined;
@@ -153,8 +156,8 @@ function stillLooking(facts: readonly Fact[], context: ExplainContext): string[]
 }
 
 /**
- * Returns a sentence that gives the peerEpoch of the initial votes, if it is the epoch that the previous leader
- * established.
+ * Returns a sentence that points out the new peerEpoch in the initial votes. Applies only if the previous leader
+ * established that epoch.
  */
 function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {

@@ -10,7 +10,7 @@ import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparis
 /**
  * Describes in one or two sentences which server leads and why, or why none does.
  *
- * @param parts the sections of the explanation; without them, only one of several tied votes is named
+ * @param parts the sections of the explanation, used to list all votes that are tied for the most support
  */
 export function describeAnswer(
   answer: Answer,
@@ -83,8 +83,8 @@ export function describeLoss(
   const { answer, servers } = explanation;
   const notation = chooseVoteNotation([own, winner]);
   const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
-  // In a large ensemble, many servers that lost on sid share one line. Its label lists their sids, so the text gives
-  // only the winner's.
+  // In a large ensemble, servers that lost because of a lower sid share one line. Show only the winner's sid in the
+  // comparison.
   const many = servers.length > condenseThreshold && criterion === "sid";
   const numbers = comparison && (many ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
   const sign = (isRule ? numbers : formatComparison(comparison, { notation, messages })) ?? "";
@@ -95,7 +95,10 @@ export function describeLoss(
   return words.loss({ loss, sign, ahead, votes: best, since, better: comparison !== undefined && isAhead(comparison) });
 }
 
-/** For a server that was down during the election, returns whether it has restarted since or was never started. */
+/**
+ * Returns what became of a server that was down during the election: "restarted", "unstarted" if it never ran, or else
+ * undefined.
+ */
 function findStatusSince(
   sid: number,
   { parts = [], source }: Partial<Pick<Explanation, "parts" | "source">>,

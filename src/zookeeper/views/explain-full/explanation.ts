@@ -54,9 +54,7 @@ function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   });
 }
 
-/**
- * Renders the explanation's first sentence: who leads and why. If the trace ends before any server leads, it says so.
- */
+/** Renders the explanation's first sentence: which server leads and why, or that the trace ends without a leader. */
 export function renderHeadline(
   { answer, unknown, parts }: Pick<Explanation, "answer" | "unknown"> & Partial<Pick<Explanation, "parts">>,
   messages: TableMessages,
@@ -131,7 +129,7 @@ function otherBlocks(
   const { answer, parts, servers } = explanation;
   const kind = parts.length > 1 ? "heading" : "subheading";
   const texts = others.map((loss) => ({ sid: loss.sid, text: describeLoss(loss, explanation, messages, words) }));
-  // In a large ensemble, one line per server would bury the reasons.
+  // In a large ensemble, servers that lost for the same reason share one line.
   const groups = groupBy(texts, ({ sid, text }) => (servers.length > condenseThreshold ? text : String(sid)));
   const entries = groups.map((group): Block => {
     return { kind: "entry", label: formatServerRanges(sidsOf(group), "-").join(", "), text: group[0].text };

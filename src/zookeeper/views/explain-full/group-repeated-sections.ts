@@ -1,8 +1,8 @@
 import type { Fact, Part } from "../../facts/explanation.ts";
 
 /**
- * Groups consecutive elections in real logs that went the same way, since a server can find and abandon a leader for
- * hours. A simulation's elections are never grouped.
+ * Groups consecutive elections that have the same course. In real logs, a server can find and abandon a leader for
+ * hours. Simulated elections are never grouped.
  */
 export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...Part[]])[] {
   const runs: { readonly key: string; readonly parts: [Part, ...Part[]] }[] = [];
@@ -16,8 +16,8 @@ export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...
 }
 
 /**
- * Returns a string that is equal for elections in real logs that went the same way, ignoring times, counters and the
- * order of events. It is empty for a simulation.
+ * Returns a key for detecting repeated elections in real logs. The key ignores times, counters and the order of events.
+ * Returns "" for a simulation.
  */
 function keyOf({ step, at, facts, down }: Part): string {
   if (step || at === undefined) return "";
@@ -27,8 +27,8 @@ function keyOf({ step, at, facts, down }: Part): string {
 const timed: readonly string[] = ["t", "events", "ms", "waits", "waited", "electionEpoch", "round"];
 
 function withoutTimes(fact: Fact): string {
-  // For a notification that names an existing leader, ignore whether it was the one that completed the quorum. That
-  // depends only on the order of arrival.
+  // For a notification that reports an existing leader, leave the `joined` flag out of the key. That flag depends only
+  // on the order of arrival.
   if (fact.kind === "reported") return `${fact.sid} hears ${fact.from}: ${fact.state} ${fact.leader}`;
   return JSON.stringify(fact, (key, value) => {
     if (timed.includes(key)) return undefined;

@@ -4,8 +4,8 @@ import { javaReferencesOf } from "../../explain/java-references.ts";
 import type { Fact } from "../../facts/explanation.ts";
 
 /**
- * Formats the ZooKeeper Java methods behind a sentence of the explanation, each once, such as "FastLeaderElection:
- * lookForLeader, totalOrderPredicate".
+ * Lists the ZooKeeper Java methods that a sentence of the explanation describes, grouped by class. An example is
+ * "FastLeaderElection: lookForLeader, totalOrderPredicate".
  *
  * @param kinds selects the entries of `facts` that the sentence describes
  */

@@ -8,7 +8,10 @@ import { describeZxidRanges, formatZxidInContext } from "./format-zxids.ts";
 import type { ExplanationEntry } from "./paragraph.ts";
 import { type ExplainContext, factsOfKind } from "./render-context.ts";
 
-/** Describes discovery and synchronization, if they did more than establish the next epoch. */
+/**
+ * Describes Zab's discovery and synchronization phases. Routine steps, such as a learner that is already up to date,
+ * are left out.
+ */
 export function describePhases(
   part: Part,
   facts: readonly Fact[],
@@ -71,8 +74,8 @@ function describeLearnerSync(
   const { words, notation } = context;
   const [{ leader, mode, why, from, zxid, discarded, inTree = [], received, written }] = group;
   const sids = sidsOf(group);
-  // List the writes that the learner had and the leader lacks. After a TRUNC, these include the ones that stay in its
-  // data tree. After a SNAP, those came with the snapshot instead.
+  // Collect the writes that the learner had and the leader lacks. `inTree` counts only for a TRUNC. For a SNAP,
+  // `inTree` lists writes that came from the leader.
   const had = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
   const brought: SyncDescription = {
     ...{ sids, leader },
@@ -89,8 +92,7 @@ function describeLearnerSync(
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Say that the data is not on disk yet only for simulations, which give a sync reason. Real logs do not show when it
-  // is written.
+  // Only a simulation shows that the data is not on disk yet. `why` is undefined for real logs, so they are skipped.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }
@@ -106,8 +108,8 @@ function modeText(
 }
 
 /**
- * Describes a leader that still lacks a quorum of NEWLEADER acknowledgements, or that gets it in a later scenario step
- * than its election.
+ * Describes a leader that is delayed by missing NEWLEADER acknowledgements. It either still lacks a quorum of them, or
+ * reached the quorum in a later scenario step.
  */
 function describeAcknowledgements(
   part: Part,

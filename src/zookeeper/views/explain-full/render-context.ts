@@ -52,7 +52,8 @@ export function toComparedVote(vote: Vote, comparison: Comparison | undefined, c
 }
 
 /**
- * Returns a field in which the second vote was higher, but which was never compared because an earlier field decided.
+ * Returns a field in which the second vote was higher but still lost, because a field with higher priority decided. For
+ * example, a higher sid loses to a higher zxid.
  */
 export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
   if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";

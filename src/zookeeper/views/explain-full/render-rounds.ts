@@ -17,10 +17,9 @@ export function isJoinOnlyRound({ facts }: Part): boolean {
 }
 
 /**
- * Renders what each server did in a voting round. Servers that did the same share a sentence. Returns nothing if there
- * is nothing to report.
+ * Renders what each server did in a voting round. Servers that did the same thing share a sentence.
  *
- * @param rounds the rounds shown together; more than one only if their numbers are not meaningful
+ * @param rounds the round numbers; there are several if a joining server's rounds are shown under one heading
  * @param facts the explanation's entries that belong to these rounds
  */
 export function renderRounds(
@@ -64,8 +63,8 @@ function heading(round: number, facts: readonly Fact[], part: Part, { messages, 
 }
 
 /**
- * Checks whether an initial vote is for the server itself or is empty. If earlier events are missing, it may be for
- * another server.
+ * Checks whether a server's initial vote is for itself, or is an observer's empty vote. In incomplete logs, the first
+ * known vote can be for another server.
  */
 function isForItself({ sid, vote }: InitialVoteFact): boolean {
   return vote.leader === null || vote.leader === sid;
@@ -96,7 +95,8 @@ function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
 }
 
 /**
- * Describes what each server did in a voting round, except for initial votes. Servers with the same sentence share it.
+ * Describes what each server did in a voting round, except for initial votes. Servers that did the same thing share one
+ * sentence.
  */
 function rows(facts: readonly Fact[], context: ExplainContext): Entry[] {
   const told = facts.filter(({ kind }) => kind !== "initial-vote");
@@ -115,7 +115,10 @@ function rows(facts: readonly Fact[], context: ExplainContext): Entry[] {
   });
 }
 
-/** Checks whether a sentence can be shared by several servers. It can if it names its server exactly once. */
+/**
+ * Checks whether a sentence can be reused for a group of servers. The placeholder sid -1 must appear in it exactly
+ * once.
+ */
 function isShared(key: string): boolean {
   return key.split("-1").length === 2;
 }
@@ -194,7 +197,8 @@ function changes(sids: readonly number[], facts: readonly Fact[], context: Expla
 }
 
 /**
- * Formats a received vote that lost. It names the winning vote only if the server does not hold that vote at the end.
+ * Formats a received vote that lost a comparison. The vote that beat it is named too, if the server later replaced that
+ * vote.
  */
 function formatLostVote(
   { vote, against, comparison }: VoteLostFact,
@@ -207,8 +211,8 @@ function formatLostVote(
 }
 
 /**
- * Returns a field in which a server's own vote was higher than the first vote it adopted, although that field did not
- * decide.
+ * Returns a field in which the server's own vote was higher than the vote that it adopted, such as a higher sid that
+ * lost to a higher zxid.
  */
 function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;
@@ -237,8 +241,8 @@ function ignored(sids: readonly number[], facts: readonly Fact[], { words }: Exp
 function reports(sids: readonly number[], facts: readonly Fact[], { words, explanation }: ExplainContext): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // A large ensemble's explanation keeps only the last notification about an existing leader, so it does not list them
-  // if the server joined.
+  // For a large ensemble, only the last report of an existing leader is stored. Omit this incomplete list if the server
+  // joined.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

@@ -52,8 +52,8 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
 }
 
 /**
- * Groups the voting rounds that share a heading. Normally each stands alone, but all replies and leftover votes that a
- * joining server receives form one group.
+ * Groups the voting rounds by heading. Each round normally has its own heading. If servers only join an existing
+ * leader, all rounds after the initial votes share one.
  */
 function groupRounds(rounds: readonly number[], part: Part): number[][] {
   if (!isJoinOnlyRound(part)) return rounds.map((round) => [round]);
@@ -80,8 +80,8 @@ function entries(items: readonly ExplanationEntry[], part: Part, { selection, ex
 }
 
 /**
- * Returns the legend on how votes are written that applied to the previous election. It is printed again only if it
- * changes.
+ * Returns the vote notation legend of the previous election, so that the caller can avoid printing the same legend
+ * again.
  */
 function legendOf(before: readonly Part[], messages: ExplainContext["messages"]): string | undefined {
   const last = before.findLast(({ facts }) => votesOf(facts).length > 0);
@@ -89,8 +89,8 @@ function legendOf(before: readonly Part[], messages: ExplainContext["messages"])
 }
 
 /**
- * Returns the votes that the explanation prints, leaving out those from servers that have decided and from older
- * elections.
+ * Returns the votes that determine the notation of an explanation section. Votes from decided servers and older
+ * elections are left out.
  */
 function votesOf(facts: readonly Fact[]) {
   return facts.flatMap((fact) => {
@@ -185,8 +185,8 @@ function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonl
 }
 
 /**
- * Maximum number of different sets of supporters that are listed for one vote. If there are more, one sentence
- * summarizes them.
+ * The maximum number of distinct supporter lists that are printed for one vote. Above this, a single summary is
+ * printed.
  */
 const maxListedSupporterSets = 4;
 
@@ -200,7 +200,7 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
-    // Check whether more servers cast this vote than any one server counted, since each stops counting at a quorum.
+    // A server stops counting once it has a quorum. Check whether the vote had more supporters than any server counted.
     const isMore = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
     if (isMore && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));

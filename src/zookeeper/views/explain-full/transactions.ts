@@ -76,7 +76,7 @@ export function describeTransactionFates(
   if (answer.kind !== "elected") return paragraph(texts);
   const facts = parts.flatMap((part) => factsOfKind(part.facts, "snapshot-vote"));
   const { vote, field } = answer;
-  // Mention the snapshot only if the zxid separated the winner from other candidates.
+  // Mention the snapshot only if the winner's zxid was higher than another candidate's, and so affected the result.
   if (field.highestZxid.length === field.highestEpoch.length) return paragraph(texts);
   const ofSnapshot = facts.filter(({ sid, zxid }) => zxid === vote.zxid && field.highestZxid.includes(sid));
   if (ofSnapshot.length > 0)

@@ -29,7 +29,8 @@ export interface ShortExplanationOptions {
 }
 
 /**
- * How many items a long "What happened" list keeps: from its start, important ones from the middle, and from its end.
+ * The number of items kept when the "What happened" list is too long: the first items, major items from the middle, and
+ * the last items.
  */
 const keptItems = { first: 8, major: 12, last: 20 };
 

@@ -23,7 +23,10 @@ const maxListedVotes = 5;
 /** If the first election takes at least this many ms, the explanation says how long clients had no service. */
 const slowStartMs = 1000;
 
-/** For real logs, list items are labelled "+N ms" for at most this many ms after the last full time of day. */
+/**
+ * In real logs, an event gets a relative label such as "+20 ms" if the last full timestamp is at most this many ms
+ * earlier.
+ */
 const maxRelativeMs = 5000;
 
 const majorKinds: ReadonlySet<string> = new Set(["step", "elected", "two-leaders", "takes-over", "serves"]);
@@ -68,7 +71,10 @@ function continues(statement: StepStatement, before: StepStatement): boolean {
   }
 }
 
-/** Returns whether these servers became LOOKING only because the scenario step described just before started them. */
+/**
+ * Checks whether the previous list item is the scenario step that started these servers. Their change to LOOKING then
+ * needs no separate sentence.
+ */
 function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
   if (before?.kind !== "step" || from !== "DOWN" || t !== before.t) return false;
   const started = parseSidList(before.action["start"] ?? before.action["restart"]);
@@ -76,13 +82,14 @@ function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepSt
 }
 
 /**
- * Returns a function that labels the items of the "What happened" list, in order. A scenario step gets its number. In
- * real logs, an event after a pause gets its time of day. Other items get the time since the last such label.
+ * Returns a function that labels each item of the "What happened" list, called in list order. A scenario step gets its
+ * number. In real logs, an event after a long gap gets the time of day. Other items get a relative time such as "+20
+ * ms".
  */
 function createLabeller({ words, view: { steps } }: SentenceContext): (statement: StepStatement) => string {
   let logStart: number | undefined;
   return ({ kind, step, t, at }) => {
-    // Pasted lines may have no timestamp.
+    // The time is undefined for log lines that were pasted without a timestamp.
     const time = timeOfDay(at) || undefined;
     if (time !== undefined && (logStart === undefined || t - logStart > maxRelativeMs)) {
       logStart = t;

@@ -13,8 +13,8 @@ export interface SentenceContext {
 }
 
 /**
- * Formats one field of two groups of votes as a comparison, such as `7 < 8`. Returns undefined if the votes within a
- * group differ in that field.
+ * Formats a comparison of one vote field, such as `7 < 8`. Each side can be several votes. Returns undefined if the
+ * votes on one side have different values.
  */
 export function formatFieldComparison(
   field: "peerEpoch" | "zxid" | "sid",

@@ -53,7 +53,7 @@ export function roundLogToCsv(story: RoundLog, selection: RoundSelection): strin
 /**
  * Returns the CSV records for what one server did in one round.
  *
- * @param told the `tally` events already written; needed because a round without a new one repeats the previous one
+ * @param told the `tally` events already written, so that an unchanged tally is not written again
  */
 function rowRecords(round: number, { sid, cast, heard, tally }: Row, told: Set<TallyEvent>): Record[] {
   const records: Record[] = heard.map(({ event }) => {

@@ -45,8 +45,8 @@ function waitTexts({ waits }: Section, messages: TableMessages): string[] {
 }
 
 /**
- * Describes the roles that servers took after a quorum of votes. Some may have chosen a server that is no longer
- * available.
+ * Describes which servers became LEADING, FOLLOWING or OBSERVING after an election. Also reports servers that chose a
+ * leader which never took over.
  */
 function electedTexts(
   elected: readonly DecideEvent[],
@@ -90,7 +90,8 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Sec
   const texts = [
     ...commits.map((commit) => {
       const zxid = formatRoundZxid(commit.zxid, batchNotation(batches));
-      // List all servers that have logged the write by now, which may be more than had acknowledged it at the commit.
+      // List every server that has logged the write by the end of the step. The commit event lists only the earlier
+      // acknowledgements.
       const on = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
       return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, on));
     }),
@@ -123,8 +124,8 @@ function leadsText(decision: DecideEvent, section: Section, { cluster, messages 
 }
 
 /**
- * Returns the servers that voted for an elected leader: those whose votes it counted, and those that decided to follow
- * it.
+ * Returns the servers that voted for an elected leader: the supporters that the leader counted, and the servers that
+ * decided to follow it.
  */
 function votersFor({ leader, electionEpoch, supporters }: DecideEvent, { decisions }: Section): number[] {
   const same = decisions.filter(

@@ -94,7 +94,7 @@ export function renderMessageTables(
   if (sections.length > 1) {
     const last = sections.at(-1);
     const states = groupByState(last?.states ?? new Map());
-    // For real logs, also accept a LEADING server as the final leader if the logs do not show that a quorum follows it.
+    // For real logs, fall back to a LEADING server as the final leader. The logs may not show that a quorum follows it.
     const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
     blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
   }
@@ -197,8 +197,8 @@ function joinsOnly({ decisions }: Section): boolean {
 }
 
 /**
- * For a server that joins an existing leader, merges everything it receives into one table, since replies and leftover
- * votes belong to no voting round.
+ * Merges the rounds after the initial votes into one table. Used if servers only join an existing leader, because the
+ * replies that they receive belong to no voting round.
  */
 function mergeReplyRounds([first, ...rest]: readonly Round[]): Round[] {
   if (!first) return [];
@@ -213,8 +213,8 @@ function hasReceivedVotes({ heard, heardCount }: Row): boolean {
 }
 
 /**
- * Returns a function that detects stale votes, whose senders have found a leader since. Such votes arrive because each
- * connection keeps its last unsent message.
+ * Returns a function that detects stale votes. A vote is stale if its sender has already found a leader. Such votes
+ * arrive late because a connection keeps its last unsent message.
  *
  * @param before each server's state before this scenario step or election
  */
@@ -241,7 +241,8 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
   const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
-  // Check that all first votes are for the voter itself. If a server's log is missing, its first known vote may not be.
+  // Check that every server votes for itself. If a server's log is missing, its first known vote can be for another
+  // server.
   const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
   const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
   const note = answers

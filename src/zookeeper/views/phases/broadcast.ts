@@ -99,8 +99,8 @@ function loggedCell(batch: Batch, { cluster, messages, zab, signs }: ZabContext)
 }
 
 /**
- * Checks whether these transactions were proposed, logged or committed by a quorum during this scenario step. It does
- * not count if a new leader merely inherits them, or if they are discarded or lost.
+ * Checks whether these transactions were written during this scenario step, meaning proposed, logged, or committed by a
+ * quorum. Other changes, such as being discarded, do not count.
  */
 function isWrittenIn({ written, commits }: Section, { range: [first, last], proposed, committed }: Batch): boolean {
   if (committed?.type === "commit" && commits.includes(committed)) return true;

@@ -28,8 +28,8 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // Hide a highest epoch of 0 if there was an initial leader. No leader serves in epoch 0, so the scenario just
-      // gave no epoch.
+      // Do not print a previous epoch of 0 if the scenario starts with a leader. No leader serves in epoch 0, so the 0
+      // is only a default value.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -93,8 +93,8 @@ export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | un
 }
 
 /**
- * Builds the table cell that shows whether a server was in the quorum from which the leader chose its new epoch,
- * connected later, or was rejected.
+ * Builds the cell that shows a server's part in discovery. The server was either counted when the leader chose the new
+ * epoch, connected later, or was rejected.
  */
 function countedCell(
   { sid, accepted, refused }: AttemptMember,

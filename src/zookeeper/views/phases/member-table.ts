@@ -11,8 +11,8 @@ export interface Column {
   /** Whether the column's text may wrap. */
   readonly flexible?: true;
   /**
-   * How to save width in a narrow terminal: this column's text is stacked above that of the column headed `into`, and
-   * the merged column gets the heading `head`.
+   * Lets a narrow terminal merge this column into another one. `into` is the other column's heading, and `head` is the
+   * merged column's heading.
    */
   readonly joins?: { readonly into: string; readonly head: string };
 }

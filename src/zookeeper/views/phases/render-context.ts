@@ -8,13 +8,16 @@ import type { SectionContext } from "../rounds/round-tables.ts";
 /** The data needed to render the discovery, synchronization and broadcast tables of one scenario step or election. */
 export interface ZabContext extends SectionContext {
   readonly section: Section;
-  /** True for a simulation, in which every server's state is known. For logs, only what the events state is shown. */
+  /**
+   * True for a simulation, in which every server's state is known. False for real logs, which show only part of the
+   * state.
+   */
   readonly simulated: boolean;
   /** If set, only the rows of these servers are shown. */
   readonly servers: readonly number[] | undefined;
 }
 
-/** Extends the rendering context of an election's vote tables with what its Zab phase tables need. */
+/** Creates the context for rendering an election's Zab phase tables, based on the context of its vote tables. */
 export function createZabContext(
   section: Section,
   { source }: Header,
@@ -27,7 +30,7 @@ export function createZabContext(
 }
 
 /**
- * Returns all zxids that appear in an election's Zab phase tables. The zxid at the start of broadcast appears only for
+ * Returns all zxids that an election's Zab phase tables show. Zxids from the broadcast phase are shown only for real
  * logs.
  */
 function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bigint[] {

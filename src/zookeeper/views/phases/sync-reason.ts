@@ -41,8 +41,8 @@ function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }:
     case "other-epoch":
       return zab.otherEpoch(more);
     case "too-far":
-      // If the learner got a snapshot although it lacks no transactions, the real reason is that the leader keeps no
-      // recent ones.
+      // A learner that lacks no transactions is not really "too far behind". It got a snapshot because the leader has
+      // no recent transactions in memory.
       return lacks || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;

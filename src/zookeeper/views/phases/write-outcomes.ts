@@ -9,7 +9,8 @@ import { countTransactions, formatZxidRanges, mergeRanges } from "./format-zxids
 import type { ZabContext } from "./render-context.ts";
 
 /**
- * Describes the writes that a new leader commits because it has them, and those that are lost because it lacks them.
+ * Describes what happens to pending writes when a new leader starts serving. Writes in the leader's log are committed,
+ * and the other writes are lost.
  */
 export function describeSettledWrites({ batches, serving }: Section, context: ZabContext): string[] {
   const { zab } = context;
@@ -47,8 +48,8 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
   }
 
   /**
-   * Checks whether it is known if these transactions were committed. For writes from before the first event, the trace
-   * header must give a leader or a committed zxid.
+   * Checks whether the commit status of these transactions is known. For writes that predate the trace, it is known
+   * only if the header has a leader or a committed zxid.
    */
   function isKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;

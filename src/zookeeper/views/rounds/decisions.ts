@@ -8,8 +8,8 @@ import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Section } from "../../rounds/round-log-types.ts";
 
 /**
- * Groups servers by the state that their decisions put them in, leaders first. If they chose different leaders, each
- * group of followers also names its leader.
+ * Groups servers by their state after an election, with leaders first. If there are several leaders, followers are also
+ * grouped by leader.
  *
  * @param decisions each server with the leader that it chose
  * @param observers the servers that become OBSERVING instead of FOLLOWING

@@ -46,8 +46,8 @@ export function describeReceivedVote(
 }
 
 /**
- * Checks whether a vote equal to the receiver's own was left out of its count. That happens if the receiver already had
- * a quorum, and was only waiting for a better vote.
+ * Checks whether a received vote agreed with the receiver's vote but was not counted. A server stops counting once it
+ * has a quorum.
  */
 export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | undefined): boolean {
   return by === "equal" && tally?.quorum === true && !tally.supporters.includes(from);

@@ -109,10 +109,7 @@ function holdsCell(row: Row, context: SectionContext): Cell {
   return hasChangedVote(row) ? [{ text: `*${text}`, tone: "changed" }] : line(text && ` ${text}`);
 }
 
-/**
- * Checks whether a server's vote has no supporters left because the replies it received came from servers that already
- * have a leader.
- */
+/** Checks whether a server received replies about an existing leader, and has no supporters for its own vote. */
 function isAnswered({ tally, heard }: Row): boolean {
   return tally?.supporters.length === 0 && heard.some(({ event }) => event.state !== "LOOKING");
 }

@@ -4,8 +4,8 @@ import type { ChangeFact, StartOrder } from "../../what-if/facts.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 
 /**
- * Formats the old and new value of a `--what-if` change. `sid` is the server that the sentence is about, so it is not
- * named again.
+ * Formats the old and new value of a `--what-if` change. The changed server is named only if it is not `sid`, the
+ * subject of the sentence.
  */
 export function describeChange(change: ChangeFact, sid: number | undefined): ChangeText {
   const other = change.field === "start" || change.sid === sid ? undefined : change.sid;

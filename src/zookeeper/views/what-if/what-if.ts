@@ -182,8 +182,8 @@ function placeOf(
 }
 
 /**
- * Describes what a server did in one of two compared runs, at their first difference. `other` is what it did in the
- * other run.
+ * Describes a server's action at the point where two runs first differ. `other` is the server's action in the other
+ * run.
  */
 function actionText(
   deed: ServerAction,
