@@ -55,7 +55,8 @@ export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
 }
 
 /**
- * The last stage: merges repeats, adds the basis, sorts, and quotes a server's complaint about its configuration.
+ * Prepares the findings for the report. Merges repeated findings, marks each as observed or inferred, and sorts them.
+ * Also adds a server's startup error to the finding about the wrong zoo.cfg line.
  *
  * @param select filters and adjusts the sorted findings as the user asked
  */

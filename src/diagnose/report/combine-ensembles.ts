@@ -4,7 +4,10 @@ import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/ensemble-names.ts";
 
-/** The empty leadership of a combined diagnosis. Each ensemble has its own leader instead. */
+/**
+ * A placeholder without a leader, for a diagnosis that covers several ensembles. The real leaders are in the diagnoses
+ * of the individual ensembles.
+ */
 const nobody = {
   leader: null,
   elected: null,

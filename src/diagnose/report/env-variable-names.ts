@@ -11,8 +11,8 @@ export function envVariablesBySetting(facts: Facts): Readonly<Record<string, str
 }
 
 /**
- * Replaces `initLimit=10` with `ZOO_INIT_LIMIT=10`. A setting that appears only without a value gets its variable in
- * parentheses.
+ * Rewrites zoo.cfg settings in a message as container variables: `initLimit=10` becomes `ZOO_INIT_LIMIT=10`. A setting
+ * without a value becomes `initLimit (ZOO_INIT_LIMIT)`.
  */
 export function replaceSettingsWithVariables(text: string, variables: Readonly<Record<string, string>> = {}): string {
   return Object.entries(variables).reduce((said, [setting, variable]) => {

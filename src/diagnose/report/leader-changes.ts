@@ -15,8 +15,8 @@ export function findLeaderChanges(elections: readonly ElectionSummary[], logged:
   let before: number | null = null;
   let lost: LogPoint | undefined;
   let isLoss = false;
-  // Whether a server that voted for the new leader has no log. The outage is then measured until the leader had its
-  // quorum.
+  // Whether the log of a server that voted for the new leader is missing. In that case, the outage is measured up to
+  // the moment when the leader had a quorum.
   let isUnseen = false;
   for (const election of elections) {
     const { number, start, outcome, established, withoutServiceMs } = election;

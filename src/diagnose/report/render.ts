@@ -143,7 +143,7 @@ export function describeFinding(
   finding: Finding,
   { findings, nameless, past, over }: DiagnoseMessages,
 ): Record<"what" | "effect" | "fix", string> {
-  // The compiler cannot see that the messages of each kind take a finding of that kind.
+  // The cast is needed because TypeScript cannot tell that the messages for `finding.kind` accept this finding.
   const told = findings[finding.kind] as Record<"what" | "effect" | "fix", (finding: Finding) => string>;
   const one = finding.sids.length === 0 && finding.first !== null ? withNobody(finding) : finding;
   const say = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
@@ -156,8 +156,8 @@ export function describeFinding(
 }
 
 /**
- * Gives a finding without a known server a placeholder id. The message function `nameless` later replaces it with "a
- * server".
+ * Returns a copy of the finding with a placeholder server id, for use when the server is unknown. The message function
+ * `nameless` later replaces the id with "a server".
  */
 function withNobody(finding: Finding): Finding {
   const nobody = { sids: [unknownSid] };

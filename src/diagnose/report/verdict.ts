@@ -12,8 +12,8 @@ import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 
 /**
- * Returns the verdict. The absence of findings is not enough for "healthy": the input must show a leader that a quorum
- * follows until the end. Input that has only configurations is judged by its findings.
+ * Returns the verdict. "Healthy" requires more than having no findings: the input must show a leader that keeps its
+ * quorum until the end. If the input has only configurations, the findings alone decide.
  *
  * @param quiet the server logs that have no election messages
  */
@@ -50,7 +50,8 @@ export function decideVerdict(
   if (!isAnswered && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
     return { kind: "undecided", doubt: { why: "starting" } };
-  // A LOOKING server makes the verdict inconclusive, because it may still join, unless it is known to be down.
+  // A server that is still LOOKING may yet join, so it makes the verdict inconclusive. Servers that are known to be
+  // down are excluded.
   const isOut = ({ sid, exit, until }: ServerLog) =>
     isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
   const searching = lastLogs(logs).filter((log) => log.looking && service.missing.includes(log.sid) && !isOut(log));
@@ -68,8 +69,8 @@ export function decideVerdict(
 }
 
 /**
- * Returns the servers that were still unreachable when the logs end, if all logs were cut to the same few lines after
- * startup.
+ * Returns the unreachable servers that may simply not have started yet. This applies only if every log is a short
+ * excerpt of the same length that includes the server's start.
  */
 function awaitedIn(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
   const [length, ...lengths] = new Set(current.map((log) => log.length));

@@ -1,6 +1,6 @@
 /**
- * The registry of rules. Findings that sort alike are reported in this order, so a cause is listed before its
- * symptoms.
+ * The list of all rules. If two findings tie in the report's sort order, they appear in this order, which puts causes
+ * before symptoms.
  */
 
 import { RuleSet } from "../engine/rule-set.ts";

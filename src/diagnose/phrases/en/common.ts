@@ -48,7 +48,9 @@ export const Servers = (sids: readonly number[]) =>
 export const verb = (sids: readonly number[], one: string, many: string) =>
   pluralForm(Math.max(1, sids.length), one, many);
 
-/** Names servers at the start of a sentence, after the heading has introduced them: "S1 and S2", "The server". */
+/**
+ * Returns the subject of a sentence about these servers, such as "S1 and S2". Returns "The server" if `sids` is empty.
+ */
 export const subject = (sids: readonly number[]) => (sids.length === 0 ? "The server" : servers(sids));
 
 export const first = (sids: readonly number[]) => (sids[0] === undefined ? "A server" : `S${sids[0]}`);
@@ -110,8 +112,8 @@ export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly nu
 export const usualPorts = [2888, 3888];
 
 /**
- * Returns the firewall command that opens the `closed` ports, or else all ports in `open`. If only the election port is
- * known, it adds a reminder about the quorum port.
+ * Returns the firewall command that opens the ports in `closed`. If `closed` is empty, the command opens the required
+ * ports in `open`. Adds a reminder about the quorum port if only the election port is known.
  */
 export const openPortsFix = (
   open: readonly number[] = usualPorts,

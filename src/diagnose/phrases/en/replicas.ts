@@ -7,7 +7,9 @@ export function copiesOf({ as, name }: Scaled): string {
   return `${as === "service" ? "containers" : "pods"} of ${name}`;
 }
 
-/** Explains how to give each replica its own server id, with the variables of its image. */
+/**
+ * Returns instructions for giving each replica its own server id, using the environment variables of the Docker image.
+ */
 export function oneByOne({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
   if (id === "")
     return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. ${oneByOne({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;

@@ -6,7 +6,10 @@ export function loopbackOf(address: string): string | undefined {
 /** Matches a wildcard address. A server that connects to such an address reaches its own host. */
 export const anywhere = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;
 
-/** Suggests two distinct ports for a server line that has the same port twice: the defaults, or ports 1000 apart. */
+/**
+ * Suggests a quorum port and an election port for a server line that uses `port` for both. Returns "2888:3888" for
+ * 3888, and otherwise `port` and a second port 1000 away.
+ */
 export function twoPorts(port: number): string {
   const apart = port < 64_000 ? 1000 : -1000;
   return port === 3888 ? "2888:3888" : `${port}:${port + apart}`;

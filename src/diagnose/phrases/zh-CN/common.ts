@@ -99,8 +99,8 @@ export const withQuorumState = (text: string, standing: QuorumState) => {
 };
 
 /**
- * Returns the firewall command that opens the `closed` ports, or else all ports in `open`. If only the election port is
- * known, it adds a reminder about the quorum port.
+ * Returns the firewall command that opens the ports in `closed`. If `closed` is empty, the command opens the required
+ * ports in `open`. Adds a reminder about the quorum port if only the election port is known.
  */
 export const openPortsFix = (
   open: readonly number[] = usualPorts,

@@ -7,7 +7,9 @@ export function copiesOf({ as, name }: Scaled): string {
   return `${name} 的各个${as === "service" ? "容器" : " Pod "}`;
 }
 
-/** Explains how to give each replica its own server id, with the variables of its image. */
+/**
+ * Returns instructions for giving each replica its own server id, using the environment variables of the Docker image.
+ */
 export function oneByOne({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
   if (id === "")
     return `这个镜像只能单机运行，要换用支持集群的镜像，例如 zookeeper:3.9。${oneByOne({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;

@@ -10,7 +10,7 @@ const phrases: Record<Unevaluated["kind"], (names: readonly string[]) => string>
   script: (names) => `the custom startup of ${list(names)}`,
 };
 
-/** Returns the line that lists what a deployment depends on, but what was not evaluated. */
+/** Returns the report's "Not checked:" line. It lists the variables, scripts and files whose content is unknown. */
 export function describeUnchecked(all: readonly Unevaluated[]): string {
   const parts = groupBy(all, ({ kind }) => kind).map((group) => phrases[group[0].kind](group.map(({ name }) => name)));
   return `Not checked: settings that depend on ${parts.join(", or on ")}.`;

@@ -10,7 +10,10 @@ const phrases: Record<Unevaluated["kind"], (names: string) => string> = {
   script: (names) => `容器 ${names} 的自定义启动方式`,
 };
 
-/** Returns the line that lists what a deployment depends on, but what was not evaluated. */
+/**
+ * Returns the report's "Not checked:" line in Chinese. It lists the variables, scripts and files whose content is
+ * unknown.
+ */
 export function describeUnchecked(all: readonly Unevaluated[]): string {
   const parts = groupBy(all, ({ kind }) => kind).map((group) =>
     phrases[group[0].kind](list(group.map(({ name }) => name))),

@@ -47,8 +47,8 @@ function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[]
   const [seenEpoch, ownEpoch] = [seen, own].map((zxid) => epochOf(BigInt(zxid))) as [number, number];
   const isBegun = counterOf(BigInt(seen)) === 0 && seenEpoch > ownEpoch && !hasNoData(reported[0]?.first.text ?? "");
   const isAlone = reported.every(({ first }) => areWithoutEpoch(first.text));
-  // The data counts as new only if the server wrote an empty snapshot and is still in epoch 0 or 1. A server that joins
-  // an old ensemble gets a higher epoch.
+  // Treat the server as freshly initialized only if it wrote an empty snapshot and is still in epoch 0 or 1. A server
+  // that joined an existing ensemble would have a higher epoch.
   const isFresh =
     ownEpoch <= 1 &&
     tallies

@@ -42,7 +42,7 @@ function isReportedByServer(
   if (cause.kind === "client-log") return false;
   if (trouble === "unknown-user")
     return cause.kind === "client-refused" || (cause.kind === "mishap" && isLoginError(cause));
-  // The name of a container does not resolve while it is stopped, so a stopped server explains an unresolved name.
+  // A stopped container's name does not resolve, so a stopped server can explain a client's failed name lookup.
   if (trouble === "unresolved")
     return cause.severity === "error" && (hasTag(cause, "process-down") || cause.kind === "not-running");
   const affectsClients = cause.severity === "error" || cause.first !== null || cause.kind === "killed-by-hand";
@@ -56,8 +56,8 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
     const gone = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
     const evidence = [...group.map((one) => one.evidence), ...(gone ? [gone.evidence] : [])];
     const [{ trouble, speaks, hadSession }] = group;
-    // It is an error only if the client's log shows the cause. Why a server does not answer shows only in the server's
-    // log.
+    // Report an error only if the client's log shows the cause. If a server just does not answer, the cause is in the
+    // server's log.
     const isKnown = isClientFault(trouble);
     const severity = isKnown ? "error" : gone ? "warning" : "note";
     const lasting = {
@@ -76,8 +76,8 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
 }
 
 /**
- * Drops the logs of clients that get no reply from localhost, if another log shows a proxy that cannot reach the
- * servers. Strimzi's pods use such a local proxy.
+ * Drops client logs whose errors are caused by a local proxy, as in Strimzi's pods. Such a client gets no reply from
+ * localhost, while the proxy's log shows that the servers are unreachable.
  */
 function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
   const isBehind = ({ trouble, servers }: ClientLog) =>

@@ -21,8 +21,8 @@ export const clientRefusedRule: Rule<"client-refused"> = {
 };
 
 /**
- * The number of failed TLS handshakes from which they are reported. Fewer may come from a port scanner. In a fragment,
- * one is enough.
+ * Failed TLS handshakes are reported if there are at least this many. Fewer may come from a port scanner. In a short
+ * log excerpt, one is enough.
  */
 const minFailures = 3;
 
@@ -71,7 +71,9 @@ function messageIn({ text }: Evidence): string {
   return text.replace(/^.*(?:Exception|Error): (?=.)/, "");
 }
 
-/** The number of rejected clients from which they are reported. Fewer may just be a user trying a command. */
+/**
+ * Rejected clients are reported if there are at least this many rejections. Fewer may just be a user trying a command.
+ */
 const minRefusals = 3;
 
 function findRefusedClients({ tallies }: Facts): FindingOf<"client-refused">[] {

@@ -1,4 +1,4 @@
-/** English messages of the clients rules. */
+/** English messages for the findings about clients. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ClientTls } from "../../model/findings/connections.ts";

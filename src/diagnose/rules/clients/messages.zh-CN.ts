@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the clients rules. */
+/** Simplified Chinese messages for the findings about clients. */
 
 import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { ClientTls } from "../../model/findings/connections.ts";

@@ -1,4 +1,4 @@
-/** English messages of the containers rules. */
+/** English messages for the findings about containers and pods. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { Servers, serversAndHosts, verb, withQuorumState } from "../../phrases/en/common.ts";

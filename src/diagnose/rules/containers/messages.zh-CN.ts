@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the containers rules. */
+/** Simplified Chinese messages for the findings about containers and pods. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";

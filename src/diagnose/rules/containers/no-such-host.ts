@@ -25,7 +25,10 @@ export const noSuchHostRule: Rule<"no-such-host"> = {
   servers: { cutOff: ({ ids }) => ids },
 };
 
-/** Finds 0.0.0.0 as the address of other servers. That only works if all are on one host, with different ports. */
+/**
+ * Finds configurations that use 0.0.0.0 as the address of other servers. That works only if all servers run on one host
+ * with different ports.
+ */
 function findWildcardPeers(
   { servers, neighbours, ignored }: ConfigFile,
   owner: number | undefined,
@@ -86,7 +89,8 @@ function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongH
   const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
   return [...config.servers.values()].flatMap(({ id, endpoints, evidence }): WrongHost[] => {
     const host = endpoints.map((one) => one.host).find((one) => containerLocalAddress.test(one) || !isKnown(one));
-    // A container's own line may have a local address. If its id is unknown, any line with 0.0.0.0 may be its own.
+    // A container may use a local address in its own server line. If the container's id is unknown, allow 0.0.0.0 in
+    // any line.
     if (
       host === undefined ||
       (containerLocalAddress.test(host) && (id === owner || (owner === undefined && isWildcard(host))))
@@ -97,8 +101,8 @@ function findUnknownHosts(config: ConfigFile, { myids, configs }: Facts): WrongH
 }
 
 /**
- * Reports containers that share no network with the servers in their list. If the containers form two groups, it names
- * the smaller one.
+ * Reports containers that share no network with the other servers in their server list. If the containers form two
+ * groups, the finding names the smaller group.
  */
 function findIsolatedContainers({ configs, myids }: Facts): FindingOf<"no-such-host">[] {
   const affected = configs.flatMap((config) => {

@@ -41,7 +41,7 @@ export const scaledDownRule: Rule<"scaled-down"> = {
 /**
  * Reports StatefulSets that have fewer pods than the server list needs.
  *
- * @param found findings about failed connections, whose unresolved host names replace a missing server list
+ * @param found findings about failed connections; their unresolved host names are used in addition to the server list
  */
 function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"scaled-down">[] {
   const listed = facts.configs.flatMap(({ servers }) =>

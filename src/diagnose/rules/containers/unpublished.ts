@@ -43,7 +43,9 @@ function findInContainerLists(facts: Facts): FindingOf<"unpublished">[] {
   ];
 }
 
-/** Finds containers whose peer ports are not published, although the other servers are on other hosts. */
+/**
+ * Finds containers that do not publish their quorum or election port, although the other servers run on other hosts.
+ */
 function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublished">[] {
   const bound = findHostAddressBindings({ configs, myids });
   const isBound = (id: number) => bound.some(({ sid }) => sid === id);
@@ -56,8 +58,8 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
     if (!published || !own || !isApart) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
-    // If the port is forwarded to another container port and the server line has the host's address, `cannot-bind`
-    // reports that line instead.
+    // Treat a forwarded port as open if the server line contains the host's address. The `cannot-bind` rule reports
+    // that mistake instead.
     const isOpen = (port: number) => published.includes(port) || (isBound(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));
     return missing.length === 0 ? [] : [{ sid: own.id, missing, evidence: own.evidence }];

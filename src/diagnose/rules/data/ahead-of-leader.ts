@@ -14,7 +14,8 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   basis: "observed",
   recovery: ["serving-at-end"],
   check: findFollowersAhead,
-  // All running servers must have recovered, because the leader does not log which follower was ahead.
+  // The leader does not log which follower was ahead. So the fault counts as over only if all running servers have
+  // recovered.
   servers: { recovered: (_, facts) => sidsOf(facts.logs).filter((sid) => !isServerGone(sid, facts)) },
 };
 

@@ -18,7 +18,10 @@ export const dataLostRule: Rule<"data-lost"> = {
   check: findLostData,
 };
 
-/** Returns one finding for all servers that lost data, because together they may elect a leader without it. */
+/**
+ * Reports all servers that lost data in a single finding. Together, these servers may elect a leader that lacks the
+ * data.
+ */
 function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   const { data, members } = facts;
   // If two servers share an id, it is unknown which of them had the data.
@@ -45,8 +48,8 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
 }
 
 /**
- * Returns the server with the newest data among those that lost none. Returns null unless its data is newer than that
- * of all servers that lost some.
+ * Returns the server that has the best surviving copy of the data: the highest zxid among the servers that lost
+ * nothing. Returns null unless that zxid is higher than the zxid of every server that lost data.
  */
 function findNewestCopy(
   { data }: Facts,

@@ -1,4 +1,4 @@
-/** English messages of the data rules. */
+/** English messages for the findings about lost or inconsistent data. */
 
 import { list, plural, pluralForm } from "../../../locales/en/grammar.ts";
 import { first, Servers } from "../../phrases/en/common.ts";

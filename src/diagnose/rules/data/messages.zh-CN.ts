@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the data rules. */
+/** Simplified Chinese messages for the findings about lost or inconsistent data. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";

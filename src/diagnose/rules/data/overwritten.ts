@@ -37,8 +37,8 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
 }
 
 /**
- * Returns whether the leader began an epoch that the overwritten data already used. That shows that the leader's quorum
- * had lost this data.
+ * Returns whether the leader started an epoch that is no newer than the overwritten data. If so, the servers that
+ * elected the leader had lost that data.
  */
 function reusesEpoch({ had, leader, taken }: OverwrittenData, logs: readonly ServerLog[]): boolean {
   const terms = logs.flatMap(({ sid, service }) => (sid === leader ? service.terms : []));

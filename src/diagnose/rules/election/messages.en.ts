@@ -1,4 +1,4 @@
-/** English messages of the election rules. */
+/** English messages for the findings about elections. */
 
 import { formatSupport, list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
@@ -49,7 +49,7 @@ const electionTriggers: Partial<Record<StateReason, string>> = {
   "quorum-never": "the leader never got a quorum",
 };
 
-/** Returns the steps that give running servers a vote. */
+/** Returns the instructions for adding running servers to the ensemble as voters. */
 const addVotersFix = ({ sids, isStatic }: { readonly sids: readonly number[]; readonly isStatic: boolean }) =>
   isStatic
     ? `Then add ${list(sids.map((sid) => `server.${sid}`))} to zoo.cfg on all servers, and restart the servers ${oneAtATime}.`
@@ -119,7 +119,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
           : ` ${servers(others)} ${pluralForm(others, "is running, but is not a member and has", "are running, but are not members and have")} no vote.`;
       if (voteless && support.have === 0)
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is not a member and has", "are not members and have")} no vote${away}.`;
-      // If the LOOKING servers have no vote between them, they must all be observers.
+      // If none of the LOOKING servers has a vote, they must all be observers.
       if (support.have === 0 && support.unit === "votes")
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is only an observer", "are only observers")}. A quorum needs ${support.need} of the ${support.of} voting servers${away}.`;
       return `No quorum: ${servers(looking)} ${look}. Only ${formatSupport(support)} ${support.have === 1 ? "is" : "are"} present, and ${support.need} are needed${away}.${more}`;
@@ -155,7 +155,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const others = sids.filter((sid) => !unheard.includes(sid));
         return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\nAlso start ${servers(others)}.`}`;
       }
-      // Suggest a firewall or a dead host, because a running host without a server would refuse the connection.
+      // Suggest a firewall or a host that is down. If only ZooKeeper were down, the host would refuse the connection.
       if (missing.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)

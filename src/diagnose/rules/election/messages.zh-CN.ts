@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the election rules. */
+/** Simplified Chinese messages for the findings about elections. */
 
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
@@ -48,7 +48,7 @@ const electionTriggers: Partial<Record<StateReason, string>> = {
 
 const amount = ({ have, of: all, unit }: Support) => (unit === "votes" ? `${have}/${all} 票` : `${have}/${all} 组`);
 
-/** Returns the steps that give running servers a vote. */
+/** Returns the instructions for adding running servers to the ensemble as voters. */
 const addVotersFix = ({ sids, isStatic }: { readonly sids: readonly number[]; readonly isStatic: boolean }) =>
   isStatic
     ? `然后把 ${list(sids.map((sid) => `server.${sid}`))} 写进所有服务器的 zoo.cfg，再逐台重启${oneAtATime}。`
@@ -108,7 +108,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       const others = voteless?.sids.filter((sid) => !looking.includes(sid)) ?? [];
       const more = others.length === 0 ? "" : `${servers(others)} 也在运行，但不在成员名单中，没有投票权。`;
       if (voteless && support.have === 0) return `没有过半：${who}，但不在成员名单中，没有投票权${short}。`;
-      // If the LOOKING servers have no vote between them, they must all be observers.
+      // If none of the LOOKING servers has a vote, they must all be observers.
       if (support.have === 0 && support.unit === "votes")
         return `没有过半：${who}，但只是观察者；${support.of} 台有投票权的服务器中，需要 ${support.need} 台${short}。`;
       return `没有过半：${who}，只有 ${amount(support)}，需要 ${support.need} ${support.unit === "votes" ? "票" : "组"}${short}。${more}`;
@@ -143,7 +143,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const others = sids.filter((sid) => !unheard.includes(sid));
         return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\n同时启动 ${servers(others)}。`}`;
       }
-      // Suggest a firewall or a dead host, because a running host without a server would refuse the connection.
+      // Suggest a firewall or a host that is down. If only ZooKeeper were down, the host would refuse the connection.
       if (away.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)

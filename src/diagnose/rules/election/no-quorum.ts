@@ -26,7 +26,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // Never hide this finding behind a `one-way` finding about the same silent server, because this one says more.
+  // A `one-way` finding about the same silent server must not hide the `no-quorum` finding, which is more informative.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {
@@ -143,8 +143,8 @@ function isUnheard({ why }: { readonly why: MissingCause }): boolean {
 }
 
 /**
- * Returns whether a finding shows enough servers for a quorum, whose election is delayed by connection timeouts to
- * another peer.
+ * Returns whether a `no-quorum` finding describes an election that is only delayed: enough servers are present, but
+ * connections to another peer time out.
  */
 function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
   if (one.kind !== "no-quorum" || one.support.guessed || one.support.have < one.support.need) return false;
@@ -152,8 +152,8 @@ function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
 }
 
 /**
- * Returns whether `one` is a symptom of an election (`other`) that connection timeouts delay. The symptoms are late
- * votes, a leader without followers, and a leader that refuses connections.
+ * Returns whether the finding `one` is a symptom of the delayed election in `other`. When connection timeouts delay an
+ * election, the symptoms are late votes, a leader without followers, and a leader that refuses connections.
  */
 function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   const isSeen =

@@ -30,7 +30,8 @@ const maxElections = 3;
 const withinMs = 600_000;
 
 /**
- * Reports the ten minutes with the most elections, if there are too many. Starting or joining a leader does not count.
+ * Reports too many elections within ten minutes, using the window with the most elections. Elections at startup and
+ * servers joining an existing leader are not counted.
  */
 function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-elections">[] {
   const again = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);

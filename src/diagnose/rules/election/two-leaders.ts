@@ -64,8 +64,8 @@ interface Leading extends LeaderTerm {
 }
 
 /**
- * Finds servers that lead at the same time until the end, each with a quorum. A leader that was paused or cut off
- * steps down when it notices, and a killed one logs nothing more, so neither counts.
+ * Finds servers that are leaders at the same time, each with a quorum, until the logs end. A leader that was paused or
+ * cut off does not count, because it steps down later. A killed leader does not count, because its log stops.
  */
 function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
   const leading = logs.flatMap((log): Leading[] => {

@@ -34,7 +34,7 @@ const patterns: readonly (readonly [Harmless, RegExp])[] = [
   ],
   // A client's request failed, for example because a znode exists (PrepRequestProcessor.pRequest).
   ["refusal", /Got user-level KeeperException when processing/],
-  // The session of a client that has gone expired (ZooKeeperServer.expire).
+  // The server expired the session of a disconnected client (ZooKeeperServer.expire).
   ["expiry", /Expiring session 0x[\da-f]+, timeout of \d+ ?ms exceeded/],
   // A connection closed without a session, as after a four-letter word (NIOServerCnxn.closeSock, up to 3.5).
   ["command", /\(no session established for client\)/],

@@ -1,4 +1,4 @@
-/** English messages of the general rules. */
+/** English messages for general findings, such as unknown errors and harmless log lines. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { RecoverableError } from "../../model/findings/processes.ts";
@@ -8,7 +8,8 @@ import type { Messages } from "../../phrases/messages.ts";
 
 interface MishapMessage {
   /**
-   * Returns the heading. `who` is its subject, "S1" or "A server"; `about` is the file or user that the error names.
+   * Returns the heading of the finding. `who` names the server, such as "S1" or "A server". `about` is the file or user
+   * that the error names.
    */
   readonly what: (who: string, about: string) => string;
   readonly effect: string;

@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the general rules. */
+/** Simplified Chinese messages for general findings, such as unknown errors and harmless log lines. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { RecoverableError } from "../../model/findings/processes.ts";

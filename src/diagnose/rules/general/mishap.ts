@@ -29,7 +29,7 @@ export const mishapRule: Rule<"mishap"> = {
   ],
 };
 
-/** Errors that are only a note if the server leads or follows at the end of its log. */
+/** Errors that are downgraded to a note if the server leads or follows at the end of its log. */
 const startupErrors: ReadonlySet<RecoverableError> = new Set([
   ...(["log-damaged", "snapshot-damaged", "init-short", "syncs-limited", "members-stale", "vote-unread"] as const),
 ]);
@@ -49,7 +49,7 @@ function findRecoverableErrors(facts: Facts): FindingOf<"mishap">[] {
   return [...findLoggedErrors(facts), ...findUnreadSettings(facts), ...findOutdatedClients(facts)];
 }
 
-/** Maximum average time between reconnections, in ms, which shows that a client fails on each response. */
+/** If a client reconnects at least this often on average, in ms, it is assumed to fail on every response. */
 const againMs = 10_000;
 
 const manyTimes = 5;
@@ -134,7 +134,8 @@ function isRecoverableErrorExplained({ what }: FindingOf<"mishap">, other: Findi
   return (
     moreSpecificKinds[what].includes(other.kind) ||
     (what === "auth-refused" && other.kind === "mishap" && other.what === "auth-unloaded") ||
-    // If the server's own JAAS or Kerberos login failed, the unknown user is the server's and not a client's.
+    // If the server's own JAAS or Kerberos login failed, the "unknown user" error refers to the server's account, not
+    // to a client.
     (what === "user-unknown" && other.kind === "aborted" && (other.problem === "jaas" || other.problem === "kdc"))
   );
 }

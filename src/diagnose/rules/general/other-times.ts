@@ -16,12 +16,15 @@ export const otherTimesRule: Rule<"other-times"> = {
 };
 
 /**
- * The gap between two logs, in ms, from which they count as covering different periods. It allows for quiet servers and
+ * Two logs cover different periods if the gap between them exceeds this many ms. The value allows for idle servers and
  * clock differences.
  */
 const quietMs = 600_000;
 
-/** Times before this moment come from timestamps without a date, which the log reader places in the year 2000. */
+/**
+ * Detects timestamps that had no date. The log reader places those in the year 2000, so they are earlier than this
+ * value.
+ */
 const undated = daysFromCivil(2001, 1, 1) * 86_400_000;
 
 /** Groups logs into periods that are separated by gaps. */
@@ -37,8 +40,8 @@ function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
 }
 
 /**
- * Returns the last log of each server if the logs of any two servers do not overlap in time. Otherwise returns an empty
- * list.
+ * Checks whether some pair of servers has logs that do not overlap in time. If so, returns the last log of every
+ * server. Otherwise returns an empty list.
  */
 function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
   // Skip logs without dates, and logs with only warnings, which may have no line for hours.

@@ -87,8 +87,8 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
 const maxPerServer = 3;
 
 /**
- * Reports unknown errors that servers logged since they last found a leader. Earlier errors did not keep them from
- * joining.
+ * Reports unrecognized errors that a server logged after it last found a leader. Earlier errors are ignored, because
+ * the server joined despite them.
  */
 function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, foundMs, exit }) => {

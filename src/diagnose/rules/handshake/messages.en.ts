@@ -1,4 +1,4 @@
-/** English messages of the handshake rules. */
+/** English messages for the findings about authentication, TLS and other handshake failures. */
 
 import { capitalize, list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Certificate, TlsProblem } from "../../model/findings/connections.ts";

@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the handshake rules. */
+/** Simplified Chinese messages for the findings about authentication, TLS and other handshake failures. */
 
 import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Certificate, TlsProblem } from "../../model/findings/connections.ts";

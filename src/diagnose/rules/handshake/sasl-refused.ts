@@ -33,11 +33,11 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const odd = findOddServer(facts);
-  // If the rejecting server also fails to authenticate to its peers, it is at fault itself, and `sasl-failed` reports
-  // it.
+  // If the rejecting server also fails to authenticate to its own peers, that server is the misconfigured one. The
+  // `sasl-failed` rule reports this case.
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === odd);
   if (failed.length > 1 && refusing.every((sid) => sid === odd)) return [];
-  // If only one server is LOOKING and it rejects nobody, assume that it is the rejected one.
+  // If exactly one server is LOOKING and logs no rejections, assume that it is the server being rejected.
   const outside = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
   const only = new Set(sidsOf(outside)).size === 1 ? (outside[0]?.sid ?? null) : null;
   const peer = refusing.some((sid) => sid !== odd) ? (odd ?? only) : only;
@@ -53,8 +53,8 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
 }
 
 /**
- * Returns the server that is probably misconfigured: the one in every failed authentication, or else the only one that
- * is LOOKING.
+ * Returns the server whose SASL settings are probably wrong. That is the server involved in every failed
+ * authentication, or else the only LOOKING server.
  */
 function findOddServer({ tallies, logs }: Facts): number | undefined {
   const pairs = tallies

@@ -65,7 +65,7 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   // Add failed host name verifications. Their message names the host, but not the id of its server.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (named.some(({ teller }) => teller === tally.sid)) return [];
-    // Skip the message if it is about a client, whose host name can be verified too since 3.9.4.
+    // Skip the message if it is about a client. Since 3.9.4, a server can verify the host names of clients too.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ said }) => classifyTlsError(said) === "name")) return [];
     const { sid, args, cause } = tally;
@@ -79,8 +79,8 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
 }
 
 /**
- * Returns whether a certificate rejection still applies. If the peer is unknown, the rejection is over once all peers
- * have voted since.
+ * Returns whether a certificate rejection is still a problem. If the peer is unknown, the problem counts as over once
+ * every peer has sent a vote after the rejection.
  */
 function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { members }: Facts): boolean {
   if (by !== null && of !== null) return true;
@@ -89,8 +89,8 @@ function isOngoing({ by, of, seen }: Refusal, { sid, heard }: ServerLog, { membe
 }
 
 /**
- * Combines the two sides of each certificate rejection. The owner's log shows whose certificate it is, and the
- * rejecting server's log shows why.
+ * Merges what two servers logged about the same rejected certificate. One log identifies the certificate's owner, and
+ * the rejecting server's log gives the reason.
  */
 function addReasons(all: readonly Refusal[]): Refusal[] {
   const isReasonOf = (why: Refusal, one: Refusal) =>
@@ -123,7 +123,7 @@ function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): Fi
 function summarizeCertificate(group: readonly Refusal[]): Certificate {
   const isKnown = (sid: number | null): sid is number => sid !== null && isKnownSid(sid);
   const pairs = group.map(({ of, by }) => ({ of, by }));
-  // If one server takes part in every rejection, it is at fault, whether it rejects or is rejected.
+  // If one server is involved in every rejection, on either side, blame that server.
   const inAll = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
     pairs.every(({ of, by }) => of === sid || by === sid),
   );
@@ -151,13 +151,14 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   const out = serversExcludedByCertificate(other.certificate);
   const areOut = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => out.includes(sid));
   if (one.kind === "unreachable") {
-    // Refused connections to a server with a rejected certificate are from before it started, so hide them.
+    // If a server with a rejected certificate also refused connections, it had not started yet. Hide those failures
+    // too.
     if (one.cause === "refused") return areOut(one.peers);
     return one.cause === "other" && (areOut(one.sids) || areOut(one.peers));
   }
   if (one.kind === "tls") return !one.certificate && one.problem === "other" && (areOut(one.sids) || areOut(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areOut(one.sids));
-  // If the certificate's owner is unknown, the rejection explains any finding about the servers that reject it.
+  // If the certificate's owner is unknown, treat any finding about the rejecting servers as a symptom of the rejection.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areOut(one.sids) || ("peers" in one && areOut(one.peers));

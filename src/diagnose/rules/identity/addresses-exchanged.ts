@@ -61,8 +61,8 @@ function parsePlace(address: string): Place | undefined {
 }
 
 /**
- * Returns whether two addresses have the same IP address and port. Different host names never match, because IP
- * addresses get reassigned.
+ * Returns whether two addresses have the same IP address and port. Returns false if their host names differ, because an
+ * IP address can be reassigned to another host.
  */
 function isSame(one: Place, other: Place): boolean {
   if (one.name !== "" && other.name !== "" && one.name !== other.name) return false;
@@ -84,10 +84,10 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
       const at = [...listeners.values()].find((one) => one.sid !== peer && one.sid !== sid && isSame(place, one));
       return at ? [{ peer, at, own, evidence }] : [];
     });
-    // Look for two peers that are each contacted at the other's address. A single match may be a reassigned IP address.
+    // Look for two peers whose addresses are swapped. A single wrong address may just be a reassigned IP address.
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
-    // If one of the two peers has no log, the other must be contacted at a wrong address too. Otherwise one address is
-    // just listed twice.
+    // If one of the two peers has no log, require that the second peer is also contacted at a wrong address. Otherwise
+    // the addresses are not swapped; one of them is just listed twice.
     const isElsewhere = (at: Listener) => {
       const place = parsePlace(called.get(at.sid)?.address ?? "");
       return place !== undefined && !isSame(place, at);

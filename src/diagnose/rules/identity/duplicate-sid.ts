@@ -74,8 +74,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     ({ id }) => String(id),
   ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
   const inFiles = again.length === 0 ? [] : [toDuplicateFilesFinding(again.flat(), facts)];
-  // Ignore connections from the server's own id if it keeps dropping connections. A peer then has the address 0.0.0.0,
-  // which `wildcard-address` reports.
+  // A connection from the server's own id usually means a duplicate id. But if the server also keeps dropping
+  // connections, the cause is a peer address of 0.0.0.0, which `wildcard-address` reports.
   const calls = known.size + inFiles.length > 0 || logs.some(({ longest, looking }) => isDropped(longest, looking));
   const own = calls ? [] : groupBy(tallies.of("own-id"), ({ sid }) => String(sid));
   return [
@@ -89,7 +89,8 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
 }
 
 /**
- * Returns whether a printed myid file belongs to a container that the same text defines, and so is not a second server.
+ * Returns whether a printed myid file belongs to a container that is defined in the same input. Such a file must not be
+ * counted as a second server.
  */
 function isOfContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
   return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);

@@ -22,7 +22,9 @@ export const idNotReadRule: Rule<"id-not-read"> = {
 
 const halfYearMs = 183 * 86_400_000;
 
-/** Reports servers that run with another id than their myid file has. A server reads that file only at startup. */
+/**
+ * Reports servers whose running id differs from the id in their myid file. A server reads that file only at startup.
+ */
 function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
   const { myids, logs, myidTimes } = facts;
   const given = myids.filter(({ id, setup }) => id !== undefined && !setup);
@@ -36,8 +38,8 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
     const [foreign] = facts.tallies
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
-    // The file has the right id if it is newer than the process, matches the server list, or the running id's address
-    // is not on this host.
+    // Assume that the myid file has the correct id in three cases: the file is newer than the process, its id matches
+    // the server list, or the server cannot bind the address of its running id.
     const isRight = isLater || isListed || foreign !== undefined;
     const how = isLater === false ? "elsewhere" : isRight ? "changed" : "unknown";
     const { isSeen, leader, following } = determineLeadership(facts);
@@ -50,8 +52,8 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
 }
 
 /**
- * Returns the log that belongs to a myid file: the one from the same host or folder, or the only log if there is only
- * one myid file.
+ * Returns the log of the server that owns a myid file, matching by host or folder. If the input has only one log and
+ * one myid file, they are assumed to match.
  */
 function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
   const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));

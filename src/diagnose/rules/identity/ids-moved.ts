@@ -90,8 +90,8 @@ function placesOf({ file, host = "", id, evidence }: MyidFile, facts: Facts): Pl
 }
 
 /**
- * Returns the id of the server lines that name a host, or undefined unless there is exactly one. A short name matches
- * its full DNS name.
+ * Returns the server id that the configurations assign to a host. Returns undefined unless there is exactly one such
+ * id. A short host name matches its full DNS name.
  */
 function idAt(host: string, { configs }: Facts): number | undefined {
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
@@ -116,8 +116,8 @@ function idAmong(all: readonly { readonly id: number; readonly host: string }[],
 }
 
 /**
- * Returns the usual id of a pod, which is its number plus one. Returns undefined unless the pods together have exactly
- * those ids.
+ * Returns the conventional server id of a pod: the number in its name plus one. Returns undefined unless all pods in
+ * `places` together use exactly those conventional ids.
  */
 function idOfPod(host: string, places: readonly Place[]): number | undefined {
   const numbers = places.map((place) => numberOf(place.host));

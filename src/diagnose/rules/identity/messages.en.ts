@@ -1,4 +1,4 @@
-/** English messages of the identity rules. */
+/** English messages for the findings about server ids. */
 
 import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
 import { first, subject } from "../../phrases/en/common.ts";
@@ -8,7 +8,10 @@ import type { Messages } from "../../phrases/messages.ts";
 import { partedPlaces } from "../../phrases/shared/addresses.ts";
 import { numberSteps } from "../../phrases/shared/procedures.ts";
 
-/** Returns the steps that follow the correction of the variable from which an image writes myid. */
+/**
+ * Returns the steps to fix a container's id: first `correction`, which changes the id variable, and then the removal of
+ * the old myid file.
+ */
 function recreateMyid(sids: readonly number[], correction: string): string {
   return numberSteps([
     correction,

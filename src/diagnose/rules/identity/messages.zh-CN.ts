@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the identity rules. */
+/** Simplified Chinese messages for the findings about server ids. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";
@@ -8,7 +8,10 @@ import { of, subject } from "../../phrases/zh-CN/common.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../phrases/zh-CN/procedures.ts";
 import { copiesOf, oneByOne } from "../../phrases/zh-CN/replicas.ts";
 
-/** Returns the steps that follow the correction of the variable from which an image writes myid. */
+/**
+ * Returns the steps to fix a container's id: first `correction`, which changes the id variable, and then the removal of
+ * the old myid file.
+ */
 function recreateMyid(sids: readonly number[], correction: string): string {
   return numberSteps([
     correction,

@@ -53,7 +53,8 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
   });
-  // Skip myid files of servers whose own log is decisive. A server that a reconfiguration removed keeps running.
+  // Ignore a myid file if the server's own log already shows this error or shows the server running. A server keeps
+  // running after a reconfiguration removes it.
   const isKnownBy = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
   const strangers = configs.some(({ servers }) => servers.size > 0)
@@ -71,7 +72,10 @@ function idIn(tally: FailureCount): string {
   return String(notInPeerList.exec(fullTextOf(tally))?.[1]);
 }
 
-/** Returns whether the lines of the unlisted servers exist, but are read under other ids or not at all. */
+/**
+ * Returns whether the finding `other` explains why these ids are not in the server list. For example, their server
+ * lines are invalid or have a duplicate id.
+ */
 function isServerLineMisread({ ids }: FindingOf<"not-in-list">, other: Finding): boolean {
   if (other.kind === "id-twice")
     return other.free === undefined ? ids.length < other.times : ids.every((id) => id === other.free);

@@ -80,7 +80,10 @@ interface Difference {
   readonly evidence: readonly Evidence[];
 }
 
-/** Finds servers that some files lack or describe differently. Returns one finding per set of files. */
+/**
+ * Finds servers that are missing from some configuration files, or have different entries in different files. Returns
+ * one finding per set of files.
+ */
 function findDifferences(configs: readonly ConfigFile[], facts: Facts): FindingOf<"members-differ">[] {
   const ids = sortUnique(configs.flatMap(({ servers }) => [...servers.keys()]));
   const all = ids.flatMap((id) => differenceOf(id, configs, facts) ?? []);
@@ -170,7 +173,8 @@ function findWrongAddress(
 ): Omit<Difference, "id" | "how"> {
   const { myids, configs, logs } = facts;
   const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
-  // If the server receives no votes at all, its own file loses a tie, because all its peers must disagree with it.
+  // If two versions of the line are equally common and the server receives no votes, assume that the server's own file
+  // is the wrong one.
   const isAlone = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
   const weightOf = (group: readonly Line[]) => group.length - (isAlone && hasOwn(group) ? 0.5 : 0);
   const [fewest = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
@@ -179,13 +183,16 @@ function findWrongAddress(
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
   const right = most[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(fewest) < weightOf(most);
-  // Do not suggest a correction if only the server's own file has another host, because the server may have moved
-  // there.
+  // If only the server's own file names a different host, suggest no correction. The server may really have moved to
+  // that host.
   const isKnown = isClear && right !== undefined && (!hasOwn(fewest) || hostsOf(fewest) === hostsOf(most));
   return isKnown ? { ...odd, right } : odd;
 }
 
-/** Returns the files of the smallest group, with one line from each group. */
+/**
+ * Takes server lines grouped by content. Returns the files in the smallest group, and one line from each group as
+ * evidence.
+ */
 function describeMinority(groups: readonly (readonly Line[])[]): Pick<Difference, "files" | "evidence"> {
   const [fewest = [], ...others] = [...groups].sort((a, b) => a.length - b.length);
   const evidence = [fewest, ...others].flatMap((group) => group.slice(0, 1).map(({ server }) => server.evidence));

@@ -1,4 +1,4 @@
-/** English messages of the membership rules. */
+/** English messages for the findings about the member list. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { first, Servers, verb, withQuorumState } from "../../phrases/en/common.ts";
@@ -13,7 +13,10 @@ const refusals = {
   quorum: "too few of the new members are connected and up to date",
 };
 
-/** Returns whether the server is missing from its own list. */
+/**
+ * Returns whether the unknown server (`stranger`) is the reporting server itself, which is then missing from its own
+ * server list.
+ */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

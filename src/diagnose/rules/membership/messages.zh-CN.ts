@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the membership rules. */
+/** Simplified Chinese messages for the findings about the member list. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";
@@ -13,7 +13,10 @@ const refusals = {
   quorum: "新成员中连上并已同步的不过半",
 };
 
-/** Returns whether the server is missing from its own list. */
+/**
+ * Returns whether the unknown server (`stranger`) is the reporting server itself, which is then missing from its own
+ * server list.
+ */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

@@ -46,7 +46,8 @@ export const oldListRule: Rule<"old-list"> = {
 const settingsSince35 = /^(?:reconfigEnabled|standaloneEnabled|dynamicConfigFile|4lw\.commands\.whitelist|admin\.\w+)$/;
 
 /**
- * A peer that was active within this time, in ms, is assumed to be missing from the file by mistake, and not removed.
+ * If an unlisted peer was active within this many ms, assume that it was left out of the file by mistake rather than
+ * removed.
  */
 const lateMs = 600_000;
 
@@ -70,8 +71,8 @@ function findCallers({ answers, configs, logs }: Facts): Caller[] {
 }
 
 /**
- * Returns whether a server is 3.5 or later and its own configuration is in the input. If it still uses an old server
- * list, it got that list from a peer.
+ * Returns whether a server runs version 3.5 or later and the input includes its own configuration. If such a server
+ * uses an old server list, the list must have come from a peer.
  */
 function hasReadConfig({ sid, isRecent }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);

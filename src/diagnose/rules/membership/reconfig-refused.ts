@@ -16,7 +16,8 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   needs: ["server logs"],
   basis: "observed",
   check: findRefusedReconfigs,
-  // Rank a refusal for lack of a quorum lower, because another finding may say why servers are down.
+  // If the reconfiguration was refused for lack of a quorum, list it later. Another finding may explain why servers are
+  // down.
   rank: ({ why }) => (why === "quorum" ? "server" : "host"),
 };
 

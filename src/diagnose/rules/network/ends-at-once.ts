@@ -38,7 +38,7 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
   ],
 };
 
-/** The number of connections that must close before any vote arrives for the rule to report them. */
+/** A peer is reported if at least this many connections to it close before any vote arrives. */
 const minClosed = 3;
 
 /** Reports peers whose election connections keep closing before a vote arrives. A proxy is probably accepting them. */

@@ -77,14 +77,15 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
       sids.includes(failed?.leader ?? -1) || (wall.host !== "" && failed?.reason.includes(` ${wall.host}/`));
     return failed && isThere ? [{ caller: sid, seen: failed.seen }] : [];
   });
-  // Followers cannot reach the leader on this host although elections work, so only its quorum port is blocked.
+  // If elections work but followers cannot reach the leader on this host, only the quorum port is blocked.
   if (unled.length > 0 && ports.length > 0 && !failing.some(({ peer }) => sids.includes(peer))) {
     const callers = sortUnique(new Set(unled.map(({ caller }) => caller)));
     return { wall, sids, ports, callers, peers: [], evidence: unled.map(({ seen }) => seen.first) };
   }
   // If the firewall's host is not named, it may explain failed connections to any peer.
   const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
-  // A firewall causes timeouts and "no route to host". A refused connection has usually passed it.
+  // A firewall causes timeouts and "no route to host". "Connection refused" usually means that the firewall let the
+  // connection through.
   const isShut = ({ cause }: Pick<Unreachable, "cause">) => cause === "timeout" || cause === "no-route";
   if (failed.some(isShut) && (ports.length > 0 || isUnknown)) {
     const callers = new Set(failed.filter(isShut).map(({ caller }) => caller));

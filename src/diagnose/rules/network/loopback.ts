@@ -29,7 +29,7 @@ export const loopbackRule: Rule<"loopback"> = {
   ],
 };
 
-/** Finds servers that listen on loopback, although others are on other hosts or cannot reach them. */
+/** Finds servers that listen only on loopback, although their peers run on other hosts or cannot reach them. */
 function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
   const local = tallies.of("listens").filter(({ args }) => loopbackPattern.test(args["address"] ?? ""));
   const isAway = ({ address, cause }: Unreachable) => cause !== "unresolved" && !loopbackPattern.test(address);
@@ -46,8 +46,8 @@ function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
 }
 
 /**
- * Finds hosts that map their own name to loopback, if a server line uses that name and the other servers are
- * elsewhere.
+ * Finds hosts whose own name resolves to a loopback address. That is a problem if a server line uses the name and the
+ * other servers run on other hosts.
  */
 function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
   const { ownNames, configs, answers } = facts;
@@ -75,7 +75,10 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
   return [findingFromFiles("error", sidsOf(reported).filter(isKnownSid), evidence, { kind: "loopback", addresses })];
 }
 
-/** Returns whether connections are refused or servers do not serve, and this host is not known to serve. */
+/**
+ * Returns whether the server on `host` may be unreachable. Some connection must be refused or some server must report
+ * "not serving", and this host must not be known to serve.
+ */
 function seemsUnreachable(host: string, facts: Facts): boolean {
   const { logs, answers } = facts;
   const isShut = logs.some(({ unreachable }) =>
@@ -98,8 +101,8 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const isHere = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
     if (!own || isOpen || others.length === 0 || !isHere(own) || others.some(isHere)) return [];
-    // Skip a server that leads or follows anyway. That works if it has the highest id, because it then opens the
-    // connections.
+    // Skip a server that leads or follows despite its loopback address. That works for the server with the highest id,
+    // which opens all of its connections itself.
     if (isSeen && (own.id === leader || following.includes(own.id))) return [];
     return [own];
   });
@@ -116,7 +119,10 @@ function isAt(endpoints: readonly { readonly host: string }[], name: string): bo
   return endpoints.some(({ host }) => host === name);
 }
 
-/** Returns whether a server keeps looking, hears no peer, and logs no failed connection either. */
+/**
+ * Returns whether a server stays LOOKING for a long time without receiving any peer's vote or logging a failed
+ * connection.
+ */
 function hearsNobody({ sid, looking, longest, unreachable }: ServerLog): boolean {
   const long = longerPeriod(longest, looking);
   const isAlone = long !== undefined && [...long.heard.keys()].every((peer) => peer === sid);

@@ -1,4 +1,4 @@
-/** English messages of the network rules. */
+/** English messages for the findings about network problems. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ConnectCause } from "../../model/findings/connections.ts";
@@ -229,7 +229,7 @@ export const messages: Messages<
         ]);
       const lines = peers.length === 0 ? "the server line" : list(peers.map((peer) => `server.${peer}`));
       const correct = `Correct ${lines} in zoo.cfg on ${servers(sids)}, or ${pluralForm(peers, "its entry", "their entries")} in /etc/hosts or DNS. Any other server with the same line needs the same correction.`;
-      // Names without a domain may be those of Docker containers.
+      // Host names without a domain may be Docker container names, so add a hint about containers.
       return hosts.every((host) => /^[a-z][\w-]*$/i.test(host))
         ? `${correct} A container's name resolves only while that container is running, and only within the same network.`
         : correct;

@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the network rules. */
+/** Simplified Chinese messages for the findings about network problems. */
 
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { ConnectCause } from "../../model/findings/connections.ts";
@@ -211,7 +211,7 @@ export const messages: Messages<
         ]);
       const lines = peers.length === 0 ? "那一行 server" : ` ${list(peers.map((peer) => `server.${peer}`))}`;
       const correct = `在 ${servers(sids)} 上改正 zoo.cfg 中的${lines}，或改正 /etc/hosts 或 DNS 中的记录。其他服务器如果有同样的配置行，也要一并改正。`;
-      // Names without a domain may be those of Docker containers.
+      // Host names without a domain may be Docker container names, so add a hint about containers.
       return hosts.every((host) => /^[a-z][\w-]*$/i.test(host))
         ? `${correct}容器之间，只有对方在运行、并且处于同一个网络时，名字才能解析。`
         : correct;

@@ -79,8 +79,8 @@ export const oneWayRule: Rule<"one-way"> = {
 const firstElectionMs = 60_000;
 
 /**
- * Returns whether two servers only failed to hear each other briefly, before the first leader was elected. That is
- * normal while hosts boot.
+ * Returns whether two servers missed each other's votes only briefly, and only before the first leader was elected.
+ * That is normal while hosts boot.
  */
 function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): boolean {
   const firstLeaderMs = Math.min(...logs.flatMap(({ service: { terms } }) => terms[0]?.from.ms ?? []));
@@ -88,8 +88,8 @@ function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): bo
 }
 
 /**
- * Returns whether `other` reports a leader whose voters switched to another candidate, and the silent peers are that
- * leader or its followers.
+ * Returns whether an abandoned leader explains the missing votes. `other` must report a leader whose voters switched to
+ * another candidate. The silent peers must be that leader or its followers.
  */
 function isDesertedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;

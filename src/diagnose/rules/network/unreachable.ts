@@ -18,7 +18,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   recovery: ["closing-status"],
   check: (facts) => findingsOf("unreachable", connectionFindings, facts),
   basis: "observed",
-  // A brief failure is reported only because no later line shows a recovery, so it needs a log without gaps.
+  // A brief failure is reported only if no later line shows a recovery. That conclusion requires a log without gaps.
   needsWholeLog: (finding) => durationMs(finding) < graceMs,
   servers: { involved: sidsAndPeers, absent: peersOf },
   enrich: (finding, facts, all) => ({
@@ -91,8 +91,8 @@ export const unreachableRule: Rule<"unreachable"> = {
 };
 
 /**
- * Returns extra fields for the first finding about an outdated IP address: the peers that never connect back, which
- * probably use outdated addresses too.
+ * Adds the peers that never connect back to a finding about an outdated IP address, because those peers probably use an
+ * outdated address too. Returns the extra fields, for the first such finding only.
  */
 function missedCallbacks(
   finding: FindingOf<"unreachable">,
@@ -119,8 +119,8 @@ function isUnreachableAcrossPartition(
 }
 
 /**
- * Returns whether `other` reports the same broken link in the opposite direction, and should be shown instead of `one`.
- * The finding with more servers, or else the earlier one, is shown.
+ * Returns whether `one` should be hidden because `other` reports the same broken link in the opposite direction. The
+ * finding with more servers is kept. On a tie, the earlier finding is kept.
  */
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
   const isBack =

@@ -56,7 +56,7 @@ export const killedRule: Rule<"killed"> = {
   ],
 };
 
-/** Reasons for a kill that are only a warning if the container is running again. */
+/** These kinds of kill are downgraded to a warning if the container is running again. */
 const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
 
 /** Returns one finding for each way in which processes were ended. */
@@ -66,7 +66,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isBack = ({ by, name }: SystemKill) =>
     transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
   const reported = kills.map((kill) => {
-    // If the line names no server, use the server whose log or crash is in the same file.
+    // If the message does not name a server, use the server whose log or exit is in the same file.
     const { file } = kill.evidence;
     const own = kill.name === "" ? logs.filter(({ first }) => first.file === file) : [];
     const listed =

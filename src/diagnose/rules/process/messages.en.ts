@@ -1,4 +1,4 @@
-/** English messages of the process rules. */
+/** English messages for the findings about stopped or paused processes. */
 
 import { formatSupport, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ExitCause, ExitCode, Killer, NotStartedCause, PodEnsemble } from "../../model/findings/processes.ts";

@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the process rules. */
+/** Simplified Chinese messages for the findings about stopped or paused processes. */
 
 import { padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { ExitCause, ExitCode, Killer, NotStartedCause, PodEnsemble } from "../../model/findings/processes.ts";

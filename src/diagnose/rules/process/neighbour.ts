@@ -13,7 +13,7 @@ export const neighbourRule: Rule<"neighbour"> = {
   check: findEndedPrograms,
 };
 
-/** Reports the first line in which each other program says why it ended. */
+/** Reports programs other than ZooKeeper that exited, quoting the first error line of each. */
 function findEndedPrograms(facts: Facts): FindingOf<"neighbour">[] {
   const ends = facts.neighbours.filter(({ isEnd }) => isEnd);
   return groupBy(ends, ({ name }) => name).map(([{ name, evidence }]) =>

@@ -23,7 +23,10 @@ export const notRunningRule: Rule<"not-running"> = {
   ],
 };
 
-/** Returns whether this many running servers can be a complete ensemble. Further hosts then need not run ZooKeeper. */
+/**
+ * Returns whether this many running servers could be a complete ensemble. If so, the other hosts may not be meant to
+ * run ZooKeeper.
+ */
 const isEnsemble = (running: number) => running >= 3 && running % 2 === 1;
 
 function findHostsWithoutServer(facts: Facts): FindingOf<"not-running">[] {

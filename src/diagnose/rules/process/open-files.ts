@@ -14,7 +14,7 @@ export const openFilesRule: Rule<"open-files"> = {
 };
 
 function findOpenFileErrors({ tallies, machines }: Facts): FindingOf<"open-files">[] {
-  // Also quote LimitNOFILE from the systemd unit, because that limit applies to the server and not the shell's ulimit.
+  // Also quote LimitNOFILE from the systemd unit. Under systemd, that limit applies instead of the shell's ulimit.
   const limits = machines.units.flatMap(({ limit }) => limit ?? []);
   return groupBy(tallies.of("open-files"), ({ sid }) => String(sid)).map((group) => {
     const one = findingFromLogs("error", sidsOf(group), group, { kind: "open-files" });

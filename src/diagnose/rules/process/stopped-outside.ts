@@ -24,7 +24,7 @@ export const stoppedOutsideRule: Rule<"stopped-outside"> = {
   ],
 };
 
-/** Maximum number of quick restarts that are assumed to be a user's experiments. More get a note. */
+/** Up to this many quick restarts are assumed to be a user's experiments. More restarts are reported as a note. */
 const maxManualRestarts = 6;
 
 function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outside">[] {

@@ -81,7 +81,10 @@ interface Stop {
   readonly serves: SupervisorReport;
 }
 
-/** Returns the log events that begin and end a period in which too many servers were stopped for a quorum. */
+/**
+ * Finds a period in which the supervisor had stopped so many servers that no quorum was left. Returns the log events
+ * that begin and end the period.
+ */
 function findQuorumGap(
   stops: readonly Stop[],
   servers: number,

@@ -32,8 +32,8 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
   needsWholeLog: ({ cause, reason, count, sids }) => {
-    // These failures can also mean that a healthy leader stopped. Only a log without gaps shows that the server never
-    // synchronized.
+    // A read timeout, a closed connection or a single unexplained failure also occurs when a healthy leader stops. Only
+    // a log without gaps proves that the follower never synchronized.
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
@@ -134,7 +134,7 @@ function hasNewerDataThanLeader(sid: number, leader: number | null, data: Readon
   return own?.held !== undefined && others !== undefined && own.held.zxid > others;
 }
 
-/** A follower that is loading a snapshot may notice this much later that its leader is gone, in ms. */
+/** A follower that is loading a snapshot may take this many ms to notice that its leader is gone. */
 const busyMs = 600_000;
 
 /**
@@ -148,8 +148,8 @@ function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"f
 }
 
 /**
- * Returns a different address that the host name has elsewhere: where its server listens, in another host's
- * /etc/hosts, or in another log.
+ * Looks for a different IP address for the host name in `called`. Checks the address that the server listens on, other
+ * hosts' /etc/hosts files, and other servers' logs.
  */
 function findAlternativeAddress(
   called: string,
@@ -185,7 +185,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const failed = logs.flatMap((log) => [
     ...[...log.service.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // In a fragment, one failure is enough, except for a closed connection, which any leader that exits causes.
+      // In a short log excerpt, one failure is enough. The exception is a closed connection, which happens whenever a
+      // leader exits.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
@@ -201,7 +202,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
     if (failure) return failure;
     const sids = group.map(({ sid }) => sid);
     const [called, ...others] = serversListedOnHost(leaderHostOf(reason), facts);
-    // The address that the server contacts identifies the leader for certain.
+    // Prefer to identify the leader by the address that the follower contacted, which is the most reliable source.
     const leader =
       called !== undefined && others.length === 0 ? called : (commonLeaderOf(group) ?? onlyLeader(logs, sids));
     const seen = group.map((one) => one.seen);
@@ -266,8 +267,8 @@ function findLeaderAddress(leader: number | null, tried: readonly FailureCount[]
 }
 
 /**
- * Returns the leader's address for the finding, from the exception or else from the last attempt. Returns only the host
- * name if it does not resolve.
+ * Returns the leader's address to show in the finding. Takes it from the exception, or else from the last connection
+ * attempt. If the host name does not resolve, returns only the name.
  */
 function leaderAddress(cause: FollowCause, reason: string, tried: string): string {
   const named = /Failed connect to (\S+:\d+)/.exec(reason)?.[1] ?? tried;
@@ -284,7 +285,8 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   if (!refused || refused.count < 2) return [];
   const triedMs = (refused.last.ms ?? 0) - (refused.first.ms ?? 0);
   const isTrying = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isDone && triedMs >= openingMs;
-  // A new leader needs a moment to open its port, so brief failures count only in fragments that do not show it.
+  // A new leader needs a moment to open its port, so brief failures are normal. Report them only if all logs are short
+  // excerpts and none is from the leader.
   const isChosen =
     isFragment(log) && (triedMs >= openingMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isChosen && !(isTrying && log.until - (refused.last.ms ?? 0) < partitionWindowMs)) return [];
@@ -294,7 +296,10 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   return [{ sid: log.sid, cause, seen: refused, reason, leader, leaders, address, isSure: true }];
 }
 
-/** Returns the only server whose own log says that it leads, for followers that do not name their leader. */
+/**
+ * Returns the server whose own log ends in LEADING, if there is exactly one. Used when the followers' logs do not name
+ * their leader.
+ */
 function onlyLeader(logs: readonly ServerLog[], followers: readonly number[]): number | null {
   const [leader, ...others] = sidsOf(logs.filter(({ sid, state }) => state === "LEADING" && !followers.includes(sid)));
   return leader !== undefined && isKnownSid(leader) && others.length === 0 ? leader : null;

@@ -28,7 +28,7 @@ export const followerReturnsRule: Rule<"follower-returns"> = {
   ],
 };
 
-/** How often a follower must join and at once leave the same leader to be reported. */
+/** A follower is reported if it joins and immediately leaves the same leader at least this many times. */
 const minRejoins = 3;
 
 /** Reports followers that reconnect repeatedly, from their own logs, or from the leader's log if they have none. */

@@ -30,7 +30,8 @@ export const followerSilentRule: Rule<"follower-silent"> = {
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
   const { sid, service } = log;
   const { followerSilent, quorumLost, neverSynchronised, lost } = service;
-  // Count closed connections only if this fragment is the only log. More logs show better what happened to the followers.
+  // Count closed connections only if the input is a single short log excerpt. With more logs, there is better evidence
+  // of what happened to the followers.
   const ended = isFragment(log) && logs.length === 1 ? lost.together : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();
@@ -44,12 +45,12 @@ function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): Findin
       const isSame = other === follower && leaderSilent?.leader === sid;
       return isSame && Math.abs((leaderSilent.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
     });
-  // A follower was not still synchronizing if its own log shows that it finished.
+  // Returns whether a follower's own log shows that it finished synchronizing.
   const isWell = (follower: number) => logs.some(({ sid: other, service: own }) => other === follower && own.isDone);
   const strange = hosts.filter((host) => service.learnerAt(host) === undefined);
   const isLoading = strange.length === 0 && followers.every((one) => silent.loading.has(one) && !isWell(one));
   const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
-  // It is an error if a follower's own log shows that it has failed to follow ever since.
+  // Report an error instead of a warning if a follower's own log shows that it still fails to follow.
   const isOut = isLoading && logs.some((other) => followers.includes(other.sid) && other.service.failures > 0);
   return [
     findingFromLogs(isOut ? "error" : "warning", [sid], [silent, ...others], {

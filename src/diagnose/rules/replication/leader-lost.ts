@@ -31,8 +31,7 @@ const simultaneousMs = 2000;
 const maxChanceLosses = 2;
 
 /**
- * Reports followers that lost their leader repeatedly, for logs that have only warnings and so do not show the
- * elections.
+ * Reports followers that lost their leader repeatedly. This covers logs at level WARN, which do not show the elections.
  */
 function findLostLeaders(logs: readonly ServerLog[]): FindingOf<"leader-lost">[] {
   const lost = logs.flatMap((log) => {

@@ -1,4 +1,4 @@
-/** English messages of the replication rules. */
+/** English messages for the findings about leaders and their followers. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { FollowCause } from "../../model/findings/replication.ts";
@@ -35,8 +35,8 @@ const syncedText = (synced: readonly number[] | null) =>
       : `only ${servers(synced)} ${pluralForm(synced, "was", "were")} synchronized`;
 
 /**
- * Returns a sentence with the size of the quorum. Returns "" if that many servers were synchronized, because the known
- * member list must then be incomplete.
+ * Returns the sentence "A quorum needs N servers". Returns "" if at least N servers were synchronized, because N must
+ * then come from an incomplete member list.
  */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers` : "";

@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the replication rules. */
+/** Simplified Chinese messages for the findings about leaders and their followers. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { FollowCause } from "../../model/findings/replication.ts";
@@ -31,8 +31,8 @@ const syncedText = (synced: readonly number[] | null) => {
 };
 
 /**
- * Returns a sentence with the size of the quorum. Returns "" if that many servers were synchronized, because the known
- * member list must then be incomplete.
+ * Returns the sentence "A quorum needs N servers" in Chinese. Returns "" if at least N servers were synchronized,
+ * because N must then come from an incomplete member list.
  */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；需要 ${need} 台` : "";

@@ -64,8 +64,8 @@ function checkLeader(
 }
 
 /**
- * Returns the peer that the server `sid` does not hear, given the `sids` and `peer` of a `one-way` finding. Returns an
- * empty list if the finding is about other servers.
+ * Returns the peer whose votes do not reach the server `sid`, according to a `one-way` finding. `sids` and `peer` are
+ * that finding's fields. Returns an empty list if the finding is about other servers.
  */
 function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
   if (sids[0] === sid) return [peer];

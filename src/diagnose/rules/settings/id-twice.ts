@@ -23,7 +23,10 @@ function findRepeatedIds({ twice, servers }: ConfigFile, sids: readonly number[]
   });
 }
 
-/** Returns the one unused id, assuming that ids count from 0 or 1 and that one more server needs an id. */
+/**
+ * Returns the id that a duplicated server line probably should have: the only gap in a sequence from 0 or 1, or the
+ * next id. Returns undefined if there are several candidates.
+ */
 function findFreeId(ids: readonly number[]): number | undefined {
   const from = ids.includes(0) ? 0 : 1;
   const missing = Array.from({ length: ids.length + 1 }, (_, at) => from + at).filter((id) => !ids.includes(id));

@@ -1,4 +1,4 @@
-/** English messages of the settings rules. */
+/** English messages for the findings about zoo.cfg settings. */
 
 import { list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
 import { expandExponent } from "../../../locales/shared/numbers.ts";
@@ -9,7 +9,10 @@ import type { Messages } from "../../phrases/messages.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
-/** Returns the problem and the fix of a rejected setting, and the effect if the server may start after all. */
+/**
+ * Returns the messages for a rejected setting as [problem, fix, effect]. The effect is included only if the server
+ * might still start.
+ */
 function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
   switch (problem) {
     case "zero":

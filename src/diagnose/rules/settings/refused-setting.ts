@@ -120,8 +120,8 @@ function checkValues(config: ConfigFile): Refusal[] {
 /** Finds settings that are only allowed together with another one. */
 function checkPrerequisites(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
-  // Returns whether an absent setting is really missing, which is not certain in an excerpt. Returns undefined if it is
-  // present.
+  // Returns true if the setting is certainly missing, and false if it may just be outside the excerpt. Returns
+  // undefined if the setting is present.
   const lacks = (key: string) => (settings.has(key) ? undefined : !isPartial && !shown);
   const needs = (key: string, other: string): Refusal[] => [
     { problem: "needs", key, other, evidence: [settings.get(key)?.evidence, settings.get(other)?.evidence] },
@@ -156,8 +156,8 @@ function checkSessionTimeouts(config: ConfigFile): Refusal[] {
 }
 
 /**
- * Checks that the client address in the server's own line agrees with `clientPort` and `clientPortAddress`. If its id
- * is unknown, it reports a conflict only if every line has one.
+ * Checks that the client address in the server's own line agrees with `clientPort` and `clientPortAddress`. If the
+ * server's id is unknown, a conflict is reported only if every server line conflicts.
  */
 function checkClientAddress(config: ConfigFile, owner: number | undefined): Refusal[] {
   const { settings, servers } = config;

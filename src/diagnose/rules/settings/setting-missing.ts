@@ -31,8 +31,8 @@ function findMissingLimits(
   if (!dataDir || isPartial || !isEnsembleConfig(config)) return [];
   // A misspelled key counts as present, because `misread-key` reports it.
   const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
-  // A pasted configuration often omits the usual lines, so report it only if it has tickTime or a server logs the
-  // error.
+  // Users often omit standard settings when they paste a configuration. For pasted text, report the missing limits only
+  // if tickTime is present or a server logs the error.
   const isConfirmed = tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
   if (!isConfirmed && !hasKey("tickTime") && !/\.(?:cfg|conf|properties)$/.test(file)) return [];
   const keys = ["initLimit", "syncLimit"].filter((key) => !hasKey(key));

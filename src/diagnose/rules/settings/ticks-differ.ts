@@ -23,8 +23,8 @@ export const ticksDifferRule: Rule<"ticks-differ"> = {
 };
 
 /**
- * Reports different values of tickTime. It is an error if a follower times out between two pings: a leader pings twice
- * per tick (Leader.lead), and a follower waits `syncLimit` of its own ticks.
+ * Reports servers with different values of tickTime. This is an error if a follower would time out between two pings. A
+ * leader pings twice per tick (Leader.lead), and a follower waits for `syncLimit` of its own ticks.
  */
 function compareTickTimes(facts: Facts): FindingOf<"ticks-differ">[] {
   const all = checkEachConfig(facts, ({ settings, servers }, sids) => {

@@ -79,7 +79,10 @@ function addPortOwner(
   return { ...finding, evidence: [...finding.evidence.slice(0, 3), owner.evidence], holder };
 }
 
-/** Finds addresses on which a server could not listen. `duplicate-sid` reports those caused by a shared id. */
+/**
+ * Finds addresses on which a server could not listen. Skips errors caused by two servers with the same id, which the
+ * `duplicate-sid` rule reports.
+ */
 function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const { tallies, logs } = facts;
   const double = new Set(
@@ -89,9 +92,10 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
   const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
   const nameless = new Set(all.filter(isUnresolved).map(placeOf));
-  // Servers that try to listen on another host's address share one finding, as do servers with an unresolved name.
+  // Group all servers that try to listen on another host's address into one finding. Servers with an unresolved name
+  // are grouped likewise.
   const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
-  // Listeners that stop without a logged reason share one finding too.
+  // Group all servers whose listener stopped without a logged reason into one finding.
   const reported = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
   const groups = groupBy(all, (tally) => {
     const place = placeOf(tally);
@@ -128,7 +132,8 @@ function isUnresolved({ cause, args }: FailureCount): boolean {
 }
 
 /**
- * Adds containers that have no log, but are configured to listen on their host's address and so must fail to bind it.
+ * Adds findings for containers that are configured to listen on their host's address. Such a container cannot bind the
+ * address, so it is reported even without a log.
  */
 function addHostAddressBindings(
   findings: readonly FindingOf<"cannot-bind">[],
@@ -164,8 +169,8 @@ function addHostAddressBindings(
 type Remedy = Pick<FindingOf<"cannot-bind">, "services" | "apart">;
 
 /**
- * Returns what to use in the server lines instead: service names if all containers are in one file, or else 0.0.0.0 in
- * each server's own line.
+ * Chooses the fix for containers that cannot bind their address. If all containers are in one file, the server lines
+ * should use service names. Otherwise each server's own line should use 0.0.0.0.
  */
 function findBindRemedy(facts: Facts): Remedy | undefined {
   const setup = findCommonSetup(facts, []);
@@ -180,7 +185,7 @@ function findBindRemedy(facts: Facts): Remedy | undefined {
   return together ? { services: { names: together.map(({ name }) => name), list, id } } : { apart: { list } };
 }
 
-/** Returns whether the configuration gives the failing port a second purpose. */
+/** Returns whether the port that a server cannot bind is assigned twice in the configuration. */
 function isPortAssignedTwice({ port, sids }: FindingOf<"cannot-bind">, { uses }: Collision): boolean {
   return uses.some(({ what, id }) => what === port && id !== null && sids.includes(id));
 }
@@ -194,8 +199,8 @@ function showsSwappedIds(other: Finding): boolean {
 const defaultPorts = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
 
 /**
- * Adds a standalone server as the owner of a client port that is in use, if another log shows the same server starting
- * standalone earlier.
+ * Explains a client port that is in use, if another log shows that the same server started earlier in standalone mode.
+ * Adds that log to the finding.
  */
 function addStandaloneOwner(one: FindingOf<"cannot-bind">, findings: readonly Finding[]): FindingOf<"cannot-bind"> {
   const loner = findings.find(

@@ -1,4 +1,4 @@
-/** English messages of the startup rules. */
+/** English messages for the findings about server startup. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { extractInvalidNumber } from "../../../locales/shared/numbers.ts";

@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the startup rules. */
+/** Simplified Chinese messages for the findings about server startup. */
 
 import { extractInvalidNumber } from "../../../locales/shared/numbers.ts";
 import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";

@@ -11,7 +11,7 @@ export const notStartedRule: Rule<"not-started"> = {
   check: findFailedStartCommand,
 };
 
-/** Reports the last start command that started nothing. The user has usually corrected the earlier ones. */
+/** Reports the last failed start command. Earlier failures are ignored, because the user has usually corrected them. */
 function findFailedStartCommand(facts: Facts): FindingOf<"not-started">[] {
   return facts.failedStarts
     .slice(-1)

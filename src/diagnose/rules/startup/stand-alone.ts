@@ -50,7 +50,7 @@ function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
   const { answers } = facts;
   const alone = responsesInMode("standalone", facts);
   if (alone.length === 0) return [];
-  // If other servers were queried too, this one is meant to be in their ensemble.
+  // If the user queried several servers, assume that the standalone server is meant to be in an ensemble with them.
   const meant =
     alone.length > 1 ||
     answers.some(({ mode }) => mode === "leader" || mode === "follower") ||
@@ -85,8 +85,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : bare.map(({ top }) => top);
   const seen = [...alone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // A standalone server logs no id, so ignore an id that comes from the election messages of another process in the
-  // same text.
+  // A standalone server logs no id. If the log has an id anyway, it may come from another process's election messages,
+  // so ignore it.
   const isOther = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(alone.filter((one) => !isOther(one))).filter(isKnownSid);
@@ -101,8 +101,8 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
 }
 
 /**
- * Returns the only peer that refuses connections and has no log. It is probably the standalone server, which opens no
- * election port and logs no id.
+ * Guesses the id of a standalone server, which logs no id and opens no election port. Returns the peer that refuses
+ * connections and has no log, if there is exactly one.
  */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>
@@ -124,7 +124,7 @@ function findReplicaEvidence({ answers, replicas }: Facts): Evidence[] {
   return [...(isSeveral ? running : []), ...sets].map(({ evidence }) => evidence);
 }
 
-/** Returns why the server does not read the server lines that were given. */
+/** Returns why a standalone server did not use the server lines in the given configuration. */
 function explainUnreadConfig(
   { file, shown, origin }: ConfigFile,
   { path }: LoadedConfigPath,

@@ -23,7 +23,7 @@ function findUnfinishedStarts(facts: Facts, reported: ReadonlySet<number>): Find
   const current = lastLogs(facts.logs);
   // If every log ends during startup, the logs were simply collected at that point.
   if (current.every(({ state, exit }) => state === undefined && !exit)) return [];
-  // If every log is shorter than the required delay, the delay may only be a difference between clocks.
+  // If every log spans less than `graceMs`, a log that seems to end early may only reflect a clock difference.
   if (current.every(({ first, until }) => until - (first.ms ?? until) < graceMs)) return [];
   // If all logs have the same number of lines, they were cut off, for example with `head`.
   const [length, ...lengths] = new Set(current.map((log) => log.length));

@@ -42,7 +42,7 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
   return [findingFromResponses("note", responses, { kind: "answer", answers })];
 }
 
-/** Returns whether the status responses are worth showing, because the logs alone do not show the leader. */
+/** Returns whether the status responses are worth showing. They are if the logs alone do not identify the leader. */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
   // Do not count the responses that a `left-out` finding already quotes.

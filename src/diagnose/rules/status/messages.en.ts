@@ -1,4 +1,4 @@
-/** English messages of the status rules. */
+/** English messages for the findings about status commands. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import { noRouteHint, Servers, timeOf, verb } from "../../phrases/en/common.ts";

@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the status rules. */
+/** Simplified Chinese messages for the findings about status commands. */
 
 import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { Messages } from "../../phrases/messages.ts";

@@ -88,14 +88,17 @@ function findNonServingByStatus(facts: Facts): FindingOf<"not-serving">[] {
 }
 
 /**
- * Returns whether the server is known to be running. The error of `zkServer.sh status` does not show that, because it
- * is the same for a stopped server and one without a leader.
+ * Returns whether the server is known to be running. The error from `zkServer.sh status` is no proof, because it looks
+ * the same for a stopped server and for a server without a leader.
  */
 function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
   return !evidence.text.startsWith("Error contacting service") || (host !== "" && isRunningOnHost(host, facts));
 }
 
-/** Returns whether the only queried server may be the leader, which gives this answer with `leaderServes=no`. */
+/**
+ * Returns whether "not serving" may come from a healthy leader. That is possible if `leaderServes=no` is set and only
+ * one server was queried.
+ */
 function mayLead(silent: readonly StatusResponse[], { answers, configs }: Facts): boolean {
   const isMute = configs.some(({ settings }) => settings.get("leaderServes")?.value === "no");
   const isOne = new Set(answers.map(({ host, sid }) => sid ?? host)).size === 1;
@@ -117,7 +120,8 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   const { tallies, logs } = facts;
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
-    // A fragment that consists only of these rejections counts, however short the time is.
+    // If a short log excerpt contains nothing but rejected clients, report it regardless of how long the problem
+    // lasted.
     if (log && isFragment(log) && log.records === count) return true;
     const isServing = log?.service.isDone === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
@@ -130,14 +134,20 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   return [restart?.at ? { ...finding, evidence: [restart, ...finding.evidence], restartedAt: restart.at } : finding];
 }
 
-/** Returns the last start of a server, if it served a client only before that, and logged no fatal error. */
+/**
+ * Detects a restart without a logged fatal error. Returns the line of the last start if the server served clients
+ * before that start but not after it.
+ */
 function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | undefined {
   const { start, servedMs = Number.NaN } = logs.find((log) => log.stream === stream) ?? {};
   const hasFailed = lives.some((one) => one.stream === stream && one.ends.size > 0);
   return !hasFailed && Number.isFinite(servedMs) && servedMs < (start?.ms ?? servedMs) ? start : undefined;
 }
 
-/** Returns whether a finding about missing processes or full disks covers every server that does not serve. */
+/**
+ * Returns whether every server that is not serving also appears in `gone`, a finding about missing processes or full
+ * disks.
+ */
 function coversAllNonServing(
   { sids, hosts }: FindingOf<"not-serving">,
   gone: FindingOf<"not-running" | "disk-full">,

@@ -17,9 +17,7 @@ export const probedRule: Rule<"probed"> = {
   check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),
 };
 
-/**
- * The number of empty connections from which they count as a health check. Fewer may be a user or a starting server.
- */
+/** At least this many empty connections indicate a health check. Fewer may come from a user or a starting server. */
 const minProbes = 3;
 
 interface Probed extends Occurrence {
@@ -31,7 +29,8 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // In a log with only warnings, only a stack trace shows that a connection to the quorum port was not from a follower.
+  // A log at level WARN does not list the followers. There, count a connection to the quorum port only if its stack
+  // trace shows that no follower opened it.
   const quorums = logs.flatMap(({ sid, service: { strangers }, logsState }) =>
     strangers && (logsState || strangers.areSure) ? [{ ...strangers, sid }] : [],
   );
@@ -39,7 +38,7 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
     seen.map((one) => ({ ...one, port }));
   const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];
   const many = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
-    // One connection is enough on the client port, because it triggers a NullPointerException that users ask about.
+    // On the client port, report even a single probe, because it causes a NullPointerException that worries users.
     (group) => group[0].port === "client" || group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
   );
   const isOfClients = ({ port }: Probed) => port === "client";

@@ -48,8 +48,8 @@ function mergeEmptyLogs(
 }
 
 /**
- * Problems that logs and data files both identify exactly. Findings with any other problems may describe the same
- * damaged file.
+ * Database problems that have the same name whether they are found in a log or in data files. Any other problems may be
+ * different descriptions of one damaged file.
  */
 const epochProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",

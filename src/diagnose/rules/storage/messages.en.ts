@@ -1,4 +1,4 @@
-/** English messages of the storage rules. */
+/** English messages for the findings about disks and data files. */
 
 import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";

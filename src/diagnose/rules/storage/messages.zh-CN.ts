@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the storage rules. */
+/** Simplified Chinese messages for the findings about disks and data files. */
 
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { DiskProblem } from "../../model/findings/replication.ts";

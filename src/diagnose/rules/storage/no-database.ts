@@ -19,8 +19,8 @@ export const noDatabaseRule: Rule<"no-database"> = {
 };
 
 /**
- * The zxid -1 as an unsigned number, which a server without a database has (FileTxnSnapLog.restore). Such a server
- * neither counts votes nor has its vote counted (FastLeaderElection.lookForLeader).
+ * The zxid of a server without a database: -1 as an unsigned number (FileTxnSnapLog.restore). Such a server does not
+ * count votes, and its own vote is ignored (FastLeaderElection.lookForLeader).
  */
 const noZxid = 0xffff_ffff_ffff_ffffn;
 

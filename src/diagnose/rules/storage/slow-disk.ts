@@ -15,7 +15,9 @@ export const slowDiskRule: Rule<"slow-disk"> = {
   check: ({ logs }) => findSlowDisks(logs),
 };
 
-/** The fsync time from which a single slow write is reported, in ms. Shorter ones are reported if they repeat. */
+/**
+ * A single fsync that takes at least this many ms is reported. Shorter slow writes are reported only if they repeat.
+ */
 const longFsyncMs = 2000;
 
 const manyFsyncs = 3;

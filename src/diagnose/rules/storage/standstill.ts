@@ -23,8 +23,8 @@ function findStandstills({ logs }: Facts): FindingOf<"standstill">[] {
   return logs.flatMap((log): FindingOf<"standstill">[] => {
     const { sid, standstill, hasGaps } = log;
     const { data, leaving } = standstill;
-    // A gap between two lines proves a stall only if no lines are missing. In a fragment, a message about slow data
-    // must confirm it.
+    // A long pause between two log lines proves a stall only if no lines are missing. In a short excerpt, a message
+    // about slow loading or saving must confirm the stall.
     const isWhole = !hasGaps && (data !== undefined || !isFragment(log));
     const own = leaving && isWhole && leaving.ms >= minStandstillMs ? leaving : undefined;
     const longest = own ?? (data && data.ms >= minStandstillMs ? data : undefined);

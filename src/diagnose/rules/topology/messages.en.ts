@@ -1,4 +1,4 @@
-/** English messages of the topology rules. */
+/** English messages for the findings about the size, roles, ports and folders of an ensemble. */
 
 import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { PortUse } from "../../model/findings/configs.ts";

@@ -1,4 +1,4 @@
-/** Simplified Chinese messages of the topology rules. */
+/** Simplified Chinese messages for the findings about the size, roles, ports and folders of an ensemble. */
 
 import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
 import type { PortUse } from "../../model/findings/configs.ts";

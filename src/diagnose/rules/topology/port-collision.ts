@@ -86,7 +86,7 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
   });
 }
 
-/** Returns the key of a collision between the quorum port and the election port of one line. */
+/** Returns a grouping key for the case that one server line uses the same port for quorum and election traffic. */
 function peerPortsKey(use: AssignedPort | undefined): string {
   return `${use?.id} quorum,${use?.id} election`;
 }
@@ -96,8 +96,8 @@ function placeOf([first]: readonly AssignedPort[]): string {
 }
 
 /**
- * Returns the `clientPort` setting as a port on the host of the server that reads the file. If that server is unknown,
- * it returns the port only if it collides on every host.
+ * Returns the `clientPort` setting as a port in use on the host of the file's own server. If that server is unknown,
+ * the port is returned only if it collides with a port of every server.
  */
 function ownClientPort(
   { settings, servers }: ConfigFile,
@@ -140,8 +140,8 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
 }
 
 /**
- * Returns whether one collision is about the election or client ports of the servers whose quorum ports collide in the
- * other.
+ * Returns whether `one` only repeats the port collision in `other`. That is so if the same servers collide on their
+ * election or client port in `one`, and on their quorum port in `other`.
  */
 function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
   const ids = ({ uses }: Collision, what: string) =>

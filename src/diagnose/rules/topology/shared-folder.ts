@@ -27,7 +27,7 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
   ],
 };
 
-/** Finds servers on one host that keep their data, and therefore their ids, in one folder. */
+/** Finds servers on one host that share a dataDir, and therefore also a myid file. */
 function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
   // Skip containers, which have their own file systems, and relative paths, which depend on the working directory.
   const own = settingsByHost("dataDir", facts).filter(
@@ -37,7 +37,8 @@ function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
     (group): FindingOf<"shared-folder">[] => {
       const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
       const evidence = group.map((one) => one.evidence);
-      // Tell configurations without a known id apart by their client port, because the same file may be given twice.
+      // The same file may be in the input twice. If the server id is unknown, use the client port to distinguish
+      // configurations.
       const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
       const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
       const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));
