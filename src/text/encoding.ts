@@ -4,9 +4,9 @@
 const headLength = 4096;
 
 /**
- * Decodes a byte stream and drops the byte order mark. UTF-16 is detected by its mark or by its zero bytes. Invalid
- * UTF-8 is decoded as GBK or Big5 if its bytes are common characters in that encoding. Other invalid bytes become
- * U+FFFD, so this never throws.
+ * Decodes a byte stream to text, without its byte order mark. UTF-16 is recognized by that mark or by its zero bytes.
+ * Input that is not valid UTF-8 is decoded as GBK or Big5 if it looks like Chinese text. Any other invalid bytes become
+ * U+FFFD, so decoding never throws.
  *
  * @param chunks the input; each is consumed before the next is requested
  */
@@ -56,8 +56,8 @@ export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefi
   const zeros = [0, 0];
   for (const [at, byte] of head.entries()) if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
   const [even = 0, odd = 0] = zeros;
-  // Require only one zero byte in 20. Even Chinese text has that many, because spaces, digits and line breaks contain a
-  // zero byte in UTF-16.
+  // Treat the text as UTF-16 if at least 1 byte in 20 is zero. The threshold is low because in Chinese text only the
+  // spaces, digits and line breaks have a zero byte.
   const many = Math.max(1, head.length / 20);
   if (odd >= many && odd > 4 * even) return "utf-16le";
   return even >= many && even > 4 * odd ? "utf-16be" : undefined;
@@ -73,8 +73,8 @@ export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | u
     if (lead < 0x81) continue;
     at++;
     pairs++;
-    // Count the pairs that are common characters, by their first byte. GB 2312 has punctuation from 0xa1 and 3755
-    // common characters in 0xb0-0xd7. Big5 has 5401 in 0xa4-0xc6.
+    // Count the byte pairs that are common characters in each encoding. In GBK, their first byte is 0xa1 to 0xa3
+    // (punctuation) or 0xb0 to 0xd7. In Big5, it is 0xa1 to 0xc6.
     if (trail >= 0xa1 && ((lead >= 0xb0 && lead <= 0xd7) || (lead >= 0xa1 && lead <= 0xa3))) gbk++;
     if ((trail >= 0xa1 || (trail >= 0x40 && trail < 0x7f)) && lead >= 0xa1 && lead <= 0xc6) big5++;
   }
@@ -96,8 +96,8 @@ function incompleteCharOffset(bytes: Uint8Array): number {
 }
 
 /**
- * Merges the first chunks of a stream until they have at least `count` bytes. The first chunk is shorter only if the
- * stream ends or pauses, which it signals with an empty chunk.
+ * Joins the first chunks of a stream, so that the first chunk yielded has at least `count` bytes. It can be shorter if
+ * the stream ends, or if an empty chunk shows that the stream has paused.
  */
 export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, count: number): AsyncGenerator<Uint8Array> {
   let head: Uint8Array | undefined = new Uint8Array(0);
@@ -115,7 +115,10 @@ export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, coun
   if (head && head.length > 0) yield head;
 }
 
-/** Concatenates into a new array, because a chunk is valid only until the next one is requested. */
+/**
+ * Copies two byte arrays into a new one. A copy is needed because a stream may reuse a chunk's memory for the next
+ * chunk.
+ */
 function concatBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
   const both = new Uint8Array(a.length + b.length);
   both.set(a);

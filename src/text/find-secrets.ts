@@ -1,6 +1,6 @@
 /**
- * Finds passwords and other secrets in text. The scan is linear: it looks only a fixed distance around a key, and
- * resumes after each value.
+ * Finds passwords and other secrets in text. The search takes linear time, because it examines only a fixed number of
+ * characters around each setting's name.
  */
 
 /** A range of offsets; `to` is exclusive. */
@@ -24,21 +24,22 @@ const otherKey =
 const jaasKey = /^user_./;
 
 /**
- * The maximum number of characters examined before a setting's name, and at the end of a long name, when looking for
- * secrets.
+ * How many characters are examined before a setting's name, to determine its context. For a very long name, also only
+ * this many characters at its end are checked.
  */
 const lookBehind = 80;
 
 const separator = /(?:\\?["'])?[ \t]*[=:：][ \t]*/y;
 const spaces = /[ \t]+(?![ \t-])/y;
 /**
- * Matches the text between a name and its value in a name/value pair, such as `, value: ` in Kubernetes YAML or JSON.
+ * Matches the text between the name and the value in a pair such as `name: DB_PASSWORD, value: x`. Kubernetes uses this
+ * form for environment variables.
  */
 const pairedValue = /(?:\\?["'])?[\s,]+(?:\\?["'])?value(?:\\?["'])?[ \t]*:[ \t]*/y;
 const xmlValue = /(?:<\/name>\s*<value)?>/y;
 /**
- * Matches the rest of a name/value pair that is written value first, as in `value: x, name: DB_PASSWORD`. Captures the
- * value and the name.
+ * Matches a name/value pair that has its value first, as in `value: x, name: DB_PASSWORD`. The match starts after the
+ * word `value`, and captures the value and the name.
  */
 const valueThenName = /["']?: ?([^\r\n]{1,200}?)(?:,|\r?\n)\s{0,80}["']?name["']?: ?["']?([\w.-]{1,80})/dy;
 /**
@@ -60,8 +61,8 @@ const lineEnd = /[\r\n]/g;
 const wordEnd = /(?<!\\)[ \t]|[\r\n]/g;
 const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
 /**
- * Matches the end of an unquoted value between braces, as in `{ password: a, sid: 1 }`: the next field or a line break.
- * Outside braces, a comma can be part of the value.
+ * Matches the next field or a line break, which ends an unquoted value in an object such as `{ password: a, sid: 1 }`.
+ * It is used only inside braces, because elsewhere a password may contain a comma.
  */
 const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
 const closingQuotes: Readonly<Record<string, RegExp>> = {
@@ -93,7 +94,10 @@ function isSecretKey(word: string): boolean {
   return passwordKey.test(end) || otherKey.test(end) || jaasKey.test(word);
 }
 
-/** Returns the secret that the word at `start` introduces, if any. */
+/**
+ * Returns the position of the secret that follows `word`, such as the value after "password=". Returns undefined if no
+ * secret follows. `start` is the word's offset in `text`.
+ */
 function secretAfter(text: string, word: string, start: number): Span | undefined {
   const end = start + word.length;
   if (isSecretKey(word)) return valueOfKey(text, word, start);
@@ -101,14 +105,14 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const [from, to] = found?.indices?.[1] ?? [];
   if (from === undefined || to === undefined) return undefined;
   if (word !== "value") return { from, to };
-  // Treat `value` as a secret only if it is the first field of its list item and the `name` after it is a secret's.
-  // Otherwise that name belongs to the next item.
+  // The word is `value`, and a `name` field follows it. The value is a secret only if that name is a secret's name and
+  // both fields belong to the same list item. They do if `value` is the item's first field.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
 }
 
 /**
- * Returns the position of the value that follows a secret's name, such as `password`, at `start`. Returns undefined if
- * the word is not used as a setting's name there.
+ * Returns the position of the value of a secret setting such as `password=…`. `key` is the setting's name and `start`
+ * is its offset. Returns undefined if the word is not used as a setting's name there.
  */
 function valueOfKey(text: string, key: string, start: number): Span | undefined {
   const end = start + key.length;
@@ -138,14 +142,17 @@ function valueOfKey(text: string, key: string, start: number): Span | undefined 
   if (sign.startsWith(":") && isPathOrHost) return undefined;
 
   if (beginsLine) return blockValue(text, from, sign.includes(":") ? prefix.length : Number.POSITIVE_INFINITY);
-  // In -e "KEY=two words", the quote before the key encloses the value too.
+  // If a quote opens before the key, as in `-e "KEY=two words"`, the value extends to the matching closing quote.
   const enclosing = /^\\?["']/.test(sign) ? undefined : closingQuotes[/\\?["']$/.exec(before)?.[0] ?? ""];
   const isShellWord = isOption || /(?:^|\s)(?:-e|--env|--set)[ =]$/.test(before);
   const unquotedEnd = isInBraces && sign.includes(":") ? nextField : nextSetting;
   return inlineValue(text, from, enclosing ?? (isShellWord ? wordEnd : unquotedEnd));
 }
 
-/** Returns a value within a line: the text between its quotes, or up to `terminator` if it has none. */
+/**
+ * Returns the position of a single-line value that starts at `from`. A quoted value ends at its closing quote, and an
+ * unquoted one at the next match of `terminator`.
+ */
 function inlineValue(text: string, from: number, terminator: RegExp): Span {
   const quote = matchAt(openingQuote, text, from)?.[0] ?? "";
   const start = from + quote.length;
@@ -153,7 +160,8 @@ function inlineValue(text: string, from: number, terminator: RegExp): Span {
 }
 
 /**
- * Returns the rest of a line, with the lines that continue it: after a backslash, or indented by more than `indent`.
+ * Returns the position of a value that starts at `from` and may span several lines. The value continues on the next
+ * line if the line ends in a backslash, or if the next line is indented by more than `indent`.
  */
 function blockValue(text: string, from: number, indent: number): Span {
   let to = search(lineEnd, text, from);

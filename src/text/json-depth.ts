@@ -20,7 +20,7 @@ export function isJsonTooDeep(text: string): boolean {
   return false;
 }
 
-/** Counts a bracket in a text, and stops once there are more than `maxDepth`. */
+/** Counts how often `bracket` appears in the text. Counting stops once the count exceeds `maxDepth`. */
 function countBrackets(text: string, bracket: string): number {
   let count = 0;
   for (let at = text.indexOf(bracket); at >= 0 && count <= maxDepth; at = text.indexOf(bracket, at + 1)) count++;
@@ -36,7 +36,10 @@ export function parseShallowJson(text: string): unknown {
   }
 }
 
-/** Returns whether a value nests deeper than `maxDepth`, or contains itself. A part that is shared is measured once. */
+/**
+ * Returns true if a value is nested deeper than `maxDepth`, or contains itself. For speed, an object that is referenced
+ * several times is measured only once.
+ */
 export function isValueTooDeep(value: unknown): boolean {
   const heights = new Map<object, number>();
   const measure = (part: unknown, depth: number): number => {

@@ -1,6 +1,6 @@
 /**
- * Masks passwords and other secrets in input that is quoted in a result, an error or a note. Mask a text before
- * shortening or escaping it, because both can separate a value from its key.
+ * Replaces passwords and other secrets with `***` in input that the program quotes in its output. Always mask a text
+ * before shortening or escaping it. Otherwise a password may be cut off from its key and go unnoticed.
  */
 import { findSecrets, type Span } from "./find-secrets.ts";
 
@@ -13,9 +13,9 @@ export function maskSecrets(text: string): string {
 }
 
 /**
- * Returns a copy of plain data with every string masked.
+ * Returns a deep copy of plain data in which the secrets in every string are masked.
  *
- * @param maskText replaces {@link maskSecrets} for strings that need more context
+ * @param maskText the function that masks one string; {@link maskSecrets} by default
  */
 export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = maskSecrets): T {
   if (typeof data === "string") return maskText(data) as T;
@@ -25,9 +25,9 @@ export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = m
 }
 
 /**
- * Returns a function that masks the secrets in an excerpt of `source`, even if the name that marks a value as secret is
- * outside the excerpt. The function also takes the offset near which the excerpt is. Returns undefined if `source` has
- * no secrets.
+ * Returns a function that masks the secrets in an excerpt of `source`. It also finds a password whose key, such as
+ * `password=`, lies outside the excerpt. Its arguments are the excerpt and the excerpt's approximate offset in
+ * `source`. Returns undefined if `source` has no secrets.
  */
 export function createExcerptMasker(source: string): ((excerpt: string, offset: number) => string) | undefined {
   const secrets = findSecrets(source);

@@ -6,7 +6,10 @@ export const unicodeSpaces = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g;
 /** Matches the `>` markers that quote a line in emails and issues. */
 const quoted = /^[^\S\n]*(?:>[^\S\n]?)+/gm;
 
-/** Matches a line start that is not JSON. This includes a bracketed prefix such as a pod name. */
+/**
+ * Matches text that does not start like JSON. A pod name in brackets, such as `[pod/zk-0] `, also matches, although it
+ * starts with "[".
+ */
 const nonJsonStart = /^\s*(?:[^\s{[]|\[[\w/.-]+\]\s)/;
 
 const fence = /^[^\S\n]*(?:```|~~~)/;
@@ -21,9 +24,11 @@ const numbered = /^[^\S\n]*(\d+)(?:[^\S\n]*[|│][^\S\n]?|[:.)\t]|[^\S\n]{1,2}|$
 const prompt = /^(?:[\w.-]+@[\w.-]+[^\n$%]*)?[$%❯➜](?:[^\S\n][^\n]*)?$/;
 
 /**
- * Blanks out quote markers, Markdown fences and the prose around them, colours, line numbers and shell prompts. Also
- * normalizes classic Mac line ends and leading Unicode spaces. The length and the lines stay the same, so error
- * positions remain valid.
+ * Cleans up text that was copied from a terminal, an email or a web page. Removes `>` quote markers, colour codes, line
+ * numbers, shell prompts, and Markdown fences with the prose around them. Also normalizes classic Mac line ends and
+ * leading Unicode spaces.
+ *
+ * Removed text is padded with spaces, so that the length and the line numbers stay the same.
  */
 export function stripPasteArtifacts(text: string): string {
   const plain = stripLinePrefixes(text.replace(/\r(?!\n)/g, "\n"));
@@ -33,7 +38,10 @@ export function stripPasteArtifacts(text: string): string {
   );
 }
 
-/** Checks whether the start of input that should be JSON may contain paste artifacts. */
+/**
+ * Checks whether input that should be JSON needs to be cleaned up first, because it was pasted with extras such as
+ * Markdown fences or `>` quote markers. `begin` is the start of the input.
+ */
 export function mayHavePasteArtifacts(begin: string): boolean {
   const isMac = begin.includes("\r") && !begin.includes("\n");
   return (
@@ -55,7 +63,7 @@ function stripLinePrefixes(coloured: string): string {
     const rest = mapLinesKeepingLength(text, (line) => (prompt.test(line.trimEnd()) ? "" : line));
     return /\S/.test(rest) ? stripLinePrefixes(rest) : text;
   }
-  // A new file in a diff has "+" before every line.
+  // If every line starts with "+", the text was copied from a diff. Remove those markers.
   if (lines.length > 0 && lines.every((line) => line.startsWith("+")))
     return mapLinesKeepingLength(text, (line) => line.slice(1));
   const begin = Number(numbered.exec(first)?.[1] ?? Number.NaN);
@@ -75,7 +83,8 @@ export function extractJsonLines(text: string): string {
   if (!nonJsonStart.test(text)) return text;
   return mapLinesKeepingLength(text, (line) => {
     const [begin, end] = [line.search(/\{\s*"/), line.lastIndexOf("}")];
-    // In truncated input, the last line may lack its closing brace.
+    // Keep the text from the opening to the closing brace. If the closing brace is missing because the input was cut
+    // off, keep the rest of the line.
     return begin === -1 ? "" : line.slice(begin, end > begin ? end + 1 : undefined);
   });
 }
@@ -85,7 +94,10 @@ function mapLinesKeepingLength(text: string, change: (line: string) => string): 
   return text.replace(/[^\n]+/g, (line) => change(line).padEnd(line.length));
 }
 
-/** Blanks out Markdown code fences, and also the text outside them unless it looks like data. */
+/**
+ * Replaces the fence lines of a Markdown code block with spaces. The text outside the block is replaced too, unless it
+ * looks like scenario data.
+ */
 function stripCodeFence(text: string): string {
   if (!text.includes("```") && !text.includes("~~~")) return text;
   const lines = text.split("\n");

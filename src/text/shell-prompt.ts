@@ -1,6 +1,6 @@
 /**
- * Recognizes shell prompts in text copied from a terminal. The patterns accept different prompts: only
- * `containsTypedCommand` accepts zsh's `%`, for example. Replacing one with another changes what is read.
+ * Recognizes shell prompts in text copied from a terminal. The functions here are not interchangeable, because each
+ * accepts different prompts. For example, only `containsTypedCommand` accepts zsh's `%`.
  */
 
 /**
@@ -23,14 +23,17 @@ export function containsFullPrompt(text: string): boolean {
   return /^(?:\[[\w.-]+@[\w.-]+[ :][^\]]*\]|[\w.-]+@[\w.-]+:\S*) ?[#$] /m.test(text);
 }
 
-/** Returns whether a line contains the last character of a prompt, followed by a command. */
+/**
+ * Returns true if a line seems to show a typed command: it has a prompt character (`$`, `#` or `%`), then a space and
+ * more text.
+ */
 export function containsTypedCommand(line: string): boolean {
   return /(?:[^\s#][#$%]|^\s*[$%]) \S/.test(line);
 }
 
 /**
- * Matches commands with which a user inspects files. Their errors, such as "Permission denied", say nothing about the
- * server.
+ * Matches commands such as `cat` and `ls` that a user types to inspect files. An error from one of them, such as
+ * "Permission denied", is not an error of the server.
  */
 const fileCommand = /^(?:sudo )?(cat|cd|du|find|grep|head|less|ls|more|tail)\b/;
 

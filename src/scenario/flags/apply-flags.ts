@@ -26,7 +26,8 @@ export { type ScenarioFlags, type StepFlag, stepFlags };
 type Data = Record<string, unknown>;
 
 /**
- * One item of a scenario's `servers` list. `from` is its index in the input file, absent if a flag added the server.
+ * One item of a scenario's `servers` list. `from` is the item's index in the input file. It is absent if a command-line
+ * flag added the server.
  */
 interface ServerEntry {
   server: unknown;
@@ -34,9 +35,10 @@ interface ServerEntry {
 }
 
 /**
- * Applies the flags to the scenario `base`, or builds a scenario from the flags if there is no `base`. Values that the
- * flags do not override keep their source location. A flag that can change the winner removes `expect`, `title` and
- * `source`, because they describe the original scenario.
+ * Applies command-line flags to the scenario `base`. Without `base`, builds a scenario from the flags alone.
+ *
+ * If a flag can change who wins the election, the fields `expect`, `title` and `source` are removed, because they
+ * describe the original scenario. Errors in values that no flag overrides still point to the input file.
  *
  * @throws {InputError} if a flag is malformed, or if neither `base` nor the flags define the servers
  */
@@ -62,7 +64,8 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
   const steps = setInitialLeader(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
-  // The notice about servers without a container no longer applies if flags choose the servers or how they start.
+  // A deployment file may list servers that have no container. Keep that information only if the flags change neither
+  // the servers nor how they start.
   const keepsContainers = isOrdered && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
   const lettered = findLetteredServers(
@@ -89,14 +92,15 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
   if (count > 1) return [count];
   const named = steps.filter(({ flag }) => flag === "start" || flag === "partition").flatMap(({ given }) => given);
   const sids = new Set((named as (number | number[])[][]).flat(2));
-  // The sids must be exactly 1 to n. If only 2 and 3 are named, it is unknown whether S1 exists.
+  // Infer the number of servers only if the flags name every sid from 1 to n. If they name only 2 and 3, it is unknown
+  // whether S1 exists.
   return sids.size > 1 && sids.size === Math.max(...sids) ? [sids.size] : undefined;
 }
 
 /**
- * Replaces the scenario's initial leader with the one that the Kubernetes pod start order implies, and returns the
- * steps that start the servers in that order. If `pods` is undefined, because flags define the start, it only removes
- * the leader and the steps from `data`.
+ * Recomputes how a scenario from a Kubernetes manifest starts, after flags may have changed its servers. Removes the
+ * old leader and steps from `data`. If the pod start order `pods` is given, sets the leader that it implies and returns
+ * the start steps.
  */
 function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
@@ -116,8 +120,8 @@ function changesOutcome({ servers, zxid, epoch, observers, leader, down, steps, 
 }
 
 /**
- * Returns the servers selected by `--servers`, reusing their entries from the file. Without the flag, returns all
- * servers of the file.
+ * Returns the servers that the `--servers` flag selects. A server that is also in the scenario file keeps its fields
+ * from there. Without the flag, returns all servers of the file.
  */
 function chooseServers(written: unknown, flag: number[] | undefined): ServerEntry[] | undefined {
   const inFile: ServerEntry[] | undefined = Array.isArray(written)
@@ -177,7 +181,10 @@ function withObservers(
   });
 }
 
-/** Sets a server's zxid or epoch. A new zxid also removes `log` and `snapshot`, which describe the old history. */
+/**
+ * Returns a copy of the server with a new zxid or epoch. Setting the zxid also removes the server's `log` and
+ * `snapshot`, which would no longer match.
+ */
 function withField(server: Data, field: "zxid" | "epoch", value: unknown): Data {
   if (field === "epoch") return { ...server, epoch: value };
   const { log, snapshot, ...others } = server;
@@ -193,11 +200,12 @@ function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
 }
 
 /**
- * Writes the initial leader and the steps into the scenario `data`. Steps from flags replace the steps of the file.
+ * Writes the initial leader and the steps from the command-line flags into the scenario `data`. Steps from flags
+ * replace the steps in the file.
  *
- * @param setupSteps steps that were generated from server states in the file (a `fail` step for a server marked
- * "down"); these are kept
- * @returns for each resulting step, the flag that produced it, or undefined for one of `setupSteps`
+ * @param setupSteps steps that the importer generated, such as a `fail` step for a server marked "down". These are
+ * kept.
+ * @returns one item per resulting step: the flag that produced it, or undefined for a generated step
  */
 function setInitialLeader(
   data: Data,
@@ -208,10 +216,12 @@ function setInitialLeader(
   const isStarted = (sid: unknown) => steps.some(({ step: { start } }) => Array.isArray(start) && start.includes(sid));
   const hadLeader = typeof data.leader === "number";
   if (leader !== undefined) data.leader = leader;
-  // A server named in `--start` cannot be the initial leader. The flag overrides the file.
+  // Remove the file's initial leader if `--start` names that server. A server that has yet to start cannot already be
+  // leading.
   else if (isStarted(data.leader)) delete data.leader;
   const down = adaptSetupSteps(data, setupSteps, hadLeader);
-  // If the first step is a partition, start the servers after it, so that they begin disconnected.
+  // Check whether the scenario begins with a partition and has no leader. If so, the servers are started after the
+  // partition, so that they are separated from the beginning.
   const startsSplit = steps[0]?.flag === "partition" && typeof data.leader !== "number";
   if (startsSplit && !steps.some(({ flag }) => flag === "start")) {
     const starts =
@@ -225,8 +235,9 @@ function setInitialLeader(
 }
 
 /**
- * Adapts the generated steps that put servers in the state given in the input (down or LOOKING) to the initial leader.
- * If the leader comes only from `--leader`, the servers that the file does not start are crashed instead.
+ * Adjusts the generated `start` step for a scenario that has an initial leader. The importer generates such a step if
+ * the input marks servers as down or LOOKING. If `--leader` added the leader, all servers begin as running, so the step
+ * is replaced with one that crashes the servers marked as down.
  */
 function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];
@@ -250,7 +261,10 @@ interface StepWithFlag {
   readonly step: Data;
 }
 
-/** Converts step flags to steps in command-line order, except that all starts move before the first crash. */
+/**
+ * Converts flags such as `--start` and `--fail` to scenario steps, in command-line order. The exception is a `--start`
+ * after the first `--fail`, which is moved before that `--fail`.
+ */
 function stepsOf(values: readonly StepValue[]): StepWithFlag[] {
   const firstFailure = values.findIndex(({ flag }) => flag === "fail");
   const late = values.filter(({ flag }, at) => flag === "start" && firstFailure !== -1 && at > firstFailure);
@@ -299,7 +313,10 @@ function locateInFlags(
   }
 }
 
-/** Returns the location in the input file of the value at `path`, mapping server indexes back to the file's order. */
+/**
+ * Returns where the scenario value at `path` is in the input file. `--servers` can reorder the servers, so a server's
+ * index in `path` is first mapped back to its index in the file.
+ */
 function locateInFile(
   base: Description | undefined,
   path: Path,

@@ -43,7 +43,10 @@ function startsNow({ action }: Step, sid: number): boolean {
   return action.kind === "start" && action.sids.includes(sid);
 }
 
-/** Converts steps to flags, merging consecutive starts into one `--start`. Returns undefined if that is impossible. */
+/**
+ * Converts scenario steps to command-line flags. Consecutive start steps become one `--start`. Returns undefined if the
+ * steps cannot be written as flags.
+ */
 function stepFlags(steps: readonly Step[]): StepFlag[] | undefined {
   const flags: StepFlag[] = [];
   for (const { action, forMs } of steps) {

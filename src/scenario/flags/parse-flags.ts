@@ -8,12 +8,12 @@ import { replaceNamesWithSids } from "../model/server-names.ts";
 import { parseNumberWithUnit } from "../values/units.ts";
 
 /**
- * The flags that add steps to a scenario.
- * - `start`: sids in start order; `+` joins servers that start together: `1+2,3`
- * - `partition`: the sides of the partition: `1,2,3/4,5`
+ * The names of the flags that add steps to a scenario. Their values are:
+ * - `start`: the sids in start order, with `+` between servers that start together, as in `1+2,3`
+ * - `partition`: the sides of the partition, as in `1,2,3/4,5`
  * - `write`: the number of transactions
- * - `heal`: takes no value
- * - all others: the affected sids: `3,5`
+ * - `heal`: no value
+ * - all others: the affected sids, as in `3,5`
  */
 export const stepFlags = ["start", "fail", "restart", "pause", "resume", "wipe", "partition", "heal", "write"] as const;
 
@@ -27,7 +27,10 @@ export interface StepFlag {
 export interface ScenarioFlags {
   /** `--servers`: the number of servers, or their sids: `5`, `1,2,4`. */
   servers?: string | undefined;
-  /** `--zxid`: one zxid for all servers, or one per server: `8`, `0x100000008,1:8,8`. `-` means unknown. */
+  /**
+   * The `--zxid` value: one zxid for all servers (`8`), or one per server (`0x100000008,1:8,8`). `-` stands for an
+   * unknown zxid.
+   */
   zxid?: string | undefined;
   /** `--epoch`: one epoch for all servers, or one per server: `1`, `1,1,2`. */
   epoch?: string | undefined;
@@ -166,7 +169,8 @@ function normalizeFlagValue(name: string, written: string): string {
     .trim()
     .replace(/\s*([,+/])\s*/g, "$1")
     .replace(/(?<=\d)\s*-\s*(?=\d)/g, "-");
-  // `--zxid` accepts votes pasted from an article, which may have no comma between them: `(1,8) (2,9)`.
+  // The value of `--zxid` may be a list of votes pasted from an article, such as `(1,8) (2,9)`. Insert the missing
+  // commas.
   if (name === "zxid") {
     const apart = text.replace(/(?<=[)>⟩])\s*(?=[(<⟨])/g, ",");
     const whole = apart.replace(/[(<⟨][^()<>⟨⟩]*[)>⟩]/g, (numbers) => numbers.replace(/[\s,]+/g, ","));
@@ -180,14 +184,15 @@ function normalizeFlagValue(name: string, written: string): string {
       .map((part) => parseNumberWithUnit(name, part))
       .join("-");
   }
-  // Accept epochs as the program prints them: e1.
+  // Accept an epoch with the prefix "e", as in `e1`, because the program's own output uses that form.
   if (name === "epoch") return text.replace(/(?<!\w)e(?=\d)/gi, "").replace(/\s+/g, ",");
   if (!sidFlags.includes(name)) return text;
   const sids = replaceNamesWithSids(text)
-    // Accept partitions as the program prints them: S1 S2 | S3.
+    // Accept a partition written as `S1 S2 | S3`, because the program's own output uses that form.
     .replace(/\s*\|\s*/g, "/")
     .replace(/\s+/g, ",");
-  // `--start` accepts no ranges, because 1-3 could mean together or one after another.
+  // Expand ranges such as `1-3`, except for `--start`. There, a range could mean that the servers start together or one
+  // after another.
   return name === "start" ? sids : expandRanges(sids);
 }
 
@@ -224,7 +229,10 @@ function integers(text: string): number[] {
   return text.split(/[,+-]/).map(Number);
 }
 
-/** Parses a decimal zxid, as a bigint if necessary. Other notations stay strings, as they are in a scenario file. */
+/**
+ * Parses one value of `--zxid`. A decimal value becomes a number, or a bigint if it is large. Other notations, such as
+ * `0x8` or `1:8`, stay strings and are parsed later.
+ */
 function zxid(text: string): number | bigint | string {
   if (!/^-?\d+$/.test(text)) return text.replace(/^(\d+)(?:-|\.(?!0+$))(\d+)$/, "$1:$2");
   const number = Number(text);

@@ -15,13 +15,13 @@ interface Setting {
   readonly value: unknown;
 }
 
-/** The prefix of `--set timing.NAME=…`. Besides protocol options, `--set` accepts only these and `release`. */
+/** The two names that `--set` accepts besides protocol options: `--set timing.NAME=…` and `--set release=…`. */
 const timing = "timing";
 const release = "release";
 
 /**
- * Sets the scenario's protocol. If that changes the protocol, removes `expect` and `source`, which apply only to the
- * original one.
+ * Sets the scenario's protocol. If the protocol changes, the fields `expect` and `source` are removed, because they
+ * describe the result under the original protocol.
  */
 export function applyProtocol(base: Description, protocol: string): Description {
   if (!isMapping(base.data)) return base;
@@ -78,7 +78,8 @@ function readSetting(text: string, parts: ProtocolExtensions): Setting {
       { path: `--set ${formatPath(path)}`, fault: unknownNameErrorCode("field", String(path[0]), known) },
     ]);
   }
-  // Reject `__proto__` here: it refers to an object's prototype, so the schema check would not see it as a field.
+  // Reject the name `__proto__`. JavaScript treats it as an object's prototype, so the later schema check would not
+  // notice it.
   if (path.includes("__proto__")) {
     throw new InputError([{ path: `--set ${formatPath(path)}`, fault: ["unknown", "field", quote("__proto__")] }]);
   }
@@ -106,8 +107,8 @@ function withValueAt(data: unknown, [key, ...rest]: Path, value: unknown): unkno
 }
 
 /**
- * Returns the `--set` flag that an error at `path` should point to: the last one that sets that value, its parent or
- * one of its children.
+ * Returns the `--set` flag to name in an error about the scenario value at `path`. This is the last flag that sets the
+ * value itself, an object around it, or a field inside it.
  */
 function locateInSettings(
   settings: readonly Setting[],

@@ -12,7 +12,10 @@ export function builtinScenarios(): { name: string; title: LocalizedText; text: 
   });
 }
 
-/** Returns a built-in scenario before validation. Errors show the scenario's name in place of a file name. */
+/**
+ * Returns the unvalidated data of the built-in scenario `name`, or undefined if there is none. Errors in it show the
+ * scenario's name in place of a file name.
+ */
 export function builtinDescription(name: string): Description | undefined {
   const found = scenarios.find((scenario) => scenario.name === name);
   if (!found) return undefined;

@@ -1,4 +1,7 @@
-/** The input formats of a scenario, in the order in which they are tried. */
+/**
+ * Detects the format of a scenario's input (YAML, JSON, zoo.cfg, a table and so on) and passes it to the matching
+ * importer.
+ */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
@@ -76,8 +79,8 @@ function readListWithProse(text: string, file: string, original: string): Descri
   const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
   const description = read(text);
   if (!description) return undefined;
-  // `cleanText` keeps only the inside of a Markdown code block, but the sentences around the block may describe its
-  // servers. So parse the input again with only the fence lines removed.
+  // If the input has a Markdown code block, parse it again with the text around the block included. `cleanText` removed
+  // that text, but it may contain sentences about the servers.
   const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
   return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
 }
@@ -94,8 +97,8 @@ function withWholeRows(text: string, file: string): string {
 }
 
 /**
- * Reads a table of servers, and throws if the text around it has a sentence that could change the scenario. `readTable`
- * alone would skip such a sentence.
+ * Reads a table of servers. Throws an InputError if the text around the table has a sentence that could change the
+ * scenario, so that the sentence is not silently ignored.
  */
 function tableIn(text: string, file: string): Description | undefined {
   const table = readTable(text, file);
@@ -104,8 +107,9 @@ function tableIn(text: string, file: string): Description | undefined {
 }
 
 /**
- * Throws the error for input over the size limit. Only the start is inspected to choose the message, because a regular
- * expression could overflow the stack on the whole input.
+ * Throws the error for input that exceeds the size limit. If the input starts like a log or another known non-scenario,
+ * the error says so. Only the start is checked, because the regular expressions could overflow the stack on the whole
+ * input.
  */
 function rejectTooLong(text: string, file: string): never {
   const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);
@@ -120,7 +124,7 @@ function rejectUnsupported(text: string, file: string): undefined {
   const other = detectUnsupportedInput(text);
   if (other) reject(...other);
   const unreadable = text.indexOf("\ufffd");
-  // Decoded text never contains NUL characters, so this is a binary file.
+  // Reject the input as binary if it has both undecodable bytes and NUL characters.
   if (unreadable !== -1 && text.slice(0, 1000).includes("\0")) reject("notText");
   if (unreadable !== -1) {
     throw new InputError([{ file, ...positionAt(text, unreadable), fault: ["notUtf8"] }]);

@@ -12,7 +12,10 @@ import { inexactZxidErrorCode } from "../schema/zxid-errors.ts";
 /** The fields that hold zxids, or lists of them. */
 const zxidFields: readonly unknown[] = ["zxid", "log", "snapshot", "committed"];
 
-/** Detects JSON. `{ servers: 5 }` counts as YAML, unless the file name ends in `.json`. */
+/**
+ * Checks whether the input should be parsed as JSON. An object with unquoted keys, such as `{ servers: 5 }`, is left to
+ * the YAML parser unless the file name ends in `.json`.
+ */
 export function isJson(text: string, file: string): boolean {
   const begin = text.slice(0, 10_000).replace(/(?:\/\/[^\n]*|\/\*[\s\S]*?\*\/)\s*/g, "");
   return /^\s*(?:\{\s*["}]|\[\s*[{[\]])/.test(begin) || (/^\s*\{/.test(text) && /\.json$/i.test(file));

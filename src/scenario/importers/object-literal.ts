@@ -4,12 +4,16 @@
 const statement =
   /^\s*(?:(?:export\s+)?(?:const|let|var)\s[^\n={]{1,100}=|[\w$.]{1,100}\s*=|export\s+default|return)\s*(?=\{)/;
 
-/** Matches comments and Python's `None`. It also matches string literals, so that their contents are skipped. */
+/**
+ * Matches JavaScript comments and Python's `None`. String literals are matched too, so that `//` or `None` inside a
+ * string is left alone.
+ */
 const parts = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*|\/\*[\s\S]*?\*\/|\bNone\b/g;
 
 /**
- * Replaces the comments and the enclosing statement of a JavaScript, JSON5 or Python object with spaces. Other input is
- * returned unchanged. The length does not change, so offsets stay valid.
+ * Extracts the object literal from JavaScript, JSON5 or Python code, so that it can be parsed as YAML. Comments and
+ * code such as `const cluster =` are replaced with spaces, which keeps all offsets valid. Other input is returned
+ * unchanged.
  */
 export function extractObjectLiteral(text: string): string {
   if (!/^\s*(?:[{[]|\/[/*])/.test(text) && !statement.test(text)) return text;

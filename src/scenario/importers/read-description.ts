@@ -3,11 +3,11 @@ import { maskFaultsBySource } from "../../errors/mask-errors.ts";
 import type { Description } from "../model/description.ts";
 
 /**
- * Reads a scenario in any of the formats of `importers.ts`. Only the syntax is checked, so that flags can still change
- * it.
+ * Parses a scenario in any supported input format. The result is not validated yet, so that command-line flags can
+ * still change it.
  *
  * @param text the whole file; CRLF and a byte order mark are allowed
- * @param file its name for messages, `-` for standard input
+ * @param file the file name for error messages, or `-` for standard input
  * @throws {InputError} if the text is in none of the formats
  */
 export async function readDescription(text: string, file: string): Promise<Description> {

@@ -21,8 +21,8 @@ export function detectUnsupportedInput(text: string): ErrorCode | undefined {
 }
 
 /**
- * Returns true if one of the given fields appears as a key, in any syntax. The same word inside a sentence does not
- * count.
+ * Returns true if the text uses one of `fields` as a key, as in `servers:` or `servers =`. The same word inside a
+ * sentence does not count.
  */
 export function mentionsField(text: string, fields: ReadonlySet<string>): boolean {
   return [...text.matchAll(/(?:^|[{,，[])[\s-]*["'“‘]?([\p{L}\w$-]+)["'”’]?\s*[:：=]/gmu)].some(([, name = ""]) =>

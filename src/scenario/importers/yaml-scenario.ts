@@ -50,7 +50,8 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
   // parser.
   if (typeof data === "string" || isQuestion(data, text)) return readProseOnly(text, file);
   return {
-    // An overlong `steps` list was not parsed. Keep only its length, because it will be rejected or replaced by flags.
+    // If the `steps` list was too long to parse, use a placeholder list of the same length. Validation rejects it
+    // later, unless flags replace the steps.
     data: longList && isMapping(data) ? { ...data, steps: new Array(longList.count).fill(null) } : data,
     faults: [],
     place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),

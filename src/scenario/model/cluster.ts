@@ -36,16 +36,18 @@ export interface Server {
 }
 
 /**
- * The variants of learner synchronization, each named after the first ZooKeeper release that has it. Up to 3.8.4 and
- * 3.9.1, a learner writes its currentEpoch before the received transactions. Up to 3.8.6 and 3.9.2, it also logs
- * uncommitted proposals at NEWLEADER.
+ * The ZooKeeper releases that can be simulated. They differ in how a learner synchronizes with its leader:
+ * - "3.8.0" (up to 3.8.4 and 3.9.1): the learner writes its currentEpoch before the received transactions
+ * - "3.8.5" (up to 3.8.6 and 3.9.2): the learner writes the transactions first
+ * - "3.9.3": the learner also no longer logs uncommitted proposals when NEWLEADER arrives
  */
 export const releases = ["3.8.0", "3.8.5", "3.9.3"] as const;
 export type Release = (typeof releases)[number];
 
 /**
- * The points during synchronization with a leader at which a server can be crashed: after it writes its acceptedEpoch,
- * the received transactions or its currentEpoch, or after it acknowledges NEWLEADER.
+ * The moments at which a `fail` step can crash a server that is synchronizing with its leader. In order: after the
+ * server writes its acceptedEpoch, after it writes the received transactions, after it writes its currentEpoch, and
+ * after it acknowledges NEWLEADER.
  */
 export const crashPoints = ["epoch-accepted", "transactions-written", "epoch-written", "acknowledged"] as const;
 export type CrashPoint = (typeof crashPoints)[number];
@@ -54,8 +56,8 @@ export type CrashPoint = (typeof crashPoints)[number];
 export type Action =
   | { kind: "start" | "restart" | "wipe" | "pause" | "resume"; sids: number[] }
   /**
-   * Crashes servers. With `at`, the previous step runs only until the server reaches that point of synchronization, if
-   * it ever does.
+   * Crashes the servers in `sids`. If `at` is set, the crash interrupts the previous step as soon as the server reaches
+   * that point in synchronizing with its leader.
    */
   | { kind: "fail"; sids: number[]; at?: CrashPoint }
   | { kind: "partition"; groups: number[][] }
@@ -63,8 +65,8 @@ export type Action =
   /** Blocks the given network links until the next `heal` step. */
   | { kind: "cut"; links: LinkEnds[] }
   /**
-   * The leader proposes `count` transactions. With `reach`, only those servers and the leader get them, and nothing
-   * commits before the next step.
+   * The leader proposes `count` transactions. If `reach` is set, only the leader and the servers listed there receive
+   * them, and none is committed before the next step.
    */
   | { kind: "write"; count: number; reach?: number[] }
   | { kind: "wait"; ms: number }
@@ -126,8 +128,8 @@ export interface Cluster {
   /** The servers, sorted by sid. At least one is a participant. */
   servers: Server[];
   /**
-   * The sid of the initial leader. With one, all servers are running except those named in a `start` step. With null,
-   * all servers are initially down.
+   * The sid of the server that already leads when the scenario begins, or null. If there is such a leader, all servers
+   * are initially running, except those named in a `start` step. Otherwise all servers are initially down.
    */
   leader: number | null;
   /**
@@ -143,8 +145,8 @@ export interface Cluster {
   release?: Release;
   until: "elected" | "established";
   /**
-   * The steps to run. Empty only with an initial leader; otherwise a step that starts all servers is added if none
-   * starts any.
+   * The steps to run. If there is no initial leader and the user wrote no `start` step, a first step that starts all
+   * servers has been added. The list can therefore be empty only if there is an initial leader.
    */
   steps: Step[];
   network: Network;

@@ -16,7 +16,10 @@ export const defaultTiming: Timing = {
   maxNotificationInterval: 60_000,
 };
 
-/** The default ZooKeeper release. It matches the published articles and the recorded logs. */
+/**
+ * The ZooKeeper release that is simulated by default. Its behaviour matches the published articles and the logs
+ * recorded from real servers.
+ */
 export const defaultRelease: Release = "3.8.0";
 
 /** The default number of committed proposals that a leader keeps in memory (ZKDatabase.DEFAULT_COMMIT_LOG_COUNT). */

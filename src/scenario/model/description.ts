@@ -10,16 +10,16 @@ export interface ValidationIssue {
   path: Path;
   fault: ErrorCode;
   /**
-   * The field name that the validation error is about, if the name is wrong rather than a value. `path` then points to
-   * the object that has the field.
+   * Set if the error is about a field's name and not its value, for example a misspelt name. `key` is then that name,
+   * and `path` points to the object that contains the field.
    */
   key?: string;
 }
 
 /**
- * How Kubernetes starts the pods of an ensemble.
- * - `inOrder`: each pod starts when the previous one is ready, and readiness needs no quorum
- * - `firstAlone`: readiness needs a quorum, so only the first pod ever starts
+ * How Kubernetes starts the pods of an ensemble:
+ * - `inOrder`: the pods start one after another
+ * - `firstAlone`: only the first pod ever starts, because its readiness probe waits for a quorum
  * - `joining`: the first pod leads by itself, and the others are added to its ensemble
  */
 export type PodOrder = "inOrder" | "firstAlone" | "joining";
@@ -41,20 +41,18 @@ export interface Description {
   readonly off?: readonly number[];
   /** Set if the input was a table. Tables often omit the servers that are down. */
   readonly isTable?: true;
-  /**
-   * If the input contains a table, the numbers of the lines that belong to the table rather than to the text around it.
-   */
+  /** The line numbers of the table in the input, if there is one. All other lines are text around the table. */
   readonly tableLines?: ReadonlySet<number>;
   /**
-   * Returns the source location of the value at `path`, or of its field name `key`. If the user did not write that
-   * value, returns the location of the nearest enclosing one.
+   * Returns where the value at `path` is in the user's input. With `key`, returns where that field's name is. If the
+   * user did not write the value, returns the location of its nearest parent.
    */
   place(path: Path, key?: string): InputLocation;
 }
 
 /**
- * Returns the words that an error message uses to refer to another place in the input: its flag or field, or else its
- * line number.
+ * Describes a place in the input for use inside an error message. Returns the flag or field name if it is known, and
+ * otherwise the line number.
  */
 export function describeLocation({ path = "", line }: InputLocation): MessagePart {
   return path === "" && line !== undefined ? ["line", line] : ["written", path];

@@ -18,8 +18,8 @@ export const maxSeed = 2 ** 32 - 1;
 export const maxCount = 2 ** 31 - 1;
 
 /**
- * Maximum length of a scenario file, in UTF-16 units. This is about 20 times the size of 2,000 servers with all their
- * fields.
+ * Maximum length of a scenario file, in UTF-16 code units. A scenario with 2,000 fully specified servers needs about a
+ * twentieth of this.
  */
 export const maxLength = 5_000_000;
 

@@ -5,17 +5,20 @@
 import type { NamedServer } from "./server-names.ts";
 
 export type ImportNotice =
-  /** Tells the user which command-line arguments the input's sentences were converted to. */
+  /**
+   * Tells the user how a scenario written in sentences was understood, by showing the equivalent command-line
+   * arguments.
+   */
   | { readonly kind: "read-as"; readonly args: readonly string[] }
-  /** Tells the user which order, such as (epoch, zxid, sid), was assumed for the three unlabelled numbers of a vote. */
+  /** Tells the user how a vote with three unlabelled numbers was read, for example as (epoch, zxid, sid). */
   | { readonly kind: "assumed-vote-order"; readonly vote: string; readonly order: string }
   /** Lists the settings of a zoo.cfg that affect elections but are not simulated. */
   | { readonly kind: "unsimulated-settings"; readonly names: readonly string[] }
   /** Lists the table columns or server fields of the input that were skipped. */
   | { readonly kind: "unread-fields"; readonly names: readonly string[] }
-  /** Lists the sids given to servers whose names do not contain one, such as A, B and C. */
+  /** Tells the user which sids were assigned to servers with names such as A, B and C. */
   | { readonly kind: "renamed-servers"; readonly servers: readonly NamedServer[] }
-  /** Lists the servers that a deployment file has a `server.N` line for, but no container. */
+  /** Lists the servers that have a `server.N` line in a deployment file but no container there. */
   | { readonly kind: "external-servers"; readonly sids: readonly number[] };
 
 /**
@@ -30,14 +33,17 @@ export function findNotice<Kind extends ImportNotice["kind"]>(notices: readonly 
   return notices.find((notice): notice is Extract<ImportNotice, { kind: Kind }> => notice.kind === kind);
 }
 
-/** Returns a list with one note for the user about skipped columns or fields, or an empty list if `names` is empty. */
+/**
+ * Creates the note that tells the user which columns or fields were skipped. Returns it in a list, which is empty if
+ * `names` is empty.
+ */
 export function unreadFieldNotices(names: readonly string[]): ImportNotice[] {
   return names.length > 0 ? [{ kind: "unread-fields", names }] : [];
 }
 
 /**
- * Returns a list with one note for the user about the sids given to servers named A, B and so on, or an empty list if
- * there are no such servers.
+ * Creates the note that tells the user which sids were assigned to servers named A, B and so on. Returns it in a list,
+ * which is empty if `servers` is empty.
  */
 export function renamedServerNotices(servers: readonly NamedServer[]): ImportNotice[] {
   return servers.length > 0 ? [{ kind: "renamed-servers", servers }] : [];

@@ -1,11 +1,11 @@
 /**
- * The interface through which a protocol adds options and commands to scenarios. Callers pass the extensions in, so
- * this folder depends on no particular protocol.
+ * Defines how a protocol such as Raft adds its own options and steps to the scenario format. Callers pass these
+ * extensions in as arguments, so that the scenario code does not depend on any protocol.
  */
 import type { GenericSchema } from "valibot";
 import type { Action, Cluster, Network, Server, Timing } from "./cluster.ts";
 
-/** A protocol's additions to the scenario format: an options field named after the protocol, and step commands. */
+/** What a protocol adds to the scenario format: a field for its options, such as `raft:`, and its own kinds of step. */
 export interface ProtocolExtension<Options> {
   /**
    * The schema of the protocol's options in a scenario, such as the `raft:` field. Build it with
@@ -35,15 +35,15 @@ export interface StepCommand {
   /** The schema of the argument of a protocol's step command (`command: { name: argument }`). */
   readonly argument: GenericSchema;
   /**
-   * Set if a protocol's step command stops the servers whose sids are its argument. A later step can `restart` those
-   * servers, but not `fail` them.
+   * Set if this command stops the servers listed in its argument. Validation then treats those servers as down in later
+   * steps.
    */
   readonly stopsServers?: true;
 }
 
 /**
- * The name of something in a scenario that a protocol may ignore: a field at any level, a kind of step, or `observer`
- * for servers with that role.
+ * The name of a scenario feature that a protocol may not support. It is a field name, a kind of step, or "observer" for
+ * the observer role.
  */
 export type IgnorableField =
   | keyof Cluster

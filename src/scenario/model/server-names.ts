@@ -1,7 +1,8 @@
 /** Converts server names such as `S3`, `zk-3` or `C` to sids. */
 
 /**
- * Letter sequences used as server names, for sids 1 to 10. Stopping at J keeps a bare `S` from being read as a name.
+ * The letters and Chinese characters that can name a server. The position in each sequence gives the sid: A is 1 and J
+ * is 10. Later letters are excluded, so that the S of `S3` is never a name by itself.
  */
 const orders = ["abcdefghij", "甲乙丙丁戊己庚辛壬癸", "一二三四五六七八九十"] as const;
 

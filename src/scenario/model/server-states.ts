@@ -27,8 +27,8 @@ const words: readonly (readonly [RegExp, ReportedStatus])[] = [
 ];
 
 /**
- * The cell values that mean yes and no in a table's "leader" or "observer" column. "x" means yes. 1 and 0 are rejected
- * because they could be sids; the "voter" and "up" columns accept them.
+ * The cell values that mean yes and no in a table's "leader" or "observer" column. "x" means yes. 1 and 0 are not
+ * accepted in these columns, because they could be sids.
  */
 const markAnswers = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
 const booleanAnswers = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
@@ -77,7 +77,8 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
 }
 
 /**
- * Appends "down" to a status like "was the leader". A former leader must have crashed, or there would be no election.
+ * Appends ", down" to a server status such as "was the leader". A former leader is assumed to have crashed, because
+ * otherwise there would be no new election.
  */
 export function markFormerLeaderDown(words: string): string {
   return wasLeader.test(words.toLowerCase()) && !parseStatusWords(words) ? `${words}, down` : words;

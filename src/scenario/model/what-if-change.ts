@@ -14,7 +14,8 @@ export type Change =
   /** Sets a server's role, as in `--what-if 4.role=observer`. */
   | { readonly field: "role"; readonly sid: number; readonly value: Server["role"] }
   /**
-   * With `--what-if 5.up`, S5 runs and never crashes. With `4.down`, S4 never starts, or crashes before the first step.
+   * Forces a server to be up or down. With `--what-if 5.up`, S5 runs and never crashes. With `--what-if 4.down`, S4 is
+   * down for the whole scenario.
    */
   | { readonly field: "up" | "down"; readonly sid: number }
   /** Sets the start order, as in `--what-if start=1,2+3`. `order` has one list of sids per `start` step. */
@@ -40,7 +41,10 @@ export function formatChanges(changes: readonly Change[]): string {
   return changes.map(formatChange).join(" ");
 }
 
-/** Returns a key for the value that a change sets, such as `4.zxid`. Two changes with the same key conflict. */
+/**
+ * Returns the name of the value that a `--what-if` change sets, such as `4.zxid`. It is used to detect two changes that
+ * set the same value.
+ */
 export function targetOf(change: Change): string {
   if (change.field === "start") return "start";
   return `${change.sid}.${change.field === "down" ? "up" : change.field}`;

@@ -2,8 +2,8 @@
 import type { LocatedError } from "../../errors/input-error.ts";
 
 /**
- * Errors that an extra step before the failing one would fix, such as `--restart` of a running server. Each maps to the
- * error code to report instead, and the flag to add.
+ * The step errors that the user can fix by adding an earlier flag. For example, `--restart` of a running server needs a
+ * `--fail` before it. Maps each error code to the code to report instead and the flag to suggest.
  */
 const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 

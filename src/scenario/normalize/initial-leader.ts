@@ -29,16 +29,17 @@ export interface InitialSetup {
 }
 
 /**
- * Returns true if the scenario needs an implicit first step that starts its servers: it has no initial leader, and its
- * own steps start only servers listed in `down`.
+ * Returns true if a first step that starts the servers must be added to the scenario. This is the case if there is no
+ * initial leader and the user's steps start no server, apart from those listed in `down`.
  */
 function startsImplicitly({ leader, down, steps }: InitialSetup): boolean {
   return leader === null && [...firstStartSteps(steps).keys()].every((sid) => down.includes(sid));
 }
 
 /**
- * Returns the implicit step that runs before the user's steps, if any. With an initial leader, it crashes the servers
- * listed in `down`. Without one, it starts all other servers together, unless the user's steps start them.
+ * Returns the step that is added before the user's steps, as a list with zero or one item. If there is an initial
+ * leader, the step crashes the servers listed in `down`. Otherwise it starts all servers that are not listed there,
+ * unless the user's steps start them.
  */
 export function implicitFirstSteps(opening: InitialSetup): Step[] {
   const { leader, down, servers } = opening;
@@ -59,7 +60,10 @@ export function initialConditions(opening: InitialSetup): Map<number, ServerCond
   return new Map(servers.map(({ sid }) => [sid, conditionOf(sid)]));
 }
 
-/** Checks that `down` names servers of the cluster, each once, and that it leaves a server to start. */
+/**
+ * Validates a scenario's `down` list. Each sid must exist and appear only once, and at least one server must be left to
+ * start.
+ */
 export function checkDownServers(opening: InitialSetup, report: Report): void {
   const { down, servers } = opening;
   checkNamed(["down"], down, new Map(servers.map((server) => [server.sid, server])), report);

@@ -21,7 +21,10 @@ export function expandLinkDirections(link: NamedLink): LinkEnds[] {
   return [{ ...(from !== undefined && { from }), ...(to !== undefined && { to }) }];
 }
 
-/** Checks that each link in the list at `path` names at least one server, that its ends differ, and that they exist. */
+/**
+ * Validates a list of network links. Each link must name at least one server, its two ends must differ, and the servers
+ * must exist. `path` is the list's location, for errors.
+ */
 export function checkLinks(
   links: readonly NamedLink[],
   path: Path,

@@ -33,15 +33,15 @@ import { checkCrashPoints, checkCuts, checkWriteTargets, completePartitions, nor
  */
 export function normalize(description: Description, parts: ProtocolExtensions): Cluster {
   const cluster = normalizeForAnyProtocol(description, parts);
-  // The protocol's own checks need the complete cluster, so they run last.
+  // Run the checks that are specific to the scenario's protocol last, because they need the complete cluster.
   checkProtocolSupport(cluster, description, parts);
   return cluster;
 }
 
 /**
- * Checks that the cluster's protocol supports it.
+ * Checks that the selected protocol, such as Raft, can simulate this cluster.
  *
- * @param description the cluster's source, used for error locations
+ * @param description the unvalidated scenario, used for error locations
  * @throws {InputError} if the protocol does not support the cluster
  */
 export function checkProtocolSupport(cluster: Cluster, description: Description, parts: ProtocolExtensions): void {
@@ -53,7 +53,7 @@ export function checkProtocolSupport(cluster: Cluster, description: Description,
 }
 
 /**
- * Works like `normalize`, but skips the protocol's own checks.
+ * Validates a scenario and returns its cluster, without checking whether the selected protocol supports that cluster.
  *
  * @throws {InputError} for problems that do not depend on the protocol
  */
@@ -108,7 +108,8 @@ export function normalizeForAnyProtocol(description: Description, parts: Protoco
 export const maxReportedErrors = 100;
 
 function throwIfInvalid(description: Description, findings: readonly ValidationIssue[]): void {
-  // Errors in fields that the importer filled in are side effects, so prefer errors in fields that the user wrote.
+  // If there are errors in fields that the user wrote, report only those. Errors in generated fields are usually just
+  // their consequence.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
   const own = written.length > 0 ? written : findings;
   const reported = own.slice(0, maxReportedErrors).map((finding) => located(finding, description));

@@ -6,15 +6,18 @@ import type { Cluster } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 
-/** Returns the protocol option fields of a schema-checked scenario, keyed by protocol name. */
+/**
+ * Returns the scenario's protocol-specific fields, such as `raft:`, keyed by protocol name. `data` must have passed the
+ * schema check.
+ */
 export function extractProtocolFields(data: object, parts: ProtocolExtensions): Record<string, unknown> {
   return Object.fromEntries(Object.entries(data).filter(([field]) => Object.hasOwn(parts, field)));
 }
 
 /**
- * Reports the reasons, if any, why the cluster's protocol does not support it.
+ * Reports an error for each part of the cluster that the selected protocol does not support.
  *
- * @param written the number of steps that the user wrote; the cluster may have an implicit start step before them
+ * @param written the number of steps that the user wrote. The cluster may have one generated step before them.
  */
 export function checkProtocolOptions(
   cluster: Cluster,
@@ -46,7 +49,10 @@ export function resolveProtocolOptions(cluster: Cluster, parts: ProtocolExtensio
   return protocol === undefined ? undefined : parts[protocol]?.options(cluster.parts?.[protocol], cluster);
 }
 
-/** Returns the cluster with a different protocol. Drops `expect` and `source`, which apply only to the original one. */
+/**
+ * Returns the cluster with a different protocol. The fields `expect` and `source` are dropped, because they describe
+ * the result under the original protocol.
+ */
 export function switchProtocol(cluster: Cluster, name: string): Cluster {
   const { protocol = "zookeeper", expect, source, ...others } = cluster;
   if (protocol === name) return cluster;

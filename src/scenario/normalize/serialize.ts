@@ -71,7 +71,10 @@ export interface ClusterJson {
   [part: string]: unknown;
 }
 
-/** Converts a cluster to scenario JSON that normalizes to an equal cluster. The result is a deep copy. */
+/**
+ * Converts a cluster to scenario JSON. Reading that JSON back gives an equal cluster. The result shares no objects with
+ * the argument.
+ */
 export function serializeCluster(cluster: Cluster): ClusterJson {
   const { title, source, protocol, committed, commitLogCount, release, expect, parts } = cluster;
   const network = describeNetwork(cluster.network);

@@ -12,7 +12,7 @@ type Report = (finding: ValidationIssue) => void;
 /** Checks one server's epochs, log and snapshot. `written` is the server as the user wrote it, at `path`. */
 export function checkHistory(server: Server, written: ServerData, path: Path, report: Report): void {
   const { zxid, epoch, acceptedEpoch, log, snapshot } = server;
-  // QuorumPeer.loadDataBase: "The accepted epoch, x is less than the current epoch, y".
+  // A real server refuses to start if its acceptedEpoch is lower than its currentEpoch (QuorumPeer.loadDataBase).
   if (acceptedEpoch < epoch)
     report({ path: [...path, "acceptedEpoch"], fault: ["acceptedBehind", acceptedEpoch, epoch] });
   if (log) checkLog(log, [...path, "log"], report);
@@ -32,7 +32,7 @@ function checkLog(log: readonly bigint[], path: Path, report: Report): void {
     if (counterOf(zxid) === 0) {
       report({ path: at, fault: ["noTransaction", shortZxid(zxid)] });
     } else if (before === undefined) {
-      // The first entry may have any counter, because earlier transactions are in a snapshot.
+      // Accept any zxid counter in the log's first entry, because earlier transactions may be in a snapshot.
     } else if (zxid <= before) {
       report({ path: at, fault: ["logDescends", shortZxid(zxid), shortZxid(before)] });
     } else if (epoch === epochOf(before)) {
@@ -51,14 +51,15 @@ function checkSnapshot(snapshot: bigint, { zxid, log }: Server, path: Path, repo
     return;
   }
   const first = log?.[0];
-  // If the log starts a new epoch, the preceding zxid is unknown, so a gap cannot be detected.
+  // Return if no transactions are missing between the snapshot and the log. If the log begins with the first
+  // transaction of an epoch, the zxid before it is unknown, so nothing can be checked.
   if (first === undefined || counterOf(first) <= 1 || snapshot >= first - 1n) return;
   report({ path, fault: ["snapshotGap", shortZxid(first - 1n), shortZxid(first), shortZxid(snapshot)] });
 }
 
 /**
- * Checks that a majority of the participants, and the initial leader if there is one, have the committed zxid. The
- * majority check is skipped for hierarchical quorums.
+ * Validates a scenario's `committed` zxid. A majority of the participants must have that transaction, and so must the
+ * initial leader. The majority check is skipped for hierarchical quorums.
  */
 export function checkCommitted(
   committed: bigint,

@@ -15,11 +15,12 @@ function listServers(servers: ClusterData["servers"]): ServerData[] {
 }
 
 /**
- * Returns the validated servers, sorted by sid. A server's epoch defaults to `description.epoch`, or else to the upper
- * 32 bits of its zxid.
+ * Returns the validated servers with their defaults applied, sorted by sid. A server's epoch defaults to the scenario's
+ * `epoch`, or else to the upper 32 bits of its zxid.
  *
- * An initial leader implies that one election has taken place. Running servers then default to electionEpoch 1 and at
- * least the leader's epoch. A server that starts later counts from 0 (FastLeaderElection.logicalclock).
+ * If there is an initial leader, one election has already happened. A running server then defaults to electionEpoch 1,
+ * and to an epoch no lower than the leader's. A server that starts later defaults to electionEpoch 0
+ * (FastLeaderElection.logicalclock).
  *
  * @param describePath describes a path in the scenario, for use in an error message
  */
@@ -55,7 +56,10 @@ export function normalizeServers(
 
 interface Defaults {
   epoch: number | undefined;
-  /** The lowest default for a server's epoch. It applies if neither the server nor the scenario specifies an epoch. */
+  /**
+   * The minimum epoch for a server whose epoch is derived from its zxid. It does not apply if the scenario specifies
+   * the epoch.
+   */
   minEpoch: number;
   electionEpoch: number;
   /** The default weight of a server that is in a group. */
@@ -105,8 +109,8 @@ function checkSids(
 }
 
 /**
- * Validates groups and weights, and returns true if quorums are hierarchical. ZooKeeper reads weights only together
- * with groups, and a participant without a group would never count (QuorumHierarchical.parse).
+ * Validates the servers' groups and weights, and returns true if the quorum is hierarchical. A weight is allowed only
+ * together with groups, and then every participant needs a group. This matches ZooKeeper's QuorumHierarchical.parse.
  */
 function checkGroups(list: readonly ServerData[], report: (finding: ValidationIssue) => void): boolean {
   const hierarchical = list.some((server) => votes(server) && server.group !== undefined);

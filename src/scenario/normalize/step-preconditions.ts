@@ -27,8 +27,8 @@ type Reason = Extract<
 >;
 
 /**
- * The error for each kind of step on a server in a given state, such as `fail` on a server that is already down.
- * Combinations that are not listed are valid.
+ * The error code for each impossible combination of a step and a server's state. For example, `fail` on a server that
+ * is down gives "alreadyDown". Combinations that are not listed are valid.
  */
 const impossibleSteps: Record<Change, Partial<Record<ServerCondition, Reason>>> = {
   start: { up: "alreadyUp", paused: "alreadyUp", down: "restartCrashed" },
@@ -57,7 +57,7 @@ export function checkStepPreconditions(
     if (action.kind === "partition") {
       for (const [group, sids] of action.groups.entries()) checkNamed([...path, group], sids, conditions, report);
     } else if (action.kind === "cut") {
-      // `checkCuts` validates these links in their original form, before two-way links are expanded.
+      // Nothing to check here: `checkCuts` validates the links of a `cut` step.
     } else if (action.kind === "write") {
       checkNamed([...path, "reach"], action.reach ?? [], conditions, report);
     } else if ("sids" in action) {
@@ -68,8 +68,8 @@ export function checkStepPreconditions(
         conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
-      // Mark the running servers that the command stops as down. This also holds for a protocol without the command,
-      // which stops them just before their restart.
+      // This command stops servers, so mark them as down. A protocol that lacks the command also stops these servers,
+      // just before a later step restarts them.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
     }
   }

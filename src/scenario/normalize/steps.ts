@@ -8,7 +8,7 @@ import type { ValidationIssue } from "../model/description.ts";
 import type { StepData } from "../schema/step-schema.ts";
 import { checkLinks, expandLinkDirections } from "./links.ts";
 
-/** Completes each partition step: the servers that it does not name form one more side. */
+/** Adds one more side to each partition step that does not name every server. That side has all the unnamed servers. */
 export function completePartitions(steps: readonly Step[], servers: readonly Server[]): Step[] {
   return steps.map((step) => {
     const { action } = step;
@@ -51,7 +51,8 @@ function toWrite(written: Extract<StepData, { write: unknown }>["write"]): Actio
 }
 
 /**
- * Checks that no write's `reach` names an observer. A leader sends proposals only to participants (Leader.sendPacket).
+ * Checks that the `reach` list of each `write` step contains no observer. A leader sends proposals only to participants
+ * (Leader.sendPacket).
  */
 export function checkWriteTargets(
   steps: readonly Step[],
@@ -69,7 +70,10 @@ export function checkWriteTargets(
   }
 }
 
-/** Checks that a `fail` step with `at` names only one server. Several would not reach that point at the same time. */
+/**
+ * Checks that a `fail` step with a crash point (`at`) names only one server. Several servers would not reach that point
+ * of synchronization at the same moment.
+ */
 export function checkCrashPoints(steps: readonly Step[], report: (finding: ValidationIssue) => void): void {
   for (const [index, { action }] of steps.entries()) {
     if (action.kind !== "fail" || !action.at || action.sids.length === 1) continue;
@@ -89,7 +93,10 @@ export function checkCuts(
   }
 }
 
-/** Returns the argument and path of every step command with the given name. */
+/**
+ * Finds every step of the form `command: { name: argument }` with the given name. Returns each step's argument and its
+ * path in the scenario.
+ */
 export function findStepCommands(steps: readonly Step[], name: string): { argument: unknown; path: Path }[] {
   return steps.flatMap(({ action }, index) =>
     action.kind === "command" && action.name === name

@@ -24,7 +24,8 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): ShapeCheck
     return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
   }
   if (hasTooManySteps(data)) {
-    // Check the scenario without its overlong `steps` list. The schema would validate every step before it counts them.
+    // The `steps` list is too long, so check the rest of the scenario without it. The schema would otherwise waste time
+    // validating every step before it checks the length.
     const { steps, ...others } = data;
     const rest = checkShape(others, parts);
     const tooMany: ValidationIssue = { path: ["steps"], fault: ["tooManySteps", maxSteps, steps.length] };
@@ -45,8 +46,8 @@ export function checkShape(data: unknown, parts: ProtocolExtensions): ShapeCheck
 }
 
 /**
- * Reduces the schema errors to one per mistake. A misspelt field is not also reported as missing. If no field is known,
- * a single error says that the input is not a scenario.
+ * Removes redundant schema errors. A misspelt field is reported as unknown, and not also as missing. If all fields are
+ * unknown, the only error says that the input is not a scenario.
  */
 function mergeRelatedIssues(
   findings: readonly ValidationIssue[],
@@ -72,7 +73,10 @@ function mergeRelatedIssues(
 /** Maximum number of field names shown when the input is not a scenario. */
 const maxNamesShown = 3;
 
-/** The nested fields of each top-level field, used to explain errors when a user writes them at the top level. */
+/**
+ * Maps each top-level scenario field to the fields that belong inside it. If a user writes `latency` at the top level,
+ * the error can then say that it belongs in `network`.
+ */
 const nestedFields: Readonly<Record<string, readonly string[]>> = {
   servers: ["sid", "zxid", "role", "weight", "group", "log", "snapshot", "electionEpoch", "acceptedEpoch"],
   steps: ["start", "fail", "restart", "wipe", "pause", "resume", "partition", "cut", "heal", "write", "wait"],

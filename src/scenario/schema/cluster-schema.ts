@@ -56,15 +56,18 @@ const zxid = either(
   () => writtenZxid,
 );
 
-/** A server's last zxid, or `-` if it is unknown. Examples often give no zxid for a server that crashes. */
+/**
+ * The schema of a server's last zxid. `-` is accepted for an unknown zxid, because examples in articles often give none
+ * for a crashed server.
+ */
 const lastZxid = either(
   v.union([zxid, required(v.literal(unknownZxid), "Unknown: the highest zxid of the other servers is assumed")]),
   (input) => (input === unknownZxid ? v.literal(unknownZxid) : writtenZxid),
 );
 
 /**
- * The error for an invalid role. Importers also accept status words, so an unknown word gets the longer list of
- * choices.
+ * Builds the error for an invalid `role`. If the value is an unknown word, the error also lists status words such as
+ * "leader" and "down", because the importers accept those too.
  */
 const otherRole = issueMessage(({ input }: { input: unknown }) => {
   const isKnown = typeof input !== "string" || parseStatusWords(input) !== undefined;
@@ -220,8 +223,8 @@ function clusterSchema(parts: ProtocolExtensions, step: ReturnType<typeof stepSc
       timing: optional(timing, "Timeouts in ms and ticks, with ZooKeeper's own names and defaults"),
       expect: optional(expect, "The expected result. zk-elect exits with code 1 if the result is different"),
       $schema: optional(text, "The location of this schema, for editors"),
-      // Add one options field per protocol. The cast hides them from the inferred type, because only the protocols know
-      // their types.
+      // Add an options field for each protocol, such as `raft`. The cast keeps these fields out of the inferred
+      // TypeScript type, because only each protocol knows the type of its options.
       ...(Object.fromEntries(own) as Record<never, v.GenericSchema>),
     },
     { servers: ["serversOrCount"] },

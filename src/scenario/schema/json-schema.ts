@@ -3,8 +3,10 @@ import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { buildClusterSchema } from "./cluster-schema.ts";
 
 /**
- * Returns the JSON Schema (draft 2020-12) of a JSON or YAML scenario. A zxid above 2^53 must be a string. The schema
- * covers single fields only: `readScenario` also checks that sids are unique, that the leader exists, and so on.
+ * Returns the JSON Schema (draft 2020-12) of a JSON or YAML scenario. A zxid above 2^53 must be written as a string.
+ *
+ * The schema checks each field by itself. `readScenario` makes further checks, for example that sids are unique and
+ * that the leader exists.
  *
  * @param parts the extensions of the protocols that a scenario may use
  */

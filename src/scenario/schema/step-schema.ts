@@ -23,7 +23,10 @@ import {
 } from "./valibot-helpers.ts";
 
 const sids = listSchema(sid, ["sidList", "[3]"], maxServers);
-/** Rejects `start: 1,2`, which could mean one after another (as in `--start`) or together. */
+/**
+ * A schema that rejects a step such as `start: 1,2`. It is unclear whether those servers start together or one after
+ * another.
+ */
 const order = reject((input) => ["startUnclear", describeValue(input)]);
 const started = either(sids, (input) => (typeof input === "string" && /[,+]/.test(input) ? order : sids));
 const groups = listSchema(sids, ["sidLists", "[[1, 2], [3]]"], maxServers);
@@ -134,7 +137,8 @@ export function stepSchema(parts: ProtocolExtensions) {
   const kinds = [...byKind.keys()];
   const step = either(v.union([...byKind.values()]), (input) => {
     const named = isMapping(input) ? kinds.filter((kind) => Object.hasOwn(input, kind)) : [];
-    // Validate only against the schema of the action that the input names.
+    // Validate the step only against the schema of its own action, such as `fail`. A step with no action or with
+    // several is rejected.
     return (named.length === 1 && byKind.get(named[0] ?? "")) || notOneAction(kinds);
   });
   return { step, named: { written, limitedWrite, cutLink: cutLinkSchema, ...shapes } };

@@ -1,6 +1,6 @@
 /**
- * Helpers for building the scenario schema with valibot. A schema can have two forms: one for generating JSON Schema,
- * and one for validation. The second inspects the input first, so it gives a specific error instead of a union error.
+ * Helpers for building the scenario schema with valibot. Many of them define two schemas for one value. One is exported
+ * as JSON Schema. The other is used for validation, and gives more specific errors than a valibot union would.
  */
 import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
@@ -11,9 +11,13 @@ import { maxMs, maxSid } from "../model/limits.ts";
 
 type Schema = v.GenericSchema;
 
-/** Returns a schema that appears as `documented` in JSON Schema, but validates with the schema that `choose` picks. */
+/**
+ * Combines two schemas for one value. `documented` is exported as JSON Schema. For validation, `choose` looks at the
+ * input and returns the schema to check it against.
+ */
 export function either<Documented extends Schema>(documented: Documented, choose: (input: unknown) => Schema) {
-  // JSON Schema conversion calls the getter with undefined, which no JSON or YAML value is.
+  // If `input` is undefined, the caller is the JSON Schema converter, because real JSON or YAML input is never
+  // undefined.
   return v.lazy<Documented>((input) => (input === undefined ? documented : (choose(input) as Documented)));
 }
 
@@ -41,16 +45,17 @@ export function expectedMessage(what: MessagePart) {
 }
 
 /**
- * Returns a schema for an object that allows only the given fields. `required` maps each mandatory field to the
- * description of its expected value, used in the error if the field is missing.
+ * Returns a schema for an object that allows only the fields in `entries`. `required` describes the expected value of
+ * each mandatory field, for the error that reports a missing field.
  */
 export function objectSchema<Entries extends v.ObjectEntries>(
   what: MessagePart,
   entries: Entries,
   required: Partial<Record<keyof Entries, MessagePart>> = {},
 ) {
-  // strictObject would stop at the first unknown field. The unknown name is not available here, so the message carries
-  // the valid names to `check-shape.ts`, which builds the error.
+  // This schema rejects the value of each unknown field. Valibot's strictObject is not used for that, because it
+  // reports only the first unknown field. The message is just the list of valid names, from which `check-shape.ts`
+  // builds the real error.
   const known = v.never(
     Object.keys(entries)
       .filter((name) => !name.startsWith("$"))

@@ -6,7 +6,7 @@ import { hexZxid, maxEpoch, maxZxid, parseZxid } from "../../zxid.ts";
 export function invalidZxidErrorCode(value: unknown): ErrorCode {
   switch (parseZxid(value)) {
     case "tooLarge":
-      // Print all digits of a large number, not 1e+30.
+      // Convert a number to a bigint, so that the error shows all its digits and not "1e+30".
       return ["largeZxid", formatScalar(typeof value === "number" ? BigInt(value) : value), hexZxid(maxZxid)];
     case "largeHalf":
       return ["largeHalf", formatScalar(value), maxEpoch];

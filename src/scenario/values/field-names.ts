@@ -24,8 +24,8 @@ export type Column = Field | "counter" | StatusColumn;
 const columns: readonly Column[] = [...fields, "counter", ...statusColumns];
 
 /**
- * The other names accepted for each column of a server table, in lower case and without spaces or punctuation. If
- * several columns of a table mean the same field, the one with the earlier name is used.
+ * The aliases accepted for each column of a server table, such as "myid" for `sid`. They are in lower case, without
+ * spaces or punctuation. If a table has two columns for the same field, the alias that comes first here wins.
  */
 const names: Readonly<Partial<Record<Column, readonly string[]>>> = {
   sid: `myid id serverid nodeid 服务器id 伺服器id 节点id 節點id 编号 編號 服务器编号 server node 服务器 伺服器 节点 節點 机器 機器 machine`.split(
@@ -56,7 +56,10 @@ function normalizeColumnName(name: string): string {
 /** Splits a column name from its explanation in brackets: "zxid (last write)", "服务器 ID（myid）". */
 const bracketedExplanation = /^(.*)[(（]([^()（）]*)[)）]$/su;
 
-/** Returns the meaning of a column name and the rank of the match (0 is best), or undefined if the name is unknown. */
+/**
+ * Looks up a table column's name, such as "myid", and returns the field that it means. `rank` is 0 for the field's own
+ * name and higher for aliases. Returns undefined if the name is unknown.
+ */
 export function matchColumnName(name: string): { readonly column: Column; readonly rank: number } | undefined {
   for (const part of [name, ...(bracketedExplanation.exec(name) ?? []).slice(1)].map(normalizeColumnName)) {
     const column = columns.find((one) => one.toLowerCase() === part);
@@ -90,7 +93,8 @@ export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const named = field === "sid" ? sidFromName(text) : field === "epoch" ? ofEpoch.exec(text)?.[1] : undefined;
   const digits = wholeNumber(text) ?? named;
   if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
-  // Accept epoch-counter (1-3) as well as epoch:counter.
+  // The cell is not a plain number, so return it as text. A zxid written as `1-3` is first converted to the usual
+  // epoch:counter form, `1:3`.
   if (digits === undefined) return field === "zxid" ? text.replace(/^(\d+)\s?[-–]\s?(\d+)$/, "$1:$2") : cell;
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : BigInt(digits);

@@ -4,7 +4,10 @@ import { fieldsOf } from "../../parsers/plain-data.ts";
 import type { Description, PodOrder } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
 
-/** Matches probe commands that succeed only if there is a leader. A port check or `ruok` succeeds without one. */
+/**
+ * Matches the commands of a Kubernetes probe that succeed only once the ensemble has a leader, such as `zkServer.sh
+ * status`. A port check or `ruok` succeeds without a leader.
+ */
 const asksForLeader = /zkServer(?:\.sh)?\s+status|zkCli|grep\b[^|]*(?:Mode|leader|follower|not currently serving)/i;
 
 /**
@@ -23,7 +26,10 @@ export function podOrderOf(spec: unknown): PodOrder | undefined {
   return asksForLeader.test(probes.join("\n")) ? "firstAlone" : "inOrder";
 }
 
-/** Returns the initial leader or the start steps that represent a pod start order. */
+/**
+ * Converts the order in which Kubernetes starts pods to scenario fields: either a list of `start` steps, or an initial
+ * leader.
+ */
 export function startStepsFor(
   order: PodOrder,
   sids: readonly unknown[],
@@ -34,7 +40,10 @@ export function startStepsFor(
   return { steps: (order === "inOrder" ? sorted : sorted.slice(0, 1)).map((sid) => ({ start: [sid] })) };
 }
 
-/** Adds the start steps for a pod order to a scenario. The servers in `description.off` are not started. */
+/**
+ * Adds `start` steps to a scenario, so that its servers start in the same order as their Kubernetes pods. The servers
+ * in `description.off` are not started.
+ */
 export function applyPodOrder(order: PodOrder | undefined, description: Description): Description {
   const data = fieldsOf(description.data);
   const { servers } = data;

@@ -49,8 +49,10 @@ export function buildServerFromFields(fields: readonly ServerField[]): ParsedSer
 }
 
 /**
- * Converts parsed servers to a scenario's `servers`, `leader` and `steps`. With a leader, servers that are down crash,
- * and LOOKING servers start and join it. Without a leader, servers that are down never start.
+ * Converts parsed servers to a scenario's `servers`, `leader` and `steps`.
+ *
+ * If there is a leader, the steps crash the servers marked as down and start those marked as LOOKING. If there is no
+ * leader, the servers marked as down are never started.
  *
  * @param isLed true if the leader is specified elsewhere in the scenario
  */
@@ -66,7 +68,8 @@ export function serversToDescription(
   const written = convertZxidPairs(parsed.map(({ server }) => server));
   const servers = parsed.map((one, at) => {
     const { role } = one.standing;
-    // A second leader keeps the role "leader", which the schema rejects.
+    // The first server marked as leader becomes a participant. Any further one keeps the invalid role "leader", so that
+    // validation reports an error.
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });
@@ -75,7 +78,8 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = parsed.filter(({ standing }) => standing.role !== "observer");
   const looking = voters.filter(({ standing }) => standing.isLooking && !standing.isDown);
-  // LOOKING servers can join later only if the leader has a majority without them.
+  // Servers marked as LOOKING are started later, to join the existing leader. That is possible only if the other voters
+  // form a majority by themselves.
   const hasLeader = isLed || leader !== undefined;
   const isJoined = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

@@ -53,11 +53,12 @@ const commonOrders: readonly (readonly Column[])[] = [
 ];
 
 /**
- * Determines which number of a vote such as `(1, 8)` is the sid, the zxid and the epoch. Returns undefined if that is
- * ambiguous.
+ * Determines the meaning of each position in votes such as `(1, 8)`: sid, zxid or epoch. Returns undefined if the votes
+ * are ambiguous.
  *
- * @param sids the sid of each vote's server, if known; otherwise the sid position must hold distinct numbers
- * @param heading the order from a label in the input, such as `(sid, zxid)`; without it, the common orders are tried
+ * @param sids the sid of each vote's server, if known. Otherwise the sid is assumed to differ in every vote.
+ * @param heading the order that the input itself states, such as `(sid, zxid)`. Without it, the common orders are
+ * tried.
  */
 export function detectTupleOrder(
   votes: readonly (readonly string[])[],
@@ -71,11 +72,12 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // Return the first matching field order if it is the only one, or if the sids are known: all matches then give the
-  // same result.
+  // If only one field order fits the votes, return it. If the sids are known, return the first order that fits, because
+  // the others would give the same servers.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
-  // For pairs, prefer the position that holds 1 to n. Otherwise assume (sid, zxid), the order that this program prints.
+  // Both (sid, zxid) and (zxid, sid) fit the votes. Prefer the order in which the sids are 1 to n. Otherwise assume
+  // (sid, zxid), as in this program's own output.
   const counted = fitting.find((order) => {
     const own = votes.map((vote) => Number(vote[order.indexOf("sid")]));
     return own.every((sid) => sid >= 1 && sid <= own.length);
@@ -84,8 +86,8 @@ export function detectTupleOrder(
 }
 
 /**
- * Adds a note that tells the user which order, such as (epoch, zxid, sid), was assumed for unlabelled votes of three
- * numbers.
+ * If the votes have three unlabelled numbers, adds a note to the scenario that tells the user how they were read, for
+ * example as (epoch, zxid, sid).
  */
 export function recordAssumedOrder(
   description: Description,
@@ -107,7 +109,10 @@ interface Columns {
   readonly rows: readonly Row[];
 }
 
-/** Splits a column of votes into one column per number, leaving out fields that the table already has. */
+/**
+ * If a table has a column of votes such as `(1, 8)`, replaces it with one column for each number in the vote. A number
+ * is left out if the table already has a column for that field.
+ */
 export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
   const { header, rows } = table;
   const known = header.cells.map(({ text }) => matchColumnName(text)?.column);

@@ -7,8 +7,9 @@ import { detectTupleOrder, parseVoteTuple } from "./vote-tuples.ts";
 const pair = /^[(<⟨]\s*(\d+)\s*[,:]\s*(\d+)\s*[)>⟩]$/;
 
 /**
- * Converts each server's bracketed zxid to a plain one. A three-number vote also supplies the epoch. If every pair
- * starts with its server's sid, the pairs are read as votes, because such epochs would be unrealistic.
+ * Converts each server's zxid from a form such as `(1, 3)` to a plain zxid. A pair normally means (epoch, counter). If
+ * every pair starts with its own server's sid, the pairs are read as (sid, zxid) instead. Three numbers are read as a
+ * vote, which also gives the server's epoch.
  */
 export function convertZxidPairs<Server extends Readonly<Record<string, unknown>>>(
   servers: readonly Server[],

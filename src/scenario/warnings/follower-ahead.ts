@@ -8,7 +8,10 @@ export interface FollowersAhead {
   readonly by: "epoch" | "zxid";
 }
 
-/** Returns the initial followers whose epoch is higher than the leader's, or else those whose zxid is higher. */
+/**
+ * Finds followers that begin the scenario with newer data than the initial leader. Returns the followers with a higher
+ * epoch. If there are none, returns those with a higher zxid.
+ */
 export function findFollowersAhead({ leader, servers, steps }: Cluster): FollowersAhead | undefined {
   const first = servers.find(({ sid }) => sid === leader);
   if (!first) return undefined;

@@ -2,10 +2,10 @@ import { isMapping } from "../../parsers/plain-data.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 
 /**
- * Returns the names of the fields and steps in a scenario that its protocol ignores, in the order of the protocol's
- * `ignores` list. Commands of other protocols come last.
+ * Returns the names of the scenario's fields and steps that the selected protocol ignores. They are in the order of the
+ * protocol's `ignores` list, followed by any step commands that belong to other protocols.
  *
- * @param data schema-checked scenario data
+ * @param data scenario data that has passed the schema check
  */
 export function findIgnoredFields(data: unknown, protocol: string, parts: ProtocolExtensions): string[] {
   const part = parts[protocol];

@@ -2,8 +2,8 @@
 import { isMapping } from "../../parsers/plain-data.ts";
 
 /**
- * Matches a zxid such as 100000008 that looks hexadecimal: an epoch followed by an eight-digit counter that starts with
- * 0. As a decimal number, it would mean over 100 million writes.
+ * Matches a zxid such as 100000008, which is probably hexadecimal without its `0x` (epoch 1, counter 8). Read as a
+ * decimal number, it would mean over 100 million writes.
  */
 const looksHexadecimal = /^[1-9]\d?0\d{7}$/;
 

@@ -1,5 +1,6 @@
 /**
- * Detects tables that list only the running servers. Articles omit crashed servers, which still count for the quorum.
+ * Detects a table that seems to list only the running servers. Articles often omit crashed servers, although the quorum
+ * size depends on them.
  */
 import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
@@ -11,8 +12,8 @@ export interface MissingServers {
 }
 
 /**
- * Detects gaps in a table's sids, assuming an odd ensemble size. Returns undefined if there are none, or if the table
- * already has a leader or servers that are down.
+ * Guesses that a table omits some servers, for example if it lists only sids 1, 2 and 4. The ensemble is assumed to
+ * have an odd size. Returns undefined if no sid is missing, or if the table marks a server as the leader or as down.
  */
 export function findMissingServers(
   { isTable }: Description,
@@ -24,6 +25,6 @@ export function findMissingServers(
   if (!isTable || leader !== null || !isWhole || sids.length < 2) return undefined;
   const [least = 0, most = 0] = [sids[0], sids.at(-1)];
   const of = most % 2 === 0 ? most + 1 : most;
-  // Warn only if the sids count from 1 and the listed servers would be a majority of the larger ensemble.
+  // Warn only if the table has no sid 0, and its servers would still be a majority of the guessed, larger ensemble.
   return least > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
 }

@@ -3,7 +3,7 @@ import { isMapping } from "../../parsers/plain-data.ts";
 
 /** Data for the warning that zxids such as `1:8, 2:9, 3:9` were probably meant as sid:zxid, not epoch:counter. */
 export interface SidsAsEpochs {
-  /** The first server's zxid as written, and its two parts. */
+  /** The first server's zxid as written, such as "1:8", with the parts before and after the colon. */
   readonly first: { readonly text: string; readonly sid: string; readonly counter: string };
   /** The part after the colon in each server's zxid. */
   readonly counters: readonly string[];

@@ -42,15 +42,16 @@ function checkServers({ servers }: Cluster, changes: readonly Change[]): void {
 function changeServer(server: Server, changes: readonly Change[]): Server {
   const own = changes.filter((change) => change.field !== "start" && change.sid === server.sid);
   const becomes = own.some((change) => change.field === "role" && change.value === "observer");
-  // An observer has no weight or group.
+  // Prepare a copy of the server without weight and group. It is used if the server becomes an observer, which may have
+  // neither.
   const { weight, group, ...bare } = server;
   const values = own.flatMap((change) => ("value" in change ? [[change.field, change.value] as const] : []));
   return withHistory({ ...(becomes ? bare : server), ...Object.fromEntries(values) }, server);
 }
 
 /**
- * Keeps a changed server consistent. A new zxid drops `log` and `snapshot`. `acceptedEpoch` follows `epoch` if they
- * were equal, and is never lower.
+ * Updates the fields that depend on a server's changed zxid or epoch. If the zxid changed, `log` and `snapshot` are
+ * removed. `acceptedEpoch` is set to the new epoch if it equalled the old epoch or would be lower than the new one.
  */
 function withHistory(changed: Server, before: Server): Server {
   const { log, snapshot, ...others } = changed;
@@ -59,7 +60,10 @@ function withHistory(changed: Server, before: Server): Server {
   return { ...(changed.zxid === before.zxid ? changed : others), acceptedEpoch };
 }
 
-/** Returns the change that set the server field at the given path, formatted as an error location. */
+/**
+ * Returns the `--what-if` change that set the given server field, as text such as "--what-if: 4.zxid=9". An error about
+ * that field uses this text as its location.
+ */
 function changedAt(
   [list, index, field]: Path,
   servers: readonly Server[],

@@ -22,13 +22,14 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   if (leader === null && !steps.some(({ action }) => action.kind === "start")) {
     throw new InputError([{ path: whatIfFlag, fault: ["nobodyToStart"] }]);
   }
-  // With an initial leader, a server without a start step is running, so it has to be crashed explicitly.
+  // If there is an initial leader, all servers without a start step begin as running. Add a first step that crashes the
+  // servers which `--what-if` sets to down.
   return leader === null || down.length === 0 ? steps : [{ action: { kind: "fail", sids: down } }, ...steps];
 }
 
 /**
- * Applies a new start order: replaces the sids of the existing `start` steps with the groups of `order`, in turn. Extra
- * groups become new steps after the last `start`.
+ * Applies a new start order to a scenario's steps. The first `start` step gets the first group of sids in `order`, the
+ * second step gets the second group, and so on. Leftover groups become new steps after the last `start`.
  */
 function reorder(steps: readonly Step[], order: readonly (readonly number[])[], leader: number | null): Step[] {
   const last = steps.findLastIndex(({ action }) => action.kind === "start");
@@ -45,8 +46,8 @@ function reorder(steps: readonly Step[], order: readonly (readonly number[])[], 
 }
 
 /**
- * Removes the server's crash, restart and wipe steps, and makes sure that it runs. With an initial leader, it runs from
- * the beginning.
+ * Changes the steps so that server `sid` starts and never crashes. Its `fail`, `restart` and `wipe` steps are removed.
+ * If there is an initial leader, the server runs from the beginning.
  */
 function keepServerUp(steps: readonly Step[], sid: number, leader: number | null): Step[] {
   if (leader !== null) return without(steps, sid, ["start", "fail", "restart", "wipe"]);
@@ -73,8 +74,8 @@ function without(steps: readonly Step[], sid: number, kinds: readonly Kind[]): S
 }
 
 /**
- * Returns the replacement for a step from which `--what-if` removed all servers: nothing, or a `wait` step if one is
- * needed to keep the step's duration or to let the previous step settle.
+ * Returns the steps that replace a step which has no servers left after a `--what-if` change. Usually there are none. A
+ * `wait` step is returned if the removed step had a time limit, or if the previous step still needs time to settle.
  */
 function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];

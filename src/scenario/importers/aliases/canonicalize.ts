@@ -15,13 +15,14 @@ import { buildSetupSteps, canonicalizeSteps, findTopLevelStep } from "./step-ali
 type Data = Record<string, unknown>;
 
 /**
- * Rewrites shorthand in a scenario to the canonical form. Servers may be the whole input, a list of sids, or a map
- * keyed by sid. Their fields may use table column names, and numbers may be written as server names or with units.
- * Unrecognized values are left unchanged for the schema to reject.
+ * Rewrites the shorthand in a scenario to the form that the schema expects. For example, `servers: [1, 2]` becomes
+ * `servers: [{ sid: 1 }, { sid: 2 }]`, `S3` becomes 3, and `30s` becomes 30000. Unrecognized values are left unchanged,
+ * so that the schema check reports them.
  */
 export function canonicalize(as: Description): Description {
   if (!isMapping(as.data) || !hasTooManySteps(as.data)) return canonicalizeAll(as);
-  // There are too many steps. They will be rejected, or replaced by flags, so convert only the other fields.
+  // The scenario has more steps than allowed, so do not spend time converting them. Later they are either rejected or
+  // replaced by steps from flags.
   const others = canonicalizeAll({ ...as, data: { ...as.data, steps: [] } });
   return { ...others, data: { ...(others.data as Data), steps: as.data["steps"] } };
 }

@@ -79,7 +79,8 @@ function translateKeys(object: Data): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(object).map(([name, value]) => {
       const other = translateName(name);
-      // If the English name is also present, keep the alias, so that it is reported as an unknown field.
+      // If the object has both the Chinese and the English name of a field, do not translate the Chinese one.
+      // Validation then reports it as an unknown field.
       return [other !== name && Object.hasOwn(object, other) ? name : other, value];
     }),
   );

@@ -1,6 +1,6 @@
 /**
- * Converts the shorthand forms of a scenario's `servers` field: bare sids, server names, and table column names used as
- * field names.
+ * Expands the shorthand in a scenario's `servers` field. A server may be written as just a sid or a name such as `zk1`,
+ * and its fields may have aliases such as `myid`.
  */
 import type { Path } from "../../../errors/field-path.ts";
 import { isMapping } from "../../../parsers/plain-data.ts";
@@ -21,10 +21,16 @@ interface Servers {
   readonly servers?: unknown;
   /** The sid of the initial leader, if the input marks a server as the leader (`role: leader`). */
   readonly leader?: unknown;
-  /** Generated scenario steps that crash or start the servers that the input marks as down or LOOKING. */
+  /**
+   * Steps generated from the server states in the input. For example, a server marked as down gets a `fail` step, and a
+   * LOOKING server gets a `start` step.
+   */
   readonly steps?: readonly object[];
   readonly notices?: readonly ImportNotice[];
-  /** Maps a path within the converted server at `index` back to the path that the user wrote, for error locations. */
+  /**
+   * Translates the path of a field in the converted server list to the path in the user's original input. Error
+   * messages use it to point to the right place.
+   */
   readonly pathOf: (index: number, rest: Path) => Path;
 }
 
@@ -97,9 +103,10 @@ function listOf(written: readonly unknown[]): Listed {
 }
 
 /**
- * Converts servers that are keyed by sid. Each value is null, a zxid, or an object with the server's fields.
+ * Converts servers written as a map, such as `{ 1: 8, 2: { zxid: 9 } }`, to a list. Each key is a sid, and each value
+ * is null, a zxid or an object with the server's fields.
  *
- * @param places the list index of each entry if each is in its own object; empty if one object holds all entries
+ * @param places the list index of each entry, if the input is a list of one-entry maps; otherwise empty
  */
 function bySid(entries: readonly [string, unknown][], places: readonly number[]): Listed | undefined {
   const isBySid = entries.every(
@@ -110,7 +117,8 @@ function bySid(entries: readonly [string, unknown][], places: readonly number[])
   // In `{zk1: 1, zk2: 2}` the values are probably ids, not zxids.
   const isIds = entries.every(([key, server]) => sidOf(key) === server);
   if (entries.length === 0 || !isBySid || isCount || isIds) return undefined;
-  // In `{1: 8, 2: null}`, null is a missing zxid. If no server has a zxid, null is just a server without fields.
+  // Decide what a null value means. In `{1: 8, 2: null}`, the values are zxids, so null is a missing zxid. If no value
+  // is a zxid, null stands for a server without fields.
   const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
   const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
   return {
@@ -132,12 +140,15 @@ function sidOf(written: unknown): number | undefined {
 }
 
 /**
- * Field names that identify the output of ZooKeeper's `zabstate` admin command. Its other fields vary by version and
- * add nothing to the zxid, so they are ignored.
+ * Matches field names that show that a server object is the output of ZooKeeper's `zabstate` admin command. Unknown
+ * fields in such an object are ignored, because they vary by version.
  */
 const zabStateFields = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|client)_address|command|error)$/;
 
-/** Renames a server's fields to the schema's names. The returned `names` maps each schema name to the user's. */
+/**
+ * Renames a server's fields to the names in the schema, such as `myid` to `sid`. The result's `names` maps each schema
+ * name back to the name that the user wrote.
+ */
 function canonicalizeServer(server: Data, { leader }: Data) {
   const names = new Map<string, string>();
   const recognized: ServerField[] = [];
@@ -155,7 +166,7 @@ function canonicalizeServer(server: Data, { leader }: Data) {
       names.set(column, name);
       recognized.push({ column, name, value });
     } else if (isZabState) {
-      // Extra `zabstate` fields carry no information, so they are dropped without a notice.
+      // Silently drop the unknown fields in the output of ZooKeeper's `zabstate` command. They add no information.
     } else if (ignoredColumnPattern.test(name) || (column === "sid" && !isBest && typeof value === "string"))
       unread.push(name);
     else others[name] = value;

@@ -3,30 +3,37 @@
 import { isMapping } from "../../../parsers/plain-data.ts";
 import { parseStepFlag, type StepFlag, stepFlags } from "../../flags/parse-flags.ts";
 
-/** Converts step shorthand: a single step without a list, and flag syntax such as `fail 3,5` or `fail: S3`. */
+/**
+ * Expands the shorthand in a scenario's `steps` field. A single step is wrapped in a list, and a step such as `fail
+ * 3,5` becomes `{ fail: [3, 5] }`.
+ */
 export function canonicalizeSteps(steps: unknown): unknown {
   const list = isMapping(steps) ? [steps] : steps;
   return Array.isArray(list) ? list.map(canonicalizeStep) : list;
 }
 
-/** Returns the name of a step that is written as a top-level field, if there is exactly one and no `steps` field. */
+/**
+ * Detects a scenario that has its only step as a top-level field, such as `fail: 3`, and no `steps` field. Returns the
+ * step's name, or undefined.
+ */
 export function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepFlag["flag"] | undefined {
   const [name, ...more] = "steps" in data ? [] : stepFlags.filter((flag) => Object.hasOwn(data, flag));
   return more.length === 0 ? name : undefined;
 }
 
 /**
- * Returns the generated steps that must run before the user's own `steps`, so that servers marked as down or LOOKING
- * are in that state. Servers that the user's steps start are left out.
+ * Returns the steps to insert before the user's own `steps`. They crash or start the servers that the input marks as
+ * down or LOOKING. A server that the user's steps start is not included.
  *
- * @param setupSteps the generated steps that would be used if the scenario had no steps
+ * @param setupSteps the steps that would be generated if the user had written none
  */
 export function buildSetupSteps(steps: unknown, setupSteps: readonly object[] = []): readonly object[] {
   if (!Array.isArray(steps)) return [];
   const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
   return setupSteps.flatMap((step) =>
     Object.entries(step).flatMap(([name, sids]) => {
-      // If the scenario has a start step, the servers that it does not name stay down anyway.
+      // Leave out the servers that the user's own steps start. If the user wrote any start step, the generated start
+      // step is dropped entirely.
       const others = (sids as readonly unknown[]).filter((sid) => !started.includes(sid));
       return others.length === 0 || (name === "start" && started.length > 0) ? [] : [{ [name]: others }];
     }),

@@ -31,7 +31,8 @@ export async function readContainers(text: string, file: string): Promise<Descri
     const servers = await readCompose(text);
     if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
     const settings = servers.map((server) => server.settings);
-    // A container without `server.N` lines runs standalone, so prefer one that has them.
+    // Take the settings from the first container that has `server.N` lines. A container without such lines runs
+    // standalone and does not describe the ensemble.
     const described = settings.find(hasServerLines) ?? settings[0] ?? [];
     return servers.length > 0
       ? applyContainerState(matchContainers(servers, file), propertiesToDescription(described, file))
@@ -41,8 +42,8 @@ export async function readContainers(text: string, file: string): Promise<Descri
 }
 
 /**
- * Throws the YAML syntax errors of a Compose file, if any. Otherwise the broken file would be parsed as plain
- * sentences.
+ * Throws an InputError if a Compose file has YAML syntax errors. Without this check, a later importer would try to read
+ * the broken file as English sentences.
  */
 async function refuseBrokenYaml(text: string, file: string): Promise<void> {
   const { errors } = await readYaml(text);
@@ -58,9 +59,11 @@ function looksLikeManifest(text: string): boolean {
 
 async function readManifests(text: string, file: string): Promise<Description | undefined> {
   const objects = await parseKubernetesObjects(text);
-  // The pods of a StatefulSet derive their ids and host names from their ordinals.
+  // Collect the objects that run numbered pods, such as StatefulSets. Each pod derives its server id and host name from
+  // its number.
   const sets = objects.flatMap((object) => podsOf(object) ?? []);
-  // Kafka's StatefulSet also mentions ZooKeeper in its settings, so prefer a set that is named after ZooKeeper.
+  // Prefer the StatefulSet whose name contains "zoo" or "zk". Kafka's StatefulSet is also in the list, because its
+  // settings mention ZooKeeper.
   const set = sets.find(({ name }) => /zoo|zk/i.test(name)) ?? sets[0];
   const listed = objects
     .flatMap((object) => {
@@ -117,8 +120,8 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
     const { start } = fieldsOf(spec["ordinals"]);
     return { ...own, replicas: spec["replicas"], ...(typeof start === "number" && { start }), ...(order && { order }) };
   }
-  // The Strimzi and Pravega operators create StatefulSets from these kinds. Pravega adds servers one by one to the
-  // running ensemble.
+  // Handle the custom resources of two operators: Strimzi's `Kafka` and Pravega's `ZookeeperCluster`. Each operator
+  // creates a StatefulSet from its resource. Pravega adds the servers to the running ensemble one by one.
   if (kind === "Kafka" && "zookeeper" in spec) {
     const line = lineOf(["spec", "zookeeper"], "replicas");
     return { ...own, replicas: fieldsOf(spec["zookeeper"])["replicas"], line };

@@ -1,6 +1,6 @@
 /**
- * Detects configurations of Kafka KRaft and ClickHouse Keeper. Both elect with Raft, so the error suggests simulating
- * that.
+ * Detects configuration files of Kafka KRaft and ClickHouse Keeper. These systems use Raft instead of ZooKeeper's
+ * election, so the resulting error suggests `--protocol raft`.
  */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 

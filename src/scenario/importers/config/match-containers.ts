@@ -12,18 +12,20 @@ export type ConfiguredContainer = Pick<ComposeServer, "name" | "settings" | "myi
 export interface ContainerEnsemble {
   /** Errors for mismatches between the containers and their `server.N` lines, such as duplicate ids. */
   readonly faults: readonly LocatedError[];
-  /** The sids that have a `server.N` line and a container that the deployment file does not start (0 replicas). */
+  /** The sids of the servers that are configured but never started, because their container has 0 replicas. */
   readonly off: readonly number[];
   /**
-   * The sids that have a `server.N` line but no container in the file. Empty unless the id of every container is known.
+   * The sids of the servers that have a `server.N` line but no container in the deployment file. The list is left empty
+   * if the id of some container is unknown.
    */
   readonly elsewhere: readonly number[];
 }
 
 /**
- * Checks the containers of a deployment file against the `server.N` lines in their settings.
+ * Checks the containers of a deployment file against the `server.N` lines in their settings. If the file defines
+ * several ensembles, only the first is checked.
  *
- * @param all all containers of the file; the first one that has `server.N` lines selects the ensemble
+ * @param all all containers of the file
  */
 export function matchContainers(all: readonly ConfiguredContainer[], file: string): ContainerEnsemble {
   const members = findEnsembleMembers(all.find(isListed), all.filter(isListed));
@@ -49,8 +51,8 @@ export function hasServerLines(settings: readonly Property[]): boolean {
 }
 
 /**
- * Returns the containers in the same ensemble as `first`, that is, linked to it by shared host names. A file may define
- * several ensembles.
+ * Returns the containers that belong to the same ensemble as `first`. Two containers belong together if their names or
+ * `server.N` lines have a host in common. One file may define several ensembles.
  */
 function findEnsembleMembers(
   first: ConfiguredContainer | undefined,
@@ -74,7 +76,10 @@ function findEnsembleMembers(
   }
 }
 
-/** Returns the container's name and the hosts in its server list, except 0.0.0.0, which only means "this host". */
+/**
+ * Returns the container's own name and the hosts in its `server.N` lines. 0.0.0.0 is left out, because every server may
+ * use that address for itself.
+ */
 function hostsOf({ name, settings }: ConfiguredContainer): string[] {
   const named = settings.flatMap(({ key, value }) => (key.startsWith("server.") ? value.replace(/:.*$/s, "") : []));
   return [name, ...named.filter((host) => host !== "0.0.0.0")];
@@ -115,8 +120,8 @@ function findUnlistedIds(members: readonly ConfiguredContainer[]): LocatedError[
   return members.flatMap((one): LocatedError[] => {
     const { name, myid, setup } = one;
     const sids = [...rolesIn(one).keys()];
-    // Skip a container that does not set its id, because the file may be an excerpt, and one whose id is in its server
-    // list.
+    // Report no error if the container's id is in one of its `server.N` lines. Also report none if the container sets
+    // no id, because the file may be only an excerpt.
     if (!myid || setup?.isIdSet === false || sids.includes(Number(myid.text))) return [];
     const id = /^\d+$/.test(myid.text) ? myid.text : quote(myid.text);
     return [{ line: myid.line, fault: ["idNotListed", name, id, sids] }];

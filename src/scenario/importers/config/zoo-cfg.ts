@@ -51,7 +51,8 @@ export function propertiesToDescription(written: readonly Property[], file: stri
   const hasServers = written.some(({ key }) => key.startsWith("server."));
   if (!hasServers && grouped.length === 0) throw new InputError([noServersError(written, file)]);
   const reader = new ZooCfgReader(file);
-  // Examples in documentation often show only the `group.N` lines.
+  // If the input has no `server.N` lines, take the servers from its `group.N` lines. Examples in documentation often
+  // show only those.
   if (!hasServers) for (const property of grouped) reader.members(property);
   const properties = written.map((property) => reader.withoutComment(property));
   for (const prefix of ["server", "group", "weight"] as const) {
@@ -74,7 +75,8 @@ function isOn(name: string, properties: readonly Property[]): boolean {
 }
 
 /**
- * Returns the intended key if the property is a misspelt `server.N` or timing key, which ZooKeeper silently ignores.
+ * Detects a misspelt zoo.cfg key, such as `sever.1` or `ticktime`, and returns the correct spelling. ZooKeeper would
+ * silently ignore such a key.
  */
 function findIntendedKey({ key, value }: Property): string | undefined {
   const [, id] = /^(?!(?:server|group|weight)\.)\w+\.(\d+)$/.exec(key) ?? [];
@@ -108,8 +110,8 @@ class ZooCfgReader {
   }
 
   /**
-   * Strips a trailing comment from a server, group, weight or timing property, and reports it as an error. ZooKeeper
-   * would read the comment as part of the value.
+   * Reports an error if a zoo.cfg value ends in a `#` comment, because ZooKeeper would read the comment as part of the
+   * value. Returns the property without the comment. Only server, group, weight and timing properties are checked.
    */
   withoutComment(property: Property): Property {
     const [comment] = /(?<!\s)\s+[#!](?:\s.*)?$/.exec(property.value) ?? [];
@@ -120,12 +122,13 @@ class ZooCfgReader {
   }
 
   server(property: Property, id: string): void {
-    // ZooKeeper does not treat full-width punctuation as separators.
+    // Report full-width punctuation, such as ： in place of a colon. ZooKeeper does not accept it in a `server.N` line.
     const [sign] = /[＝：；．]/.exec(id + property.value) ?? [];
     if (sign !== undefined) {
       this.report(property, ["fullWidthSign", sign, sign.normalize("NFKC")]);
       const meant = Number.parseInt(id, 10);
-      // Register the server anyway, so that group and weight lines that refer to it cause no further errors.
+      // Register the server despite the error in its line. Otherwise each `group` or `weight` line that names this
+      // server would cause another error.
       if (!Number.isNaN(meant)) this.servers.set(meant, { sid: meant, role: "participant" });
       return;
     }
@@ -198,7 +201,9 @@ class ZooCfgReader {
     this.written.set(formatPath(["timing", property.key]), property);
   }
 
-  /** Reports scenario fields and misspelt keys, which ZooKeeper would silently ignore. */
+  /**
+   * Reports a key that ZooKeeper would silently ignore: a misspelt zoo.cfg key, or a scenario field such as `leader`.
+   */
   checkIgnoredKey(property: Property): void {
     if (scenarioFields.includes(property.key)) this.report(property, ["notInZooCfg"]);
     const meant = findIntendedKey(property);

@@ -12,7 +12,10 @@ export interface ServerEntry {
   readonly values: ReadonlyMap<string, string>;
   /** The unlabelled numbers in brackets in a server's list entry: 1 and 8 in `S1 (1, 8)`. */
   readonly numbers: readonly string[];
-  /** The first words of a server's list entry that could not be parsed, and their offset in the entry. */
+  /**
+   * Set if part of the server's list entry was not understood. Holds the first such words and their offset in the
+   * entry.
+   */
   readonly unknown?: { readonly text: string; readonly at: number };
 }
 
@@ -25,12 +28,18 @@ const brackets = new RegExp(
   String.raw`\(\s*(${voteNumberPattern}(?:\s*,\s*${voteNumberPattern}){1,2})\s*(?=[,;)])`,
   "iu",
 );
-/** Matches an unlabelled zxid directly after a server name. `name:2181` does not match, because that is a port. */
+/**
+ * Matches a zxid that directly follows a server name, such as ": 8" in `zk1: 8`. It does not match in `zk1:2181`, where
+ * the number is a port.
+ */
 const bareZxid = new RegExp(
   String.raw`^(?:\s*(?:=|:\s|->?|→|,)?\s*(0x[\da-f]+)|\s*(?:=|:\s|->|→)\s*(${voteNumberPattern}))(?![\w:]|\.\S)`,
   "iu",
 );
-/** Matches numbers that are probably ports when they follow a colon. */
+/**
+ * Matches a four- or five-digit number. After a colon, as in `S1:2181`, such a number is taken as a port and not as a
+ * zxid.
+ */
 const port = /^(?:[1-9]\d{3,4})$/;
 const counter = /^:(\d+)(?![\w:]|\.\S)/;
 const namedWordPattern = /(\p{L}+)\s*[=:]\s*(\p{L}+)/gu;
@@ -46,8 +55,10 @@ const maxEntryLength = 500;
 const blank = (text: string) => " ".repeat(text.length);
 
 /**
- * Parses one entry of a server list, or returns undefined if it names no server. Each parsed part is replaced with
- * spaces, so the offsets of the rest stay valid.
+ * Parses one entry of a plain-text server list, such as `S1 zxid=8 leader`. Returns undefined if the text names no
+ * server.
+ *
+ * Each recognized part is replaced with spaces, so that the remaining text keeps its offsets.
  */
 export function parseServerEntry(text: string): ServerEntry | undefined {
   if (text.length > maxEntryLength) return undefined;
@@ -69,7 +80,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   rest = rest.replace(namedNumberPattern, (all: string, title: string, given: string) => {
     const own = findColumnSuffix(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
-    // An explicit id overrides the sid derived from the server's name.
+    // Leave the text unparsed if its field is unknown or already has a value. One exception: an explicit id (`myid=3`)
+    // replaces the sid taken from the server's name.
     if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isNamed))) return all;
     if (column === "sid") isNamed = false;
     values.set(column, given);
@@ -103,7 +115,8 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") values.set("state", all);
-  // Some status words are valid only in combination: `was leader, crashed`.
+  // Report unknown words only if the status as a whole cannot be parsed either. "was leader" is invalid by itself, but
+  // valid in `was leader, crashed`.
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 
@@ -113,7 +126,10 @@ function matchZxidAfterColon(name = "", text: string): readonly (string | undefi
   return all !== undefined && /^s\d+$/i.test(name) && !port.test(digits) ? [all, undefined, digits] : undefined;
 }
 
-/** Returns the longest run of words at the end of `title` that is a column name. */
+/**
+ * Returns the known column name at the end of `title`, such as "last zxid" in "with last zxid". If several match,
+ * returns the longest.
+ */
 function findColumnSuffix(title: string): string | undefined {
   const starts = [0, ...[...title.matchAll(/\s+|^的/g)].map(({ 0: spaces, index }) => index + spaces.length)];
   return starts.map((at) => title.slice(at)).find((part) => matchColumnName(part));

@@ -83,29 +83,34 @@ function splitAtSeparator(text: string, separator: RegExp): readonly Part[] {
   return [...parts, { text: text.slice(begin), at: begin }];
 }
 
-/** Finds the first server name and captures the word before its number, such as `sid` or `服务器`. */
+/**
+ * Matches the first server name in a list, such as `sid=1` or `服务器1`. Captures the word before the number, because the
+ * other entries start with the same word.
+ */
 const firstName = /^(?:[^\n\d:]*[:\n])?\W*?(?:(\p{L}{1,20})[\s_=:#-]*\d|[a-j](?=\s*[(:=]))/iu;
 
 /**
- * Splits the text before each server name. Needed if the same separator also occurs within entries: `sid=1, zxid=8,
- * sid=2, zxid=8`.
+ * Splits a list of servers into entries by starting a new entry at each server name. This handles lists that use one
+ * separator both between and within entries, as in `sid=1, zxid=8, sid=2, zxid=8`.
  */
 function splitBeforeNames(text: string): readonly Part[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
-  // If the list has punctuation, a word before a name could belong to either entry, so split only after a separator.
+  // Check whether the list uses punctuation. If so, an entry may start only after a separator. Otherwise "leader" in
+  // `S1 8, leader S2 9` would be cut off from S2.
   const hasSeparators = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
   const before = hasSeparators ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
-  // The lookahead comes first for speed: running the lookbehind at every space is slow.
+  // Find where each entry begins. The lookahead for the name comes first in the expression, so that the slow lookbehind
+  // runs only at server names.
   const begins = [...text.matchAll(new RegExp(`(?=${name})${before}${name}`, "giu"))].map(({ index }) => index);
   const ends = [0, ...begins.slice(1), text.length];
   return begins.map((_, index) => ({ text: text.slice(ends[index], ends[index + 1]), at: ends[index] ?? 0 }));
 }
 
 /**
- * Parses each fragment of the input as one server of a list. Returns undefined unless there are at least two servers,
- * and at least half of them are fully parsed and have a zxid or a vote.
+ * Parses each text fragment as one server of a list. Returns undefined if the result is not clearly a server list. A
+ * list needs at least two servers, and at least half of them must be fully understood and have a zxid or a vote.
  */
 function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
   const all = parts.flatMap(({ text, at }): readonly Part[] => {
@@ -116,7 +121,7 @@ function parseParts(parts: readonly Part[]): readonly ParsedPart[] | undefined {
   const entries: (Part & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
     const phrase = parseServerEntry(part.text);
-    // Only the first fragment can be a title. If a later one names no server, the input is not a server list.
+    // Give up if a fragment names no server. Only the first fragment is exempt, because it may be the list's title.
     if (!phrase && entries.length > 0) return undefined;
     entries.push({ ...part, phrase });
   }

@@ -1,4 +1,7 @@
-/** Detects words that could affect the election. An importer that ignored them would simulate the wrong scenario. */
+/**
+ * Detects words that could change the result of an election, such as "crashed" or "observer". An importer must not skip
+ * text with such words, or it would simulate the wrong scenario.
+ */
 
 const counts = ["一二三四五六七八九", "one two three four five six seven eight nine ten".split(" ")] as const;
 
@@ -16,7 +19,10 @@ export function countWordsToDigits(text: string): string {
     });
 }
 
-/** Prefixes of English words for roles, server and network events, and the values that decide an election. */
+/**
+ * The beginnings of English words that could change an election. For example, "observ" covers "observer" and
+ * "observing".
+ */
 const prefixes =
   `lead follow observ learner non-?vot fail crash down dead dies? dying kill stop shut paus froz freez hang hung lost lose
   losing miss leav unreach isolat partition split link network connect cut switch restart recover return rejoin start boot join

@@ -61,14 +61,20 @@ export function readVoteList(text: string, file: string): Description | undefine
 const outcome =
   /[[(]\s*(?:(?:not |un)?elected|(?:new |the )?leader|winner|wins|loses|lost|[未没]?(?:被?选中|当选)(?:为?新?的?\s*(?:leader|领导者))?|落选|胜出)\s*[\])]/giu;
 
-/** Matches harmless words between votes. Any other word after a vote could be a statement about that server. */
+/**
+ * Matches the words that may appear between the votes of a list, such as "and" or "round". Any other word might say
+ * something about a server, so the input is then not read as a plain vote list.
+ */
 const harmlessWords =
   /(?:server|node|zk|sid|myid|votes?|voted|for|and|or|round|服务器|伺服器|节点|節點|机器|機器|投票|投给|选票|選票|第?[一二三四]?[次轮輪]|还是|[和与或])/gi;
 
 const voter =
   /(?<![\p{L}\d])(?:server|node|s|服务器|节点)\s*(\d+)(?=\s*(?:votes?|voted|的?投票|投给?)(?![\p{L}\d]))/giu;
 
-/** Returns true if the text around the votes contains more than a title, the servers' names and their count. */
+/**
+ * Returns true if the text around a list of votes may say something that changes the scenario. A title, the servers'
+ * names and the number of servers do not count.
+ */
 function hasOtherInformation(around: string, sids: readonly string[]): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
   // Remove the names of known voters, such as "Server 1" in `Server 1 votes (1, 8)`. They add no information.
@@ -77,7 +83,8 @@ function hasOtherInformation(around: string, sids: readonly string[]): boolean {
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
-  // In `A (7, 1)`, the numbers may not be a vote: the letter names the server, and 7 may be its epoch.
+  // Servers named by letters also count as extra information. In `A (7, 1)`, the server is A, so 7 may be an epoch and
+  // not a sid.
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(afterFirstVote) ||

@@ -17,11 +17,14 @@ const condition =
 const sequencePhrase = /\b(?:after|before) (?:a while|some time|this|that|the election)\b/g;
 const chineseTimeClause = /时|[之以]?[后後]|期间|的话|前/;
 
-/** Matches words that mark a general rule: possibility, necessity or habit. */
+/**
+ * Matches words such as "can", "must" and "usually". They show that a sentence states a general rule and not something
+ * that happened.
+ */
 const rule =
   /\b(?:can|could|may|might|must|should|would|always|usually|normally|typically|often|needs?|needed|requires?|required|enough|allows?|allowed|tolerates?|tolerated|survives?|withstands?|prevents?|avoids?|at most|odd number|recommended)\b|可以|可能|必须|只能|只会|就会|将会|最多|需要|需|允许|容忍|能够|不能|通常|一般|总是|避免|防止|适合|才能|建议|最好|推荐|奇数/;
 
-/** Matches a generic subject with a relative clause: `A server that restarts`. */
+/** Matches the start of a sentence about servers in general, such as `A server that restarts`. */
 const relativeClause =
   /^\s*(?:an?|any|every|each|servers|nodes|followers|observers|leaders)\b.*\b(?:that|which|who|with)\b/;
 /** Matches a conditional prediction: `It will rejoin when it comes back`. */
@@ -52,7 +55,10 @@ function clausesOf(text: string, words: readonly Token[]): readonly Clause[] {
 const isCount = (words: readonly Token[], at: number) =>
   words[at]?.kind === "number" && /^(?:kind|unit|follower|observer)$/.test(words[at + 1]?.kind ?? "");
 
-/** Returns true if every event in the sentence is hypothetical or general. A sentence that names a server never is. */
+/**
+ * Returns true if a sentence is about elections in general, as in "If the leader fails, the others vote". Every event
+ * in the sentence must be hypothetical or part of a rule. Always false if the sentence names a server.
+ */
 export function isGeneralStatement(text: string, words: readonly Token[]): boolean {
   const lower = text.toLowerCase();
   if (words.some(isServerNameToken)) return false;
@@ -72,7 +78,8 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     isEventful = true;
     const before = clause.text.slice(0, first.at - clause.at).replace(sequencePhrase, "");
     const after = clause.text.slice(last.at + last.text.length - clause.at);
-    // Remove the event words first, because some of them (`cannot reach`) would match the rule pattern.
+    // Remove the words that describe events before looking for words such as "can" or "must". Some event phrases
+    // contain those words, for example `can no longer reach`.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
     // A number after a general rule is only an example, as in `use an odd number of servers, for example 3`.
@@ -84,8 +91,8 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
       relativeClause.test(before) ||
       prediction.test(clause.text) ||
       attribute.test(after);
-    // A clause is general if its own wording is, if it follows an "if" clause, or if the sentence explains a concept
-    // and the clause has no crash.
+    // The clause is a general statement in three cases: its own wording shows that; it follows an "if" clause; or the
+    // sentence explains a concept and the clause mentions no crash.
     const isRule = isOwn || isHypothetical || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
     isHypothetical ||= isCondition && events.some(({ kind }) => kind !== "start");
     isOfObservers ||= describesObservers(clause);

@@ -47,7 +47,7 @@ class FlagBuilder {
   /** The servers that are down from the beginning and never start. */
   private readonly absent = new Set<number>();
   private hasStarted = false;
-  /** Whether a step may have replaced the first leader, so that "the leader" may be another server. */
+  /** True once a step may have caused a new election. From then on, it is unclear which server "the leader" means. */
   private mayHaveNewLeader = false;
 
   constructor(facts: readonly Fact[], known: KnownServers | undefined) {
@@ -90,7 +90,8 @@ class FlagBuilder {
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
     if (any !== undefined) {
-      // "Any two servers" can be resolved only if all servers are interchangeable.
+      // The text gives only a number of servers, as in "two servers crash". Particular servers can be chosen only if
+      // the choice does not matter: there is no leader, and no zxids or epochs are given.
       const isAlike = !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
       return any === up.length ? up : isAlike && any < up.length ? up.slice(-any) : undefined;
     }
@@ -154,8 +155,8 @@ class FlagBuilder {
    */
   private findLeader(isStory: boolean): void {
     if (isStory) {
-      // The text gives a start order, so there is no initial leader. Reject a leader that is named before the first
-      // start.
+      // The text gives the order in which servers start, so the scenario has no initial leader. Reject a statement that
+      // names a leader before the first server starts.
       const before = this.facts.slice(
         0,
         this.facts.findIndex(({ says }) => says === "start"),
@@ -166,12 +167,13 @@ class FlagBuilder {
     const firstEvent = this.facts.findIndex(({ says }) => says === "event");
     for (const [at, fact] of this.facts.entries()) {
       if (fact.says !== "leader" || fact.sid === this.leader) continue;
-      // An elected server that later crashes is the initial leader, as in `S3 was elected. Now it crashes.`
+      // If the text says that an elected server later crashes, treat that server as the initial leader. Example: `S3
+      // was elected. Now it crashes.`
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
-        // The text names an election result and then more events. Reject it: those events need a leader that no flag
-        // names.
+        // The text says who wins an election and then describes more events. Reject this if there is no initial leader,
+        // because the flags cannot say who leads during those events.
         if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }
@@ -195,8 +197,8 @@ class FlagBuilder {
       } else if (!who?.every(isAbsent) || fact.who.meant === "all") this.markUnused(fact);
       else for (const sid of who) this.absent.add(sid);
     } else if (fact.says === "start") {
-      // Reject a start that comes after a crash or another event, because the flags run all starts before the other
-      // steps.
+      // Reject a statement that a server starts after a crash or another event. The generated flags would run all
+      // starts first, which changes the order.
       const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
       if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.meant ?? "")) this.markUnused(fact);
       // Reject "Then S3 starts" if no start came before it, because the text does not say which servers started
@@ -259,7 +261,10 @@ class FlagBuilder {
     this.steps.push({ flag: event, text: who.join(",") });
   }
 
-  /** Returns true if the text calls the event the first or the last, but does not mention it first or last. */
+  /**
+   * Returns true if the text says that the event happens first or last, but lists it at a different position among the
+   * events.
+   */
   private isMisplaced(fact: Of<"event">): boolean {
     const steps = this.facts.filter(isStep);
     return fact.when !== undefined && fact !== (fact.when === "first" ? steps[0] : steps.at(-1));
@@ -277,8 +282,8 @@ class FlagBuilder {
   }
 
   /**
-   * Handles `The whole cluster restarts`: crashes the running servers, then restarts all. With no leader and no earlier
-   * step, it adds nothing, because all servers start together by default.
+   * Adds the steps for `The whole cluster restarts`: first the running servers crash, then all servers restart. If
+   * there is no leader and no earlier step, nothing is added, because all servers start together by default.
    */
   private restartAll(sids: readonly number[]): void {
     const up = sids.filter((sid) => !this.down.has(sid));
@@ -288,7 +293,10 @@ class FlagBuilder {
     this.down.clear();
   }
 
-  /** Checks a statement like `Servers 1 and 2 are left`: all other servers must already have crashed. */
+  /**
+   * Checks that a statement such as `Servers 1 and 2 are left` agrees with the crashes described so far. If it does
+   * not, the input is rejected.
+   */
   private checkStillUp(fact: Of<"up">): void {
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const { any, sids, meant } = fact.who;
@@ -301,8 +309,8 @@ class FlagBuilder {
   }
 
   /**
-   * Returns true if a crashed server should be treated as never started. That is the case if there is no leader yet,
-   * nothing has happened, and the servers have their own zxids or epochs.
+   * Returns true if "S3 is down" should mean that S3 never starts, rather than that it crashes after an election. This
+   * is the case if the text gives zxids or epochs, and has named no leader, start or other event so far.
    */
   private isBeforeFirstElection(): boolean {
     const differ = this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
@@ -327,7 +335,10 @@ class FlagBuilder {
     else this.markUnused(fact);
   }
 
-  /** Returns the parsed "server starts" statements if together they define a start order, and undefined otherwise. */
+  /**
+   * Returns the statements about servers starting, if they give an order, as in "S1 starts, then S2". Returns undefined
+   * if the text gives no start order.
+   */
   private startOrder(): readonly Of<"start">[] | undefined {
     const starts = this.all("start").filter(
       ({ who, inOrder }) => inOrder || who.sids.length > 0 || who.meant === "others",
@@ -371,8 +382,8 @@ class FlagBuilder {
       const isMisplaced =
         (fact.when === "first" && starts.slice(0, at).some(({ when }) => when !== "first")) ||
         (fact.when === "later" && starts.slice(at).some((other) => !isLate(other)));
-      // Reject "S1 starts first, then S2" if there are more servers, because it does not say whether those start at
-      // all.
+      // Reject "S1 starts first, then S2" if the ensemble has more servers. The text does not say whether the other
+      // servers start at all.
       const isRestUnclear =
         between.length > 0 && starts.length > 1 && (fact.when === undefined || fact.when === "later");
       if (isMisplaced || isRestUnclear) this.markUnused(fact);
@@ -380,7 +391,8 @@ class FlagBuilder {
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
     );
-    // With an initial leader, the other servers are already running, so only late starts remain.
+    // Build the value of `--start`. If there is an initial leader, list only the servers that start late, because the
+    // others are already running.
     return (this.leader === undefined ? groups : after).join(",") || undefined;
   }
 
@@ -393,8 +405,8 @@ class FlagBuilder {
       const of = fact.of.length > 0 ? fact.of : this.sids;
       const isOne = fact.values.length === 1;
       const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
-      // A zxid or epoch given for all servers may be overridden for named servers. Any other second value is a
-      // contradiction.
+      // Check whether this value only overrides an earlier default, as in "All zxids are 8. S3 has zxid 9." Any other
+      // second value for a server is a contradiction.
       const isDefault =
         fact.of.length > 0 &&
         facts
@@ -459,8 +471,10 @@ export function collectFacts(sentences: readonly Sentence[], text: string, file:
 }
 
 /**
- * Converts the statements parsed from sentences to scenario flags. If the text asks a question, names a leader and has
- * no event, then a general sentence such as "if the leader fails" supplies the event.
+ * Converts the statements parsed from sentences to scenario flags.
+ *
+ * General sentences such as "If the leader fails, …" are normally ignored. There is one exception: if the text names a
+ * leader and asks a question, but describes no event, that sentence is read as a crash of the leader.
  */
 export function factsToFlags(
   sentences: readonly Sentence[],

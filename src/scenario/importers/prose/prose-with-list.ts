@@ -69,15 +69,16 @@ export function readProseWithList(text: string, file: string, readList: ReadList
 
 /** Removes the sentences from the text and parses the rest as a list. Returns undefined if it is not a list. */
 function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
-  // First try to parse the list with any line such as `Votes are written (sid, zxid)` kept, because that line explains
-  // the list's numbers.
+  // A sentence such as `Votes are written (sid, zxid)` explains the numbers in the list. If there is one, first try to
+  // parse the list with that sentence left in.
   const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
   const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
   return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
 }
 
 /**
- * Rejects the input if it would be a valid list without the sentences that are not understood.
+ * Gives a better error for input that failed to parse as a server list. If removing the sentences that are not
+ * understood makes it a valid list, those sentences are the problem.
  *
  * @throws {InputError} quoting the first such sentence
  */
@@ -147,8 +148,8 @@ function applySentences(list: Description, sentences: readonly Sentence[], text:
 }
 
 /**
- * Throws a specific InputError if a parsed event does not say which servers it affects: "the leader crashes" with no
- * known leader, or "two servers crash".
+ * Throws an InputError if the text does not say which servers an event affects. Examples are "two servers crash", or
+ * "the leader crashes" when no leader is named.
  */
 function refuseIncomplete(
   sentences: readonly Sentence[],
@@ -164,7 +165,7 @@ function refuseIncomplete(
   if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
 }
 
-/** Throws an InputError if a sentence from which nothing was parsed names a server that is not in the server list. */
+/** Throws an InputError if an otherwise ignored sentence names a server that is not in the server list. */
 function rejectUnknownServers(
   sentences: readonly Sentence[],
   sids: readonly number[],
@@ -178,7 +179,10 @@ function rejectUnknownServers(
   throw notUnderstood(odd, text, file);
 }
 
-/** Extracts the servers, leader and crashed servers from a parsed list, as the context for the sentences. */
+/**
+ * Returns the servers, the leader and the crashed servers of a parsed server list. They are needed to interpret the
+ * sentences around the list.
+ */
 function findKnownServers({ data }: Description): KnownServers {
   const { servers, leader, steps } = isMapping(data) ? data : {};
   const all = Array.isArray(servers) ? servers.filter(isMapping) : [];
@@ -198,7 +202,8 @@ function findKnownServers({ data }: Description): KnownServers {
 }
 
 /**
- * Adds the servers that only the sentences mention. Lists often omit crashed servers, which still count for the quorum.
+ * Adds the servers that the sentences mention but the server list omits. Lists often leave out crashed servers,
+ * although the quorum size depends on them.
  */
 function addMentionedServers(list: Description, facts: readonly Fact[]): Description {
   const { data } = list;
@@ -216,8 +221,8 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // A server that only the sentences mention starts as running if it is the initial leader, or if it crashes while
-  // there is a leader. Otherwise it is down from the start.
+  // Decide the initial state of each server that is missing from the list. It is running if the text calls it the
+  // leader, or if the text has a leader and says that this server crashes. Otherwise it is down from the start.
   const isLed = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(isLed && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

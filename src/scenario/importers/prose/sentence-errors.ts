@@ -6,14 +6,14 @@ import type { Fact } from "./sentence/facts.ts";
 import type { Sentence, TextFragment } from "./split-sentences.ts";
 
 /**
- * Maximum length of a sentence that an error quotes in full. `quote` truncates longer text, which could hide the part
- * that was not understood.
+ * An error message quotes a whole sentence only up to this length. For a longer sentence, the quote starts near the
+ * words that were not understood, so that truncation does not hide them.
  */
 const maxQuoted = 60;
 
 /**
- * Returns the text to quote in an error: the whole sentence if it is short, and otherwise the part from the clause that
- * contains `offset`.
+ * Returns the part of a sentence to quote in an error about the word at `offset`. A short sentence is quoted in full.
+ * For a long one, the quote starts at the word's clause or at the word itself.
  */
 function partAt({ text, at }: TextFragment, offset: number): TextFragment {
   if (text.trim().length <= maxQuoted) return { text, at };
@@ -23,8 +23,8 @@ function partAt({ text, at }: TextFragment, offset: number): TextFragment {
 }
 
 /**
- * Returns the first part of the text that was not understood: it has a word that the parser did not use, or one of the
- * `unused` statements, which could not be converted to flags.
+ * Returns the first part of the text that was not understood, or undefined if there is none. Such a part has a word
+ * that the parser could not use, or a statement that could not be converted to flags (`unused`).
  */
 export function findUnaccounted(sentences: readonly Sentence[], unused: readonly Fact[]): TextFragment | undefined {
   const hasFailure = sentences.some(({ parsed }) =>
@@ -34,11 +34,11 @@ export function findUnaccounted(sentences: readonly Sentence[], unused: readonly
   const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.isAsked);
   for (const [index, sentence] of sentences.entries()) {
     const { facts, gaps, isOpaque } = sentence.parsed;
-    // Reject an unknown sentence between the first statement and the last question, because it belongs to the exercise.
-    // Earlier ones may be titles, and later ones instructions.
+    // Reject a sentence that was not understood at all, if it lies between the first statement about the servers and
+    // the last question. Sentences outside that range are ignored, because they may be titles or instructions.
     if (isOpaque && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
-    // Allow an unparsed noun such as "the crash" if another sentence describes a crash, since the noun only refers to
-    // it.
+    // Find the first word that was not understood. A noun such as "the crash" does not count if the text also describes
+    // a crash, because the noun only refers to that event.
     const gap = gaps.find(({ word }) => word.kind !== "failure" || !hasFailure);
     const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;
     if (offset !== undefined) return partAt(sentence, offset);

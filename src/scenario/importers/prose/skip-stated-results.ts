@@ -1,6 +1,6 @@
 /**
- * Handles step-by-step narratives: `Server 1 starts and votes for itself. Server 2 starts, …`. The simulation computes
- * the outcome of each step, so stated outcomes are dropped.
+ * Handles texts that walk through an election step by step: `Server 1 starts and votes for itself. Server 2 starts, …`.
+ * The results that such a text states are dropped, because the simulation computes them.
  */
 
 import type { Fact } from "./sentence/facts.ts";
@@ -11,8 +11,8 @@ interface WithParseResult {
 }
 
 /**
- * The kinds of parsed statement, other than starts, that are kept in a step-by-step narrative. Others, such as "S2
- * leads", are results and are dropped.
+ * The kinds of statement, besides server starts, that are kept from a step-by-step description of an election.
+ * Statements such as "S2 leads" are dropped, because the simulation computes those results.
  */
 const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "event",
@@ -30,8 +30,9 @@ function startOf({ parsed }: WithParseResult): Fact | undefined {
 }
 
 /**
- * If at least two sentences start named servers, keeps only their starts and other events and drops stated outcomes.
- * Otherwise returns the sentences unchanged.
+ * Removes stated results, such as "S2 becomes the leader", from a step-by-step description of an election. A text
+ * counts as such a description if at least two of its sentences start named servers. Other texts are returned
+ * unchanged.
  */
 export function dropOutcomes<Sentence extends WithParseResult>(sentences: readonly Sentence[]): readonly Sentence[] {
   const begin = sentences.findIndex(startOf);

@@ -1,4 +1,6 @@
-/** Separates the sentences in a text from the list of servers that they surround. */
+/**
+ * Takes a text that contains both a list of servers and ordinary sentences, and separates the sentences from the list.
+ */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
@@ -22,7 +24,10 @@ import { toSimplifiedChinese } from "./to-simplified-chinese.ts";
 
 export const listFactKinds: ReadonlySet<Fact["says"]> = new Set(["zxid", "epoch", "members"]);
 
-/** Returns true if the text is long enough for a sentence or looks like a title, and has no `=`, `|` or tab. */
+/**
+ * Returns true if the text looks like an ordinary sentence or a title. Text with `=`, `|` or a tab is treated as data
+ * instead.
+ */
 export function isProse(text: string): boolean {
   if (/[=|\t]/.test(text)) return false;
   const words = text.trim().split(/\s+/).length;
@@ -39,8 +44,9 @@ function isOutsideList({ text, parsed, general }: Sentence, textHasVotes = false
   // Detect a sentence that does not change the scenario: a general rule, or a remark such as `S1 votes for S2`.
   const isNothing = general !== undefined || (!hasNumbers && !hasUnreadEvent && (hasTalk || names.length === 0));
   if (facts.length === 0 && !isAsked && isNothing) return isProse(text);
-  // A sentence about a leader or an event stays prose even if it repeats data from the list, as in `The SIDs are 1 to
-  // 5, S3 is the leader, and the zxids are in the table below`.
+  // Check whether the sentence names a leader or an event. Such a sentence is not part of the server list, even if it
+  // repeats some of the list's data. Example: `The SIDs are 1 to 5, S3 is the leader, and the zxids are in the table
+  // below`.
   const isStory = facts.some(({ says }) => says === "leader" || says === "event");
   const isAgain = (says: Fact["says"]) =>
     isStory && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
@@ -70,7 +76,10 @@ export function isTableRow(written: string): boolean {
   });
 }
 
-/** Returns a test for whether a fragment of `text` is part of a semicolon-separated table row. */
+/**
+ * Returns a function that checks whether a fragment of `text` lies in a table row whose cells are separated by
+ * semicolons.
+ */
 function semicolonRowTest(text: string): (part: TextFragment) => boolean {
   let line = { from: 0, to: -1, isRow: false };
   return ({ text: part, at }) => {
@@ -86,7 +95,8 @@ function semicolonRowTest(text: string): (part: TextFragment) => boolean {
 }
 
 /**
- * Returns the sentences that are not part of the server list. If a sentence mixes both, returns only its prose clauses.
+ * Returns the sentences of a text that are not part of its server list. If a sentence contains list data too, only its
+ * other clauses are returned.
  */
 export function splitProseFromList(text: string): readonly Sentence[] {
   const isInRow = semicolonRowTest(text);
@@ -105,7 +115,7 @@ export function splitProseFromList(text: string): readonly Sentence[] {
     });
     const from = clauses.lastIndexOf(undefined) + 1;
     const [first] = clauses.slice(from);
-    // Parse the trailing clauses together, because one may depend on another.
+    // Parse the clauses after the list data as one sentence. One clause may refer to another, for example with "it".
     const trailing = first
       ? [
           (whole?.parsed.names.length ? readSpecific : readSentence)({
@@ -119,8 +129,8 @@ export function splitProseFromList(text: string): readonly Sentence[] {
 }
 
 /**
- * Returns the clauses before a sentence's first number if they describe an event, as in "When it crashes, S1 has…". The
- * list parser would otherwise skip them as a title.
+ * Returns the opening clause of a sentence if it describes an event, such as "When it crashes," before "S1 has…".
+ * Without this, the server list parser would skip the clause as a title.
  */
 function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];
@@ -133,8 +143,8 @@ function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
 }
 
 /**
- * Returns the prose around the votes in a sentence: an introduction before them, and a question or a statement about a
- * named server after them.
+ * Handles a sentence that contains votes such as `(1, 8)`. Returns the introduction before the first vote. Also returns
+ * the text after the last vote, if it is a question or starts with a server name.
  */
 function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const votes = [...text.matchAll(votePattern)];

@@ -14,8 +14,8 @@ export interface TextFragment {
 export interface Sentence extends TextFragment {
   readonly parsed: ParsedSentence;
   /**
-   * The statements parsed from a sentence about elections in general ("If the leader fails, …"). They are kept separate
-   * because they do not describe the ensemble to simulate.
+   * Set if the sentence is about elections in general ("If the leader fails, …"). Its statements are then stored here
+   * and not in `parsed`, because they do not describe the ensemble to simulate.
    */
   readonly general?: readonly Fact[];
 }
@@ -48,8 +48,8 @@ export function splitAtBoundaries(text: string, from: number, end: RegExp): read
 }
 
 /**
- * Parses a clause that is known to describe the ensemble to simulate, without checking whether it is a general rule
- * about elections.
+ * Parses a clause as a statement about the ensemble to simulate. Unlike `readSentence`, it never treats the clause as a
+ * general rule about elections.
  */
 export function readSpecific({ text, at }: TextFragment): Sentence {
   const plain = toSimplifiedChinese(text);

@@ -8,8 +8,8 @@ import { matchColumnName, parseCellValue } from "../../values/field-names.ts";
 import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
 
 /**
- * The number of non-empty lines at the start of the input that are searched for a table header. Lines above the header
- * are titles.
+ * A table's header is searched for in this many non-empty lines at the start of the input. Any lines above the header
+ * are treated as titles.
  */
 const maxHeaderSearchLines = 20;
 
@@ -57,14 +57,14 @@ function blanked(text: string): string {
 }
 
 /**
- * Matches a line that starts with the error value of a formula: `#DIV/0!`, `#N/A`, `#NAME?`, `#REF!`, or `####` in a
- * narrow column.
+ * Matches a line that starts with a spreadsheet error such as `#DIV/0!`, `#N/A` or `####`. Such a line is a table row
+ * and not a `#` comment.
  */
 const spreadsheetError = /^\s*(?:#(?:N\/A\b|[A-Z][A-Z/0_]+[!?])|#{3,}[,;\t])/;
 
 /**
- * Reports rows such as `#3,9`, which can be a comment or server number 3.
- * If another row has the same sid, the row is an old value that was commented out.
+ * Returns an error for each table line such as `#3,9`, which could be either a comment or the row of server #3. If
+ * another row already has that sid, the line is taken as a comment and causes no error.
  */
 function findUnclearComments(
   { header, rows }: Table,
@@ -85,8 +85,8 @@ function findUnclearComments(
 }
 
 /**
- * Returns the lines from index `from`, with comment lines blanked. If every line starts with `#`, none is blanked,
- * because `#` is then part of the server names (`#1`, `#2`).
+ * Returns the lines from index `from` on, with each comment line replaced by an empty one. If all lines look like
+ * comments, they are returned unchanged, because `#` is then part of the server names (`#1`, `#2`).
  */
 function withoutComments(lines: readonly string[], from: number): readonly string[] {
   const below = lines.slice(from);
@@ -106,14 +106,18 @@ function startsWithSid(table: Table): boolean {
   return typeof parseCellValue("sid", table.rows[0]?.cells[findSidColumn(table.header)]?.text ?? "") === "number";
 }
 
-/** Returns true if the row heads a table with one server per column: an empty cell or a sid label, followed by sids. */
+/**
+ * Returns true if the row is the header of a table that has one server per column. Its first cell is empty or a label
+ * such as "sid", and all other cells are sids.
+ */
 function areSids({ cells: [first, ...others] }: Row): boolean {
   const isName = first?.text === "" || matchColumnName(first?.text ?? "")?.column === "sid";
   return isName && others.length > 1 && others.every(({ text }) => typeof parseCellValue("sid", text) === "number");
 }
 
 /**
- * Adds the empty corner cell to a space-separated row that starts with a sid, since spaces cannot show an empty cell.
+ * Inserts an empty first cell if the row starts with a sid. A table with one server per column has an empty top-left
+ * cell, which is lost when the row is split at spaces.
  */
 function withCornerCell(row: Row): Row {
   const { cells, line } = row;
@@ -123,7 +127,8 @@ function withCornerCell(row: Row): Row {
 }
 
 /**
- * Returns true if every row starts with a field name and has `length` cells. This rules out sentences split at spaces.
+ * Returns true if every row starts with a field name such as "zxid" and has `length` cells. This distinguishes a
+ * space-separated table from ordinary sentences.
  */
 function areFields(rows: readonly Row[], length: number): boolean {
   const written = rows.filter(({ cells }) => cells.length > 0);
@@ -163,7 +168,7 @@ function readOneCellPerLine(lines: readonly string[]): Table | undefined {
       return { cells: own, line: own[0]?.line ?? 1, isSeparated: true };
     });
     const [header, ...servers] = rows;
-    // If the next cell is also a column name, the header is longer than `count`.
+    // If the cell after the first `count` cells is also a column name, the table has more than `count` columns.
     if (matchColumnName(cells[count]?.text ?? "")) continue;
     const isServer = (row: Row) => header && startsWithSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };

@@ -29,7 +29,8 @@ export interface Table {
 }
 
 /**
- * The meaning of each column. Undefined if the column is unknown, or if another one is a better match for its field.
+ * The meaning of each column of a server table, such as "sid" or "zxid". An item is undefined if the column's name is
+ * unknown, or if another column supplies the same field.
  */
 type Columns = readonly (Column | undefined)[];
 
@@ -58,7 +59,7 @@ export function tableToDescription(written: Table, file: string): Description {
     const isAgain = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
     if (isAgain) report(cell, ["givenTwice", quote(cell.text)]);
     const known = matchColumnName(cell.text)?.column;
-    // Skip a known column without a notice if a better-matching column supplies the same field.
+    // Continue if this column needs no warning: it has no name, it is used, or another column supplies the same field.
     if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
     const fault = known ? undefined : unknownNameErrorCode("field", cell.text, columnFields);
     if (fault?.[0] === "unknownNear") report(cell, fault);
@@ -69,14 +70,16 @@ export function tableToDescription(written: Table, file: string): Description {
   const rows = serverRows(table, columns, report).flatMap((row) => expandSidRange(row, columns.indexOf("sid")));
   const isUsed = columns.map((_, at) => rows.some(({ cells }) => (cells[at]?.text ?? "") !== ""));
   const parsed = rows.map(({ cells }) => {
-    // Find a value in a column that has no name. Only the first column may be unnamed, because it may hold row numbers.
+    // Find a cell with a value but no column name above it, which is an error. The first column is exempt, because it
+    // may hold row numbers.
     const spare = cells.find(({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "");
     if (spare) report(spare, unexpectedCellError(spare));
     return buildServerFromFields(
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
         if (!column || (text === "" && !isRequiredCell(column, isUsed[at]))) return [];
-        // An empty epoch cell may come from merged cells. Pass null so that it is reported rather than defaulted.
+        // Pass an empty epoch cell as null, so that validation reports it. The cell may be empty only because
+        // spreadsheet cells were merged, so the default epoch could be wrong.
         return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
       }),
     );
@@ -101,7 +104,8 @@ export function tableToDescription(written: Table, file: string): Description {
       const cell = (row ?? header).cells[at] ?? (row ?? header).cells[0];
       const place = { file, line: cell?.line ?? header.line, column: cell?.column ?? 1 };
       if (!row) return { ...place, ...pathToLocation(path) };
-      // Name the column in the error. Errors about a sid already mention the sid.
+      // Add the column's name to the error location. This is not needed for the sid column, because those errors
+      // already mention the sid.
       const { text = "" } = header.cells[at] ?? {};
       return text === "" || columns[at] === "sid" ? place : { ...place, path: text };
     },
@@ -116,8 +120,8 @@ function mayBeZxids({ header, rows }: Table, at: number): boolean {
 }
 
 /**
- * For a table with two identifier columns, returns the servers whose name suggests a different sid than the sid column,
- * such as `zk1` with myid 3. Returns undefined if there are none.
+ * Handles a table that has both a name column and a sid column. Returns the servers whose name suggests a different
+ * sid, such as `zk1` with myid 3. Returns undefined if there are none.
  */
 function findMismatchedNames(header: Row, rows: readonly Row[], sidAt: number): NamedServer[] | undefined {
   const at = header.cells.findIndex(({ text }, index) => index !== sidAt && matchColumnName(text)?.column === "sid");
@@ -146,8 +150,9 @@ function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
 }
 
 /**
- * Returns the table's columns without the unusable ones: a yes/no status column with a cell that cannot be parsed, and
- * a zxid counter column that has no epoch column or duplicates a zxid column.
+ * Returns the table's columns, with undefined in place of those that cannot be used. A yes/no column is unusable if one
+ * of its cells cannot be parsed. A zxid counter column is usable only if the table has an epoch column and no zxid
+ * column.
  */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const isHalf = columns.includes("epoch") && !columns.includes("zxid");
@@ -155,7 +160,8 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
     if (column === "counter") return isHalf ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
-    // In an "is up" column where other cells explicitly say no, an empty cell is ambiguous.
+    // An empty cell in an "is up" column normally means no. If other cells say "no" explicitly, the meaning of the
+    // empty cell is unclear, so the column is not used.
     const isOpen =
       column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
     return !isOpen && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
@@ -165,7 +171,10 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
 /** Matches the labels of a spreadsheet's summary row. */
 const summary = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總計|合計|小计|平均)[:：]?$/i;
 
-/** Returns the rows that describe servers. Reports a second table, and settings written below the table. */
+/**
+ * Returns the table rows that describe servers. Reports an error if a second table follows, or a setting such as
+ * `leader: 3`.
+ */
 function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, fault: ErrorCode) => void): readonly Row[] {
   const sid = columns.indexOf("sid");
   const second = rows.findIndex(({ cells }) => matchColumnName(cells[sid]?.text ?? "")?.column === "sid");
@@ -174,7 +183,8 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
   return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
     if (row.cells.some(({ text }) => summary.test(text))) return false;
     if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
-    // Skip prose below the table, but report a line like `leader: 3`, which the user expects to take effect.
+    // Ignore ordinary text below the table. A line such as `leader: 3` is reported as an error instead, because the
+    // user would expect it to have an effect.
     const [first] = row.cells;
     if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, unexpectedCellError(first));
     return false;

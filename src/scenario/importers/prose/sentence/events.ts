@@ -8,7 +8,8 @@ import { finishSubject, hasUnparsedSubject, isNamed } from "./subject.ts";
 import type { Token } from "./tokenize.ts";
 
 /**
- * Records an event for the subject, or for the servers named after the verb: `S3 crashes`, `挂了2台`, `the loss of S3`.
+ * Handles a word for an event, such as "crashes" or "restarts", and records which servers it affects. They are the
+ * sentence's subject (`S3 crashes`), or they follow the word (`the loss of S3`, `挂了2台`).
  */
 export function readEvent(state: ParserState, event: ServerEventKind): void {
   const order = orderOfEvent(state);
@@ -44,7 +45,8 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     }
   }
   if ((!who && state.asksHere) || (who === subject && hasUnparsedSubject(state))) state.refuse();
-  // A single word, such as "down" in `S3, down`, is part of a server list and not an event.
+  // Record the event, unless the whole clause is one word. A lone "down", as in `S3, down`, is a status in a server
+  // list.
   else if (who || state.words.length > 1) {
     const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
     const each: readonly ServerReference[] =
@@ -55,9 +57,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   state.hasPredicate = true;
 }
 
-/**
- * Returns what the words around the current event ("first", "then", "after") say about its order among the events.
- */
+/** Reads the words around an event that show its place in the order of events, such as "first", "then" or "after". */
 function orderOfEvent(
   state: ParserState,
 ): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
@@ -79,7 +79,8 @@ export function readLoss(state: ParserState): void {
   while (state.words[state.at]?.kind === "it") state.at++;
   const isLeader = state.words.slice(state.at, state.at + 3).some(({ kind }) => kind === "leader");
   if (!parseServerReference(state.words, state.at) && !isLeader) {
-    // Reject a named server that loses something other than a server, as in `S3 loses its rack`.
+    // No server follows the word "loses". Reject a sentence such as `S3 loses its rack`, because its effect on S3 is
+    // unknown.
     if (isNamed(state.subject)) state.refuse();
     return;
   }

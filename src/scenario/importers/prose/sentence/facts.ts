@@ -21,7 +21,10 @@ export type Fact = FactPosition &
     | { readonly says: "members"; readonly sids: readonly number[] }
     | { readonly says: "zxid"; readonly of: readonly number[]; readonly values: readonly number[] }
     | { readonly says: "epoch"; readonly of: readonly number[]; readonly values: readonly number[] }
-    /** Names a leader. `isOutcome`: the text presents it as the result of the election, not as the initial leader. */
+    /**
+     * States that server `sid` is the leader. `isOutcome` is set if the text gives this as the result of the election
+     * ("S3 wins") and not as the initial state.
+     */
     | { readonly says: "leader"; readonly sid: number; readonly isOutcome?: true }
     | { readonly says: "observers"; readonly sids: readonly number[] }
     | {
@@ -29,7 +32,10 @@ export type Fact = FactPosition &
         readonly event: ServerEventKind;
         readonly who: ServerReference;
         readonly isTogether?: true;
-        /** True if the sentence marks the event as additional to an earlier one, with "then", "too" or "again". */
+        /**
+         * True if the sentence says "then", "too" or "again", which shows that this is a new event and not an earlier
+         * one mentioned twice.
+         */
         readonly isFurther?: boolean;
         /**
          * True if the event is in a clause such as "after it crashes", which may repeat an event that was already
@@ -40,8 +46,8 @@ export type Fact = FactPosition &
         readonly when?: "first" | "last";
       }
     /**
-     * States that servers start. `when` is their position among all starts; "later" means after some servers, not
-     * necessarily all. `inOrder` means that they start one at a time.
+     * States that servers start. `inOrder` is set if they start one at a time. `when` says whether they start first,
+     * last or "later", which means after at least some other servers.
      */
     | {
         readonly says: "start";
@@ -57,8 +63,8 @@ export type Fact = FactPosition &
     /** A statement about which server has newer data, without any numbers. */
     | { readonly says: "data"; readonly isEqual?: boolean }
     /**
-     * States that the network is partitioned. If only one side is given, all other servers form the second. `isLink`
-     * means that only the connection between the two sides is cut.
+     * States that the network is partitioned. If `sides` has only one side, all other servers form the second side. If
+     * `isLink` is set, the two sides only lose contact with each other, and both still reach the remaining servers.
      */
     | {
         readonly says: "split";
@@ -68,8 +74,8 @@ export type Fact = FactPosition &
       }
     | { readonly says: "heal" }
     /**
-     * A statement that could affect the election but cannot be converted to a scenario, so the input is rejected.
-     * `isRecognized` is true if the tokenizer knows its words.
+     * A statement that may affect the election but cannot be simulated, so the input is rejected. `isRecognized` is
+     * false if the reason is that its words are unknown.
      */
     | { readonly says: "unsupported"; readonly isRecognized: boolean }
   );

@@ -1,14 +1,15 @@
 /**
- * Checks a parsed sentence for words that could change the election but that the parser did not use: events, numbers,
- * negations and words such as "before". These checks can only cause a sentence to be rejected. They never add meaning
- * to it.
+ * Finds important words that the sentence parser skipped: events, numbers, negations and words such as "before". A
+ * sentence with such a word is rejected, because ignoring the word could change the election.
  */
 import type { Token, TokenKind } from "./tokenize.ts";
 
 /** Records which words of a sentence the parser used, and for what. All numbers are indexes into `words`. */
 export interface WordUsage {
   readonly words: readonly Token[];
-  /** The indexes of the words that the sentence parser used in a statement, or that it knows to have no effect. */
+  /**
+   * The indexes of the words that the sentence parser has understood, including words that it knows to have no effect.
+   */
   readonly consumed: ReadonlySet<number>;
   /** The indexes of the words that produced a scenario step: a start, crash, restart, pause or partition. */
   readonly actions: readonly number[];
@@ -22,8 +23,8 @@ export interface WordUsage {
 export interface UnparsedWord {
   readonly word: Token;
   /**
-   * True if the unparsed word is in a clause with no event, zxid or epoch. In a step-by-step narrative such a clause
-   * only comments on the votes, so it can be ignored.
+   * True if the word's clause mentions no event, zxid or epoch. If the text walks through an election step by step,
+   * such a clause only comments on the votes and is ignored.
    */
   readonly isComment: boolean;
 }
@@ -34,8 +35,8 @@ const events: ReadonlySet<TokenKind> = new Set<TokenKind>([
 ]);
 
 /**
- * Matches words that the tokenizer does not know but that are safe to ignore, such as "currently". Any other unknown
- * word might change the meaning of a clause: "rarely", "neighbour", "以外".
+ * Matches words that have no token kind but are safe to ignore, such as "currently". All other unknown words, such as
+ * "rarely" or "neighbour", might change a clause's meaning.
  */
 const neutralWords = new RegExp(
   [
@@ -56,8 +57,8 @@ const neutralWords = new RegExp(
 const reorderingWords = /^(?:until|till|earlier|previously|prior|beforehand|ago|unless|instead|twice|thrice)$/;
 
 /**
- * Matches "or" and "one of", which leave open which servers are meant. The sentence parser would wrongly take all of
- * them.
+ * Matches "or" and "one of". A sentence such as "S1 or S2 crashes" must be rejected, because the parser would crash
+ * both servers.
  */
 const alternativeWords = /^(?:or|one of)$/;
 
@@ -66,8 +67,8 @@ const isBoundary = (word: Token) =>
   isClausePunctuation(word) || word.kind === "joint" || (word.kind === "and" && word.text === "and");
 
 /**
- * Returns the index range (end exclusive) of the words around `index`, up to the nearest word on each side for which
- * `isEnd` is true.
+ * Returns the range [start, end) of the words around the word at `index`. The range extends in both directions and
+ * stops before the first word for which `isEnd` is true.
  */
 function rangeAround(
   words: readonly Token[],
@@ -84,8 +85,8 @@ export function clauseAround(words: readonly Token[], index: number): readonly T
 }
 
 /**
- * Returns true if the word at `index` is in a question or a remark about votes. A server named there does not change
- * the scenario.
+ * Returns true if the word at `index` is in a question or in a remark about voting, such as "S1 votes for S2". Naming a
+ * server in such a place does not change the scenario.
  */
 export function isInRemark(words: readonly Token[], index: number): boolean {
   // A number before ")" after a word about voting is part of a vote, as in "they vote (1, 8) and (2, 9)".
@@ -95,8 +96,9 @@ export function isInRemark(words: readonly Token[], index: number): boolean {
 }
 
 /**
- * Returns true if the word at `index`, such as "after" in "A after B", means that events happen in a different order
- * than the sentence lists them. Steps always run in the order of the text.
+ * Returns true if the word at `index` shows that events happen in a different order than they are written. An example
+ * is "after" in "S1 crashes after S2 restarts". Such a sentence is rejected, because steps are always simulated in the
+ * written order.
  */
 function contradictsTextOrder({ words, actions }: WordUsage, index: number): boolean {
   const { text = "" } = words[index] ?? {};
@@ -113,7 +115,8 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   }
   if (!/^(?:after|once|when|because|since|if|while)$/.test(text)) return false;
   if (text === "while" && words[index - 1]?.text === "a") return false;
-  // In "A after B", B happens first. In "A, and after B, C", the order of the text is right.
+  // Check where "after" or a similar word stands. In "A after B", B happens first, which contradicts the written order.
+  // In "A, and after B, C", the events are written in the order in which they happen.
   const [start] = rangeAround(words, index, isBoundary);
   const previous = words[index - 1];
   const [, end] = rangeAround(words, index, isClausePunctuation);
@@ -122,15 +125,18 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
 }
 
 /**
- * Returns a predicate that is true for the words of `text` that the tokenizer does not know and that are not safe to
- * ignore.
+ * Returns a function that checks whether a token of `text` is an unknown word. Harmless words such as "currently" do
+ * not count as unknown.
  */
 function unknownWordTest(text: string): (word: Token) => boolean {
   const withoutNeutral = text.toLowerCase().replace(neutralWords, (found) => " ".repeat(found.length));
   return ({ kind, at }) => kind === "word" && withoutNeutral[at] !== " ";
 }
 
-/** Returns whether a sentence has unknown words and nothing that shows what it is about: "The power goes out". */
+/**
+ * Returns true if a sentence has unknown words and no word about elections or servers' data. An example is "The power
+ * goes out".
+ */
 export function isOpaque(text: string, words: readonly Token[]): boolean {
   const hasTopic = words.some(({ kind }) => /^(?:talk|elected|work|ask|data|up|zxid|epoch|sid|label)$/.test(kind));
   return !hasTopic && !/\b(?:data|history)\b|数据/i.test(text) && words.some(unknownWordTest(text));

@@ -21,13 +21,16 @@ export interface ParsedSentence {
   readonly hasUnreadEvent: boolean;
   /** The words of the sentence that could change the election and that the parser did not use. */
   readonly gaps: readonly UnparsedWord[];
-  /** True if nothing in the sentence was understood, so it may describe an event in unknown words. */
+  /**
+   * True if the parser understood nothing in the sentence. Such a sentence might describe an event in words that the
+   * parser does not know.
+   */
   readonly isOpaque: boolean;
   /** True if the sentence contains numbers whose meaning is unknown. */
   readonly hasNumbers: boolean;
   /** The sids of the servers that the sentence names. */
   readonly names: readonly number[];
-  /** True if the sentence mentions votes or the roles that result from them. */
+  /** True if the sentence mentions voting, a leader or a follower. */
   readonly hasTalk: boolean;
 }
 
@@ -77,7 +80,10 @@ function readNextWord(state: ParserState): void {
   tokenHandlers[word.kind]?.(state, word);
 }
 
-/** Detects a later clause whose verb is not in the lexicon: `S3 is the leader and explodes`, `服务器3是leader，炸了`. */
+/**
+ * Returns true if a clause after the first has a verb that the parser does not know, as in `S3 is the leader and
+ * explodes` or `服务器3是leader，炸了`.
+ */
 function hasUnknownVerb(words: readonly Token[]): boolean {
   const isEnd = ({ kind, text }: Token) =>
     kind === "and" || kind === "joint" || (kind === "sign" && /[,;:]/.test(text));

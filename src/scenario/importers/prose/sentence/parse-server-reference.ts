@@ -1,7 +1,10 @@
 /** Parses references to servers in a sentence: `servers 2, 3 and 5`, `3号和5号`, `S1 to S4`, `2 of them`. */
 import type { Token } from "./tokenize.ts";
 
-/** The servers that a phrase refers to: by sid, by role or pronoun, or only by their number. */
+/**
+ * The servers that a phrase in a sentence refers to. The phrase can give sids ("S1 and S2"), a role or pronoun ("the
+ * leader", "it"), or just a count ("two servers").
+ */
 export interface ServerReference {
   readonly sids: readonly number[];
   /**
@@ -13,8 +16,8 @@ export interface ServerReference {
   /** True if the phrase counts only part of the ensemble (`2 followers`), so the number is not the ensemble's size. */
   readonly isPart?: boolean;
   /**
-   * The number of sids before the last "and" in a list. It is 2 in `1, 2 and 3, 4, 5`, and divides such a list into the
-   * two sides of a partition.
+   * How many sids come before the last "and" in a list of servers. It is used to split a list into the two sides of a
+   * partition: in `1, 2 and 3, 4, 5`, the first side has 2 sids.
    */
   readonly before?: number;
 }
@@ -93,7 +96,8 @@ export function parseServerReference(words: readonly Token[], from: number): Fou
     return { found: { sids: [], any: first.value, ...(isPart && { isPart }) }, next };
   }
   const { found: sids, next, before } = parseNumberList(words, from);
-  // Include a trailing noun in the reference: `SID为3的服务器`, `3和5所在的机器`.
+  // If a noun for "server" follows the sids, consume that noun too. Example: 服务器 in `SID为3的服务器` ("the server with sid
+  // 3").
   const end = words.slice(next, next + 4).findIndex(({ kind }) => kind === "kind");
   const isAttached = end !== -1 && words.slice(next, next + end).every(({ text }) => /^(?:的|所在|id)$/.test(text));
   return { found: { sids, ...(before !== undefined && { before }) }, next: isAttached ? next + end + 1 : next };

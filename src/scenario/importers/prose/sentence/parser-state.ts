@@ -18,18 +18,22 @@ export class ParserState {
   hasNumbers = false;
   subject: ServerReference | undefined;
   /**
-   * True once the sentence has said something about its current subject, so the next server name starts a new subject.
+   * True once the parser has read a statement about the current subject, such as "crashes" after "S3". The next server
+   * name then starts a new subject.
    */
   hasPredicate = false;
   /** True after a negation such as "not", until a verb uses it or the clause ends. */
   isNot = false;
   /**
-   * The meaning of the next list of servers in the sentence: the observers (after "observers are"), or the start order.
+   * Set if the parser expects a list of servers next, and says what that list means. After "the observers are", it
+   * lists the observers. "order" means that it gives the start order.
    */
   awaits: "observers" | "order" | undefined;
   /** True if the current clause is a question, so it states nothing about the servers. */
   asksHere = false;
-  /** True if a word about voting or routine work has followed the current subject. */
+  /**
+   * True if the current subject is followed by a word that does not change the scenario, such as "votes" or "syncs".
+   */
   hasTalk = false;
   /** True if the parser has read "then" and no event has followed it yet. */
   isThen = false;
@@ -39,11 +43,14 @@ export class ParserState {
   lastField: "zxid" | "epoch" | undefined;
   /** The offset in the sentence at which the current subject begins. */
   subjectFrom = 0;
-  /** The offset of the first unknown word since the previous subject ended. */
+  /** The offset in the sentence of the first unknown word near the current subject, or undefined if there is none. */
   unknownFrom: number | undefined;
-  /** The index of the first token of the word or server reference that the parser is handling. */
+  /**
+   * The index of the token that the parser is currently handling. For a phrase of several tokens, this is the first
+   * one.
+   */
   trigger = 0;
-  /** The index of the token of the latest negation. */
+  /** The token index of the most recent negation, such as "not". */
   notAt = 0;
   /** The indexes of the tokens that name the sentence's current subject. */
   subjectWords: number[] = [];
@@ -60,15 +67,15 @@ export class ParserState {
     this.isQuestion = isQuestion;
   }
 
-  /** Records a parsed statement, and marks the subject and the tokens just read as used. */
+  /** Records a parsed statement. The tokens just read and the tokens of the subject are marked as understood. */
   add(content: Content): void {
     this.consume();
     this.addAboutSubject(content, this.trigger);
   }
 
   /**
-   * Records a parsed statement, and marks only the subject's tokens as used. `origin` is the index of the token that
-   * produced the statement.
+   * Records a parsed statement, and marks only the tokens of the sentence's subject as understood. `origin` is the
+   * index of the token that produced the statement.
    */
   addAboutSubject(content: Content, origin = this.subjectWords[0] ?? this.trigger - 1): void {
     const isAboutOthers = (content.says === "zxid" || content.says === "epoch") && content.of.length === 0;
@@ -91,7 +98,9 @@ export class ParserState {
     this.addPredicate({ says: "unsupported", isRecognized: false });
   }
 
-  /** Marks the tokens just read as used, so that they are not reported as not understood. */
+  /**
+   * Marks the tokens just read as understood. Important words that are never marked cause the sentence to be rejected.
+   */
   consume(): void {
     for (let at = this.trigger; at < this.at; at++) this.consumed.add(at);
   }
@@ -100,7 +109,10 @@ export class ParserState {
     for (const at of this.subjectWords) this.consumed.add(at);
   }
 
-  /** Marks the pending "not" as used and clears it. Call this only after applying the negation. */
+  /**
+   * Marks the most recent "not" as understood, and resets `isNot`. Call this only after the negation has been taken
+   * into account.
+   */
   consumeNot(): void {
     if (this.isNot) this.consumed.add(this.notAt);
     this.isNot = false;

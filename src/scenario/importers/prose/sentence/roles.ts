@@ -9,10 +9,11 @@ import { setSubjectByRole } from "./subject.ts";
 export function readLeader(state: ParserState): void {
   const before = state.words[state.at - 2];
   const preceding = state.words.slice(0, state.at - 1).filter(({ kind }) => kind !== "fill");
-  // Skip "leader" after "elected", which already recorded it: `S3 is elected as the leader, S1 and S2 follow`.
+  // Skip the word "leader" if it follows "elected", as in `S3 is elected as the leader`. The handler for "elected" has
+  // already recorded the leader.
   if (preceding.findLast(({ kind }) => kind !== "is")?.kind === "elected" && state.hasPredicate) return;
-  // Detect "is the leader" as a second verb of the same subject: `S3 wins the election and is the leader, S1 and S2
-  // follow`.
+  // Detect "is the leader" after another statement about the same server, as in `S3 wins the election and is the
+  // leader`.
   const own = preceding.slice(preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1);
   const isIt = state.subject?.meant === "it";
   const [one, ...more] = isIt ? [preceding.findLast(isServerNameToken)?.value] : (state.subject?.sids ?? []);
@@ -69,9 +70,13 @@ export function readObserver(state: ParserState): void {
   else state.awaits = "observers";
 }
 
-/** Handles the word "follower": either a remark about named servers, or a new subject (`the followers crash`). */
+/**
+ * Handles the word "follower". After named servers (`S1 is a follower`), it changes nothing. Otherwise the followers
+ * become the sentence's subject (`the followers crash`).
+ */
 export function readFollower(state: ParserState): void {
-  // "S3 crashes, and a follower too" introduces another server.
+  // Detect a sentence such as "S3 crashes, and a follower too". There, "a follower" is a second server and does not
+  // describe S3.
   const isAnother =
     state.hasPredicate &&
     clauseAround(state.words, state.trigger).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&

@@ -10,7 +10,8 @@ import type { Token } from "./tokenize.ts";
 export function readStart(state: ParserState): void {
   const { subject } = state;
   if (state.asksHere) {
-    // In a question such as "Who leads after startup?", the word for starting adds no step.
+    // In a question such as "Who leads after startup?", the word "startup" does not describe an event, so mark it as
+    // understood.
     if (!isSpecific(subject)) state.consume();
     return;
   }
@@ -22,7 +23,8 @@ export function readStart(state: ParserState): void {
     (subject?.meant === "it" && state.isNear("inTurn")) ||
     state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
   ) {
-    // The start order is stated elsewhere in the sentence.
+    // Add no statement for this word. Another part of the sentence gives the start order and already covers these
+    // servers.
     state.consume();
   } else {
     const isLate =
@@ -40,7 +42,8 @@ export function readStart(state: ParserState): void {
           ? "first"
           : undefined;
     const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
-    // If servers follow the verb, as in `3 servers: start 1, then 2`, finish the earlier subject first.
+    // If servers are named after the verb, as in `3 servers: start 1, then 2`, they are the ones that start. Close the
+    // previous subject ("3 servers") first.
     if (following) finishSubject(state);
     const who = following?.found ?? subject;
     state.at = following?.next ?? state.at;
@@ -52,7 +55,8 @@ export function readStart(state: ParserState): void {
       )
     )
       state.consume();
-    // In "5 servers, start …", the count is not the subject of the verb.
+    // Detect a sentence such as "5 servers, start …", in which a count comes before the verb and other numbers follow
+    // it. The count is then not what starts.
     const isCountOnly =
       who === subject &&
       clauseAround(state.words, state.trigger).some(
@@ -85,7 +89,8 @@ export function readStartOrder(state: ParserState): void {
     state.refuse();
     return;
   }
-  // Here the order applies to crashes, restarts or pauses rather than starts: `5号和4号先后宕机` ("5 and 4 crash in turn").
+  // If the phrase is about crashes, restarts or pauses, it gives no start order. Example: `5号和4号先后宕机` ("5 and 4 crash
+  // in turn").
   if (subject && (state.isNear("down") || state.isNear("back") || state.isNear("pause"))) {
     if (subject.sids.length > 1) state.consume();
     return;
@@ -112,7 +117,7 @@ export function readStartOrder(state: ParserState): void {
   state.hasPredicate = true;
 }
 
-/** Adds "first", "later" or "last" to the start that was just parsed, as in `S3 starts last`. */
+/** Marks the most recently parsed start statement as happening "first", "later" or "last", as in `S3 starts last`. */
 export function markLastStart(state: ParserState, when: "first" | "later" | "last"): void {
   const last = state.facts.at(-1);
   const isNext = state.words[state.at - 2]?.text === ",";

@@ -6,7 +6,8 @@ import { actionFacts, type ParserState } from "./parser-state.ts";
 import type { TokenKind } from "./tokenize.ts";
 
 /**
- * The token kinds that can appear between a sentence's subject and a later verb without introducing another subject.
+ * The kinds of token that may stand between a sentence's subject and its verb, such as "and" or "also". Any other token
+ * there may name a different subject.
  */
 const connecting: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
@@ -22,7 +23,8 @@ export const isNamed = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.meant === "leader");
 
 /**
- * Parses a server reference at the current token. A bare number counts only if the context shows that it is a server.
+ * Parses a reference to servers, such as "S1 and S2", at the parser's current position. A plain number is accepted only
+ * if the surrounding words show that it means a server, as in "3 crashes".
  */
 export function findReferenceAtCursor(state: ParserState) {
   const found = parseServerReference(state.words, state.at);
@@ -57,8 +59,8 @@ export function findReferenceAtCursor(state: ParserState) {
 }
 
 /**
- * Handles a reference to servers that ends before token `next`. It starts a new subject, extends the current one, or
- * completes a statement such as `the leader is S3`.
+ * Handles a phrase that names servers. Usually those servers become the sentence's subject, or are added to it. They
+ * can also complete a statement, as in `the leader is S3`. `next` is the index of the token after the phrase.
  */
 export function readServerReference(state: ParserState, who: ServerReference, next: number): void {
   const from = state.at;
@@ -66,7 +68,8 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
   const before = state.words[state.at - 1];
   const isJoined = before?.kind === "and" || (before?.kind === "sign" && before.text === ",");
   state.at = next;
-  // In `the rack of server 3`, the subject remains the rack, which may hold other servers too.
+  // In `the rack of server 3`, do not make server 3 the subject. The sentence is about the rack, which may hold other
+  // servers too.
   if (state.subject?.meant === "network" && !state.hasPredicate && before?.text === "of") return;
   if (state.subject?.meant === "newLeader" && !state.hasPredicate && !state.asksHere && who.sids.length === 1) {
     // The server is named as the election's result, as in `The winner is S3`.
@@ -88,8 +91,8 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     who.sids.length > 0
   ) {
     const [sid = 0] = who.sids;
-    // Take only the first sid, because more servers may follow: `leader S3 and S1 crash`, `the leader is S3 and S1
-    // crashes`.
+    // Only the first server after the word "leader" is the leader, so continue parsing right after it. In `the leader
+    // is S3 and S1 crashes`, S1 belongs to the next statement.
     state.at = from + 1;
     if (!state.asksHere) state.add({ says: "leader", sid });
     if (before?.kind === "is") state.hasPredicate = true;
@@ -105,8 +108,8 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     state.subject = { ...state.subject, sids: [...new Set([...state.subject.sids, ...who.sids])] };
     return;
   } else if (state.subject && !state.hasPredicate && !isOrderAt(state, next)) {
-    // A count next to a list of that many servers defines the ensemble: `3 servers: 1, 2 and 4`, or `S1, S2 and S4,
-    // three servers`.
+    // Detect a count next to a list of that many servers, as in `3 servers: 1, 2 and 4`. Such a list gives the members
+    // of the ensemble.
     const { subject } = state;
     if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
       state.addPredicate({ says: "members", sids: who.sids });
@@ -122,14 +125,17 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
   state.subject = who;
 }
 
-/** Returns true if the list that ends before token `next` is marked as an order, as in `3、1、2 的顺序`. */
+/**
+ * Returns true if a list of servers is followed by a word for "order", as in `3、1、2 的顺序`. `next` is the index of the
+ * token after the list.
+ */
 function isOrderAt(state: ParserState, next: number): boolean {
   return state.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
 }
 
 /**
- * Finishes the sentence's current subject before the next one begins, and records what is only implied for it, such
- * as the crash of S3 in `S5 crashes, then S3`.
+ * Ends the sentence's current subject, and records any statement that is only implied for it. For example, `S5 crashes,
+ * then S3` implies that S3 crashes.
  */
 export function finishSubject(state: ParserState): void {
   const { subject } = state;
@@ -150,12 +156,14 @@ export function finishSubject(state: ParserState): void {
     state.addAboutSubject({ says: "start", who: subject });
   else if (isOpen && (state.unknownFrom !== undefined || state.isAlso || last?.says === "event"))
     state.addAboutSubject({ says: "unsupported", isRecognized: false });
-  // Reject a group of servers that has no verb of its own, as in "S1 crashes, then the rest".
+  // Detect a group such as "the rest" that has no verb of its own, as in "S1 crashes, then the rest". Such a sentence
+  // is rejected.
   const isGroup =
     /^(?:followers|others|all|newLeader)$/.test(subject?.meant ?? "") && !state.hasPredicate && !state.hasTalk;
   if (isGroup && isSame && !state.asksHere && last !== undefined && actionFacts.has(last.says))
     state.addAboutSubject({ says: "unsupported", isRecognized: true });
-  // Read "Who wins among S1 and S2?" as a statement that only S1 and S2 are up, which is checked later.
+  // Treat "Who wins among S1 and S2?" as a statement that only S1 and S2 are running. That statement is later checked
+  // against the crashes in the text.
   const opener = state.words[(state.subjectWords[0] ?? 0) - 1]?.text ?? "";
   const isAmong = /^(?:among|between|of)$/.test(opener) || state.words[(lastWord ?? -2) + 1]?.text === "中";
   if (
@@ -166,7 +174,8 @@ export function finishSubject(state: ParserState): void {
     !state.facts.some((fact) => fact.end > state.subjectFrom)
   )
     state.addAboutSubject({ says: "up", who: subject });
-  // Without a subject, keep the unknown words: they may apply to the next server, as in `a fire destroys S3`.
+  // Forget the unknown words only if they had a subject. Otherwise they may be about the next server named, as in `a
+  // fire destroys S3`.
   if (subject !== undefined) state.unknownFrom = undefined;
   state.subject = undefined;
   state.subjectWords = [];
@@ -175,22 +184,23 @@ export function finishSubject(state: ParserState): void {
   state.isAlso = false;
 }
 
-/** Returns true if the subject is followed by unknown words instead of a known predicate. */
+/** Returns true if the sentence's subject is followed by words that the parser does not know, as in `S3 explodes`. */
 export function hasUnknownPredicate(state: ParserState): boolean {
   const isUnknown = state.unknownFrom !== undefined && state.unknownFrom > state.subjectFrom;
   return isUnknown && isSpecific(state.subject) && !state.hasPredicate && !state.hasTalk && !state.asksHere;
 }
 
 /**
- * Returns true if the words before the current verb name servers other than the parsed subject: "and another node
- * crashes".
+ * Returns true if the current verb seems to have its own subject that the parser did not recognize. In "S3 crashes and
+ * another node restarts", the verb "restarts" must not be applied to S3.
  */
 export function hasUnparsedSubject(state: ParserState): boolean {
   const { subject, words, trigger } = state;
   if (subject?.any !== undefined) return false;
   const before = clauseAround(words, trigger).filter((word) => words.indexOf(word) < trigger);
   const has = (...kinds: readonly TokenKind[]) => before.some(({ kind }) => kinds.includes(kind));
-  // "A follower" and "half of the followers" are not all followers.
+  // The parser reads "follower" as all followers. Detect phrases that mean only some of them, such as "a follower" or
+  // "half of the followers".
   if (subject?.meant === "followers")
     return (
       has("unit", "talk") ||
@@ -206,7 +216,8 @@ export function hasUnparsedSubject(state: ParserState): boolean {
 }
 
 /**
- * Makes a role or pronoun, such as "the leader" or "it", the subject. After "and", it joins the servers already named.
+ * Makes a role or pronoun, such as "the leader" or "it", the sentence's subject. After "and", as in "S1 and the
+ * leader", it is added to the current subject instead.
  */
 export function setSubjectByRole(
   state: ParserState,

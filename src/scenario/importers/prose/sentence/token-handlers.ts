@@ -10,7 +10,10 @@ import { finishSubject, hasUnknownPredicate, isSpecific, setSubjectByRole } from
 import type { Token, TokenKind } from "./tokenize.ts";
 import { readBareNumber, readFieldValue } from "./values.ts";
 
-/** Matches the nouns that make "all" mean the whole ensemble, not just the servers mentioned last. */
+/**
+ * Matches nouns such as "servers" and "cluster". With one of these, "all" means the whole ensemble and not just the
+ * servers mentioned last.
+ */
 const ensembleNouns = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
 
 /** The function that the sentence parser calls for each kind of token. Tokens of other kinds are skipped. */
@@ -26,7 +29,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
     if (!state.subject || state.hasPredicate) setSubjectByRole(state, "others");
   },
   all: (state) => {
-    // "All" starts a new subject in `S3 leads, all servers restart`, but not in `S3 and S5 fail, both restart`.
+    // Decide whether "all" or "both" refers to the whole ensemble. It does in `S3 leads, all servers restart`, but not
+    // in `S3 and S5 fail, both restart`.
     const [before, word] = state.words.slice(Math.max(0, state.at - 2), state.at).slice(-2);
     const isWhole = before?.kind === "kind" || ensembleNouns.test(word?.text ?? "");
     if (!state.subject || (state.hasPredicate && isWhole)) setSubjectByRole(state, "all");
@@ -88,7 +92,8 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   not: readNegation,
   joint: readConjunction,
   talk: (state) => {
-    // A word about voting does not excuse an unknown verb before it, as in `S3 explodes during the election`.
+    // Treat the clause as a harmless remark about voting, unless it has an unknown verb. `S3 explodes during the
+    // election` must still be rejected.
     if (!hasUnknownPredicate(state)) state.hasTalk = true;
   },
   up: readStillUp,
@@ -114,12 +119,12 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   },
 };
 
-/** Handles "not" and similar words. The negation stays pending until a verb uses it. */
+/** Handles "not" and similar words. It sets `state.isNot`, which the handler of the next verb reads. */
 function readNegation(state: ParserState): void {
   state.isNot = true;
   state.notAt = state.trigger;
-  // Negations such as "no data" and "not a majority" are safe to ignore. A negation about a particular server is
-  // not.
+  // Decide whether this negation is safe to ignore, as in "no data" or "not a majority". A negation about a particular
+  // server is never ignored.
   const clause = clauseAround(state.words, state.trigger);
   const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
   const isAboutData =
@@ -136,7 +141,8 @@ function readNegation(state: ParserState): void {
 /** Handles a word that starts a new clause, such as "if", "after" or "then". */
 function readConjunction(state: ParserState): void {
   if (hasUnknownPredicate(state)) state.refuseUnknown();
-  // The subject carries over to the next clause until another server is named.
+  // Reset the state that applies only to one clause. The subject is kept, because the next clause may be about the same
+  // servers.
   state.asksHere = false;
   state.isNot = false;
   const isNext =

@@ -1,6 +1,9 @@
 /** Splits an English or Chinese sentence into tokens, using a lexicon of the words found in election exercises. */
 
-/** The category of a token: a lexicon entry, or a letter, number, punctuation mark ("sign") or unknown word. */
+/**
+ * The category of a token. Known words have a key of `lexicon` as their category. The others are "letter", "number",
+ * "sign" (punctuation) and "word" (an unknown word).
+ */
 export type TokenKind = keyof typeof lexicon | "letter" | "number" | "sign" | "word";
 
 export interface Token {
@@ -83,8 +86,8 @@ const lexicon = {
   ],
   follower: ["followers?|following|follows?", "跟随者|追随者|从节点|小弟|从服务器"],
   /**
-   * Nouns such as "failure" and "failover". They are separate from the verbs because titles use them without meaning
-   * that a server fails.
+   * Nouns such as "failure" and "failover". Unlike the verb "fails", they often appear in titles, where they do not
+   * mean that a server fails.
    */
   failure: [
     "(?:the|a|every|each) (?:crash|failure|outage)|failures?|failover|crash recovery|outages?|crashing|recovery",
@@ -197,16 +200,23 @@ const tokenPatterns: readonly (readonly [kind: TokenKind, form: string])[] = [
   ["sign", String.raw`[^\s\p{L}\p{N}]`],
 ];
 
-/** All token patterns in one expression. The groups are unnamed, because building the `groups` object is slow. */
+/**
+ * One regular expression that combines the patterns of all token kinds. It uses numbered groups, because named groups
+ * are slower.
+ */
 const pattern = new RegExp(tokenPatterns.map(([, form]) => `(${form})`).join("|"), "gu");
 
 /**
- * Matches a capital `A` that is an article before a noun. If A is a server, a verb follows, usually ending in s or d.
+ * Matches a capital "A" that is the English article (`A leader is…`) and not a server name (`A crashes`). The next word
+ * decides: a word that ends in "s" or "d" is taken as a verb, which makes A a server.
  */
 const article =
   /^A (?!(?:is|was|has|had|and|or|then|now|also|goes|went|comes|came|down|up|lost|led|cannot|can|will|to|from)\b)[A-Za-z-]*(?:[^sd\W]|ss)\b/;
 
-/** Returns all token matches. Faster than `matchAll`, which would copy the very long expression on every call. */
+/**
+ * Returns the regular expression match for each token in the text. It avoids `matchAll`, which would copy the very long
+ * expression on every call.
+ */
 function matchesIn(text: string): readonly RegExpExecArray[] {
   const matches: RegExpExecArray[] = [];
   pattern.lastIndex = 0;
