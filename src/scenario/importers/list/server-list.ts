@@ -97,8 +97,8 @@ function splitBeforeNames(text: string): readonly Part[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
-  // Check whether the list uses punctuation. If so, an entry may start only after a separator. Otherwise "leader" in
-  // `S1 8, leader S2 9` would be cut off from S2.
+  // Check whether the list uses punctuation. If so, a new entry starts only at a server name that follows a separator.
+  // If a word stands before the name, it is unclear which entry that word belongs to.
   const hasSeparators = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
   const before = hasSeparators ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
   // Find where each entry begins. The lookahead for the name comes first in the expression, so that the slow lookbehind
