@@ -49,13 +49,13 @@ describe("the reported differences", () => {
   test("name the protocols that lack a majority and those that do not need one", () => {
     const none = { leader: null, up: [1, 2] };
     expect(told(row("zookeeper", none), row("raft", none))).toEqual([
-      "No leader under zookeeper and raft: 2 of 5 servers are up, and 3 are needed.",
+      "No leader with zookeeper and raft: 2 of 5 servers are up, and 3 are needed.",
     ]);
     expect(told(row("zookeeper", none), row("curator", { leader: 1, up: [1, 2], service: true }))).toEqual([
-      "No leader under zookeeper: 2 of 5 servers are up, and 3 are needed. curator has one: it uses an external ZooKeeper, and needs no majority of these servers.",
+      "No leader with zookeeper: 2 of 5 servers are up, and 3 are needed. curator has one: it uses an external ZooKeeper, and so needs no majority of these servers.",
     ]);
     // Enough are up: the numbers do not say why.
-    expect(told(row("zookeeper"), row("raft", { leader: null }))).toEqual(["No leader under raft."]);
+    expect(told(row("zookeeper"), row("raft", { leader: null }))).toEqual(["No leader with raft."]);
   });
 
   test("name the protocols that wait for a session to expire", () => {
@@ -92,7 +92,7 @@ describe("the reported differences", () => {
     const split = found()[1];
     expect(split).toMatchObject({ kind: "nobody", split: true, believing: [{ protocols: ["raft"], is: [5] }] });
     expect(split && formatDifference(split, compareMessagesOf("en"))).toBe(
-      "No leader under zookeeper and raft: no side of the split network has a majority.",
+      "No leader with zookeeper and raft: no side of the split network has a majority.",
     );
     expect(found()[2]).toMatchObject({ kind: "times", shortest: { is: 4 }, longest: { is: 12 }, all: false });
     expect(found({ heal: true })[1]).toMatchObject({ kind: "nobody", split: false });
@@ -129,7 +129,7 @@ describe("the reported differences", () => {
         lasting("kafka-controller", 2),
       ),
     ).toEqual([
-      "Under raft and kafka-controller the other servers reject the old leader. Under znode-race an old leader can still write to other systems, which must reject it (fencing). Under elasticsearch both masters keep working if minimum_master_nodes is less than a majority.",
+      "With raft and kafka-controller, the other servers reject the old leader. With znode-race, an old leader can still write to other systems, so they must reject its writes (fencing). With elasticsearch, both masters keep working if minimum_master_nodes is less than a majority.",
     ]);
     // For a moment only: it steps down, whatever that setting is.
     expect(told(row("zookeeper"), row("elasticsearch", { twoLeadersMs: 4 }))).toEqual([]);
@@ -142,17 +142,17 @@ describe("the reported differences", () => {
       row("curator", { write: "outside" }),
     ];
     expect(told(...rows)).toEqual([
-      "Writes not committed when the leader failed: kept under zookeeper, lost under raft.",
+      "Writes not committed when the leader failed: kept with zookeeper, lost with raft.",
     ]);
     expect(told(row("raft"), row("zookeeper", { write: "committed-lost" }))).toEqual([
-      "Committed writes are lost under zookeeper.",
+      "Committed writes are lost with zookeeper.",
     ]);
   });
 
   test("point out the protocols in which all servers watch one znode", () => {
     const rows = [row("zookeeper"), row("curator", { watches: 1 }), row("znode-race", { watches: 4 })];
     expect(told(...rows)).toEqual([
-      "Under znode-race all servers watch one znode, and all wake up when it is deleted (herd effect). Under curator each server watches only the one before it.",
+      "With znode-race, all servers watch one znode, and all wake up when it is deleted (herd effect). With curator, each server watches only the one before it.",
     ]);
   });
 
@@ -173,7 +173,7 @@ describe("the reported differences", () => {
       { leader: null, runs: 1 },
     ];
     expect(told(row("zookeeper"), row("raft", { runs: { ...runs, leaders } }))).toEqual([
-      "The leader varies randomly under raft: see the counts below.",
+      "The leader varies from run to run with raft: see the counts below.",
     ]);
     // Nor is it told that 2 alone could have been elected.
     const several = row("znode-race", { eligible: [1, 2] });

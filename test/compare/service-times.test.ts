@@ -59,7 +59,9 @@ test("an outage that only a later step ends is reported with that step", async (
   const files = { "c.yaml": `{ servers: 5, leader: 5, ${steps} }` };
   const { out } = await run(["compare", "c.yaml"], { files });
   expect(out).toMatch(/raft +│ S5 +│ - +│ 0 ms +│ to step 3 +│/);
-  expect(out.replaceAll("\n", " ")).toContain("To step 3: this lasted until that step ended it.");
+  expect(out.replaceAll("\n", " ")).toContain(
+    '"To step 3" means that the period lasted until that scenario step ended it.',
+  );
 });
 
 test("a cold start does not count as an outage", async () => {

@@ -188,11 +188,11 @@ describe("synchronization", () => {
       "└────────┴───────────┴───────────────┴──────────────┘",
       "",
       "Synchronization  leader S2, epoch 2",
-      "┌────────┬──────┬───────────────────────────────────┬──────────┬─────┬─────┐",
-      "│ server │ had  │ mode, why                         │ drops    │ has │ ACK │",
-      "├────────┼──────┼───────────────────────────────────┼──────────┼─────┼─────┤",
-      "│ S3     │ 1:10 │ TRUNC, has 2 the leader never had │ 1:9–1:10 │ 1:8 │ ✔   │",
-      "└────────┴──────┴───────────────────────────────────┴──────────┴─────┴─────┘",
+      "┌────────┬──────┬──────────────────────────────────┬──────────┬─────┬─────┐",
+      "│ server │ had  │ mode, why                        │ drops    │ has │ ACK │",
+      "├────────┼──────┼──────────────────────────────────┼──────────┼─────┼─────┤",
+      "│ S3     │ 1:10 │ TRUNC, 2 writes the leader lacks │ 1:9–1:10 │ 1:8 │ ✔   │",
+      "└────────┴──────┴──────────────────────────────────┴──────────┴─────┴─────┘",
       "",
       "S3 writes currentEpoch 2 and acknowledges NEWLEADER. It serves in epoch 2.",
     ]);
@@ -211,13 +211,16 @@ describe("synchronization", () => {
     ],
     [
       { mode: "TRUNC", why: "diverged", discarded: ["1:9"], received: ["2:1"] },
-      "TRUNC, has 1 in conflict with the leader",
+      "TRUNC, 1 write in conflict with leader",
     ],
     [
       { mode: "SNAP", why: "too-far", zxid: "2:0", received: ["1:1"] },
       "SNAP, too far behind the leader's recent transactions",
     ],
-    [{ mode: "SNAP", why: "too-far", zxid: "1:0", from: "0:0" }, "SNAP, the leader at 1:0 has no recent transactions"],
+    [
+      { mode: "SNAP", why: "too-far", zxid: "1:0", from: "0:0" },
+      "SNAP, the leader (zxid 1:0) has no recent transactions to send",
+    ],
     [{ mode: "SNAP", why: "too-far" }, "SNAP, too far behind the leader's recent transactions"],
     [{ mode: "SNAP", why: "unknown" }, "SNAP, history unknown"],
     [{ mode: "SNAP", why: "\u001b[31mred\n" }, "SNAP, red "],
@@ -271,7 +274,7 @@ describe("broadcast", () => {
       [
         "Step 1 of 3: 2 transactions are written; before the next step only the leader",
         "has them",
-        "2 transactions are only logged, on S3: 1 of 5, 3 needed; nothing is committed.",
+        "2 transactions are logged only on S3: 1 of 5, 3 needed; nothing is committed.",
         "",
       ].join("\n"),
     );
@@ -387,7 +390,7 @@ test("Markdown has the same tables", () => {
       "",
       "| server | had | mode, why | drops | has | ACK |",
       "| --- | --- | --- | --- | --- | --- |",
-      "| S3 | 1:10 | TRUNC, has 2 the leader never had | 1:9–1:10 | 1:8 | **✔** |",
+      "| S3 | 1:10 | TRUNC, 2 writes the leader lacks | 1:9–1:10 | 1:8 | **✔** |",
     ].join("\n"),
   );
 });

@@ -56,9 +56,9 @@ function passedOverText(leader: number, why: PassedOverReason): string {
     case "led":
       return `It came back after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
     case "early":
-      return `It voted while S${leader} was still FOLLOWING, and S${leader} was then elected without counting that vote.`;
+      return `It voted too early, while S${leader} was still FOLLOWING, and S${leader} was then elected without counting that vote.`;
     case "leading":
-      return `It was still waiting for followers as LEADING, so it was not voting when S${leader} was elected.`;
+      return `It was still LEADING and waiting for followers, so it did not vote when S${leader} was elected.`;
     case "uncounted":
       return `S${leader} had a majority and decided before it counted that vote.`;
     case "weightless":
@@ -80,14 +80,14 @@ interface Doubt {
 }
 
 function doubtText({ why, empty, isOddStart }: Doubt, count: number): string {
-  const told = `told that ${pluralForm(count, "it", "they")} succeeded`;
+  const toldOfSuccess = `told that ${pluralForm(count, "it", "they")} succeeded`;
   switch (why) {
     case "observer":
-      return `An observer gets only committed writes, so clients were ${told}: a real ensemble cannot reach this initial state.`;
+      return `An observer gets only committed writes, so clients were ${toldOfSuccess}: a real ensemble cannot reach this initial state.`;
     case "quorum":
-      return `A quorum had ${them(count)}, so clients may have been ${told}.${isOddStart ? " A real ensemble reaches this initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
+      return `A quorum had ${them(count)}, so clients may have been ${toldOfSuccess}.${isOddStart ? " A real ensemble reaches this initial state only through a bug such as ZOOKEEPER-4643." : ""}`;
     case "members":
-      return `If ${shortServers(empty)}, which had no data, ${pluralForm(empty, "is a new member", "are new members")}, ${pluralForm(count, "it was", "they were")} committed before that, and clients were told so.`;
+      return `If ${shortServers(empty)}, which had no data, ${pluralForm(empty, "is a new member", "are new members")}, ${pluralForm(count, "it was", "they were")} committed under the old membership, and clients were told so.`;
   }
 }
 
@@ -117,7 +117,7 @@ function vainText({ sids, leader, reason, isCutOff }: VainChoice): string {
   if (reason !== "leader-unreachable") {
     return `${who} ${pluralForm(sids, "follows", "follow")} S${leader}, ${pluralForm(sids, "loses", "lose")} it, and ${begins}`;
   }
-  const why = isCutOff ? `which hears too few votes to lead` : `which does not answer as its leader`;
+  const why = isCutOff ? `which receives too few votes to lead` : `which does not respond as a leader`;
   return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, ${why}, and ${begins}`;
 }
 
@@ -173,12 +173,16 @@ export const en = {
   },
 
   /** The number of votes for the leader, on an arrow in a picture. */
-  votes: ({ have, of, unit, guessed }: Support) => (guessed ? plural(have, "vote") : `${have} of ${of} ${unit}`),
+  votes: ({ have, of: total, unit, guessed }: Support) =>
+    guessed ? plural(have, "vote") : `${have} of ${total} ${unit}`,
   /** The wait between the votes and the decision, in two lines. */
   waited: (ms: number): readonly string[] => [`${duration(ms)} pass:`, "no better vote comes"],
 
   /** The legend of a slide that has both filled and outlined shapes. */
-  filled: { leader: "Solid blue: the leader at the end.", comparison: "Solid orange: the closest comparison." },
+  filled: {
+    leader: "Solid blue: the leader at the end.",
+    comparison: "Solid orange: the closest comparison of two votes.",
+  },
 
   // Labels of rows.
   first: "at first",
@@ -193,9 +197,9 @@ export const en = {
   /** A step with an election, folded into one row. */
   wins: (text: string, leader: number) => `${text}: S${leader} wins`,
   moreSteps: (from: number, to: number) =>
-    from === to ? `step ${from} is left out (--full)` : `steps ${from} to ${to} are left out (--full)`,
+    from === to ? `step ${from} is hidden; use --full` : `steps ${from} to ${to} are hidden; use --full`,
   /** A note in a sequence diagram that has too many messages to draw. */
-  someMessages: (drawn: number, of: number) => `${drawn} of ${of} messages are drawn (--full draws all)`,
+  someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
   /** @param anewIn the newer election epoch that servers move to */
   round: (round: number, anewIn?: number) => `round ${round}${anewIn === undefined ? "" : `, election ${anewIn}`}`,
   elected: (leader: number) => `S${leader} is elected`,
@@ -266,7 +270,7 @@ export const en = {
     `${at === undefined ? "" : `${at}: `}members now ${shortServers(sids)}`,
   /** @param voters the voters since the last reconfiguration */
   neededSince: (voters: readonly number[], { need }: Support) =>
-    `Since the members changed, ${shortServers(voters)} ${pluralForm(voters, "votes", "vote")}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`,
+    `After the membership change, ${pluralForm(voters, "the only voter is", "the voters are")} ${shortServers(voters)}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`,
   /** Running servers that are not in the server list. */
   strangers: (sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "is not a member and has", "are not members and have")} no vote.`,
@@ -277,7 +281,7 @@ export const en = {
   needed: (
     voters: number,
     { observers, weightless }: { readonly observers: number; readonly weightless: readonly number[] },
-    { need, unit, of, guessed }: Support,
+    { need, unit, of: total, guessed }: Support,
     groups: readonly (readonly number[])[],
   ) => {
     const who = plural(voters, "server");
@@ -288,7 +292,7 @@ export const en = {
     ].join("");
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
-      return `${who} in ${plural(of, "group")} (${which})${aside}: the votes of ${pluralForm(need, "this group", `${need} groups`)} are needed, ${need === 1 ? "" : "each "}with more than half of its weight.`;
+      return `${who} in ${plural(total, "group")} (${which})${aside}: a leader needs more than half of the weight in ${pluralForm(need, "this group", `each of ${need} groups`)}.`;
     }
     return `${who}${aside}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`;
   },
@@ -331,9 +335,9 @@ export const en = {
   /** The same reason in several elections. */
   always: (rule: BetterBy | "restart", held: Held) =>
     ({
-      peerEpoch: "Each changed vote went to a higher epoch",
-      zxid: "Each changed vote went to a higher zxid",
-      sid: `Each changed vote went to a higher sid, because the zxids were ${held === "nothing" ? "all 0" : "equal"}`,
+      peerEpoch: "Votes always changed to a server with a higher epoch",
+      zxid: "Votes always changed to a server with a higher zxid",
+      sid: `Votes always changed to a higher sid, because the zxids were ${held === "nothing" ? "all 0" : "equal"}`,
       restart: "Each vote changed because voting began again in a newer election",
     })[rule],
   overlap: (sids: readonly number[], ms: number, isOver: boolean) =>
@@ -370,37 +374,37 @@ export const en = {
   /** @param epoch an epoch without writes @param wins the server that would have won after any write */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win by its higher sid.`,
-  deleted: (what: Written, sids: readonly number[], doubt: Doubt | undefined) => {
-    const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(what)}`;
+  deleted: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
+    const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}`;
     return doubt
-      ? `${deletes}. ${doubtText(doubt, what.count)}`
-      : `${deletes}: no other server ever had ${them(what.count)}, and no client was told that ${pluralForm(what.count, "it", "they")} succeeded.`;
+      ? `${deletes}. ${doubtText(doubt, written.count)}`
+      : `${deletes}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
   /** A TRUNC leaves writes in the data tree (ZOOKEEPER-1549). */
-  staysInTree: (what: Written, sids: readonly number[]) =>
-    `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(what)} from ${pluralForm(sids, "its log", "their logs")}, but not from the data: the last snapshot has ${them(what.count)} (ZOOKEEPER-1549). Clients that read from ${shortServers(sids)} keep seeing ${them(what.count)}.`,
+  staysInTree: (written: Written, sids: readonly number[]) =>
+    `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}, but not from the data: the last snapshot has ${them(written.count)} (ZOOKEEPER-1549). Clients that read from ${shortServers(sids)} keep seeing ${them(written.count)}.`,
   /** QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
-    `S${sid} does not start: its last write is ${zxid}, and its epoch (the file currentEpoch) is older than that. It exits at once and does not vote.`,
+    `S${sid} does not start: its currentEpoch file is older than the epoch of its last write, ${zxid}. It exits at once and does not vote.`,
   /** A snapshot passes on writes that a TRUNC left in the data tree. */
-  comesBack: (what: Written, leader: number, sids: readonly number[]) =>
-    `${capitalize(write(what))}, which ${pluralForm(what.count, "was", "were")} never committed, ${pluralForm(what.count, "comes", "come")} back: S${leader} still had ${them(what.count)} in its data, and sends that to ${shortServers(sids)} as a snapshot.`,
-  lost: (what: Written, sids: readonly number[], doubt: Doubt | undefined) => {
-    const lost = `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost: only ${shortServers(sids)} had ${them(what.count)}`;
+  comesBack: (written: Written, leader: number, sids: readonly number[]) =>
+    `${capitalize(write(written))}, which ${pluralForm(written.count, "was", "were")} never committed, ${pluralForm(written.count, "comes", "come")} back: S${leader} still had ${them(written.count)} in its data, and sends this data to ${shortServers(sids)} as a snapshot.`,
+  lost: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
+    const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost: only ${shortServers(sids)} had ${them(written.count)}`;
     return doubt
-      ? `${lost}. ${doubtText(doubt, what.count)}`
-      : `${lost}, and no client was told that ${pluralForm(what.count, "it", "they")} succeeded.`;
+      ? `${lost}. ${doubtText(doubt, written.count)}`
+      : `${lost}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
   /** Committed writes are lost. */
-  undone: (what: Written, leader: number, left: readonly number[]) =>
-    `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost, though clients were told that ${pluralForm(what.count, "it", "they")} succeeded: S${leader} leads without ${them(what.count)}, because the epoch is compared first. Up to ZooKeeper 3.8.4 and 3.9.1, a crash between saving an epoch and saving the data can cause this (ZOOKEEPER-4643).${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(what.count)}.` : ""}`,
-  survived: (what: Written, leader: number, sids: readonly number[]) =>
-    `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} not lost: ${shortServers(sids)} had logged ${them(what.count)} by then, and S${leader}, one of them, leads.`,
-  open: (what: Written, sids: readonly number[]) =>
-    `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(what.count)}, and no client has been told that ${pluralForm(what.count, "it", "they")} succeeded.`,
+  undone: (written: Written, leader: number, left: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded: S${leader} leads without ${them(written.count)}, because the epoch is compared first. Up to ZooKeeper 3.8.4 and 3.9.1, a crash between saving an epoch and saving the data can cause this (ZOOKEEPER-4643).${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""}`,
+  survived: (written: Written, leader: number, sids: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, including the new leader, S${leader}.`,
+  open: (written: Written, sids: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(written.count)}, and no client has been told that ${pluralForm(written.count, "it", "they")} succeeded.`,
   /** @param wiped the servers that had the writes before their disks were wiped */
-  committedLost: (what: Written, wiped: readonly number[]) =>
-    `${capitalize(write(what))} ${pluralForm(what.count, "is", "are")} lost, though clients were told that ${pluralForm(what.count, "it", "they")} succeeded: ${shortServers(wiped)} had ${them(what.count)}, and got ${pluralForm(wiped, "an empty disk", "empty disks")}.`,
+  committedLost: (written: Written, wiped: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded: ${shortServers(wiped)} had ${them(written.count)}, and got ${pluralForm(wiped, "an empty disk", "empty disks")}.`,
   kept: "Every write that a majority had is kept.",
   ends: (text: string) => `${capitalize(text)}.`,
   expected: (leader: number | null) =>

@@ -17,50 +17,52 @@ const fates = {
   open: "not decided yet",
 };
 
-/** Formats groups of protocols, for example "kept under raft and zookeeper, lost under curator". */
-function under<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
-  return groups.map(({ protocols, is }) => `${text(is)} under ${list(protocols)}`).join(", ");
+/** Formats groups of protocols, for example "kept with raft and zookeeper, lost with curator". */
+function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
+  return groups.map(({ protocols, is }) => `${text(is)} with ${list(protocols)}`).join(", ");
 }
 
-function shortText({ unit, have, need, of }: Support): string {
+function shortText({ unit, have, need, of: total }: Support): string {
   const what = unit === "groups" ? "groups have their majority" : "servers are up";
-  return `${have} of ${of} ${what}, and ${need} are needed`;
+  return `${have} of ${total} ${what}, and ${need} are needed`;
 }
 
 const difference: DifferenceMessages = {
   nobody: ({ without, short, split, elsewhere }) => {
     const why = short ? shortText(short) : split && "no side of the split network has a majority";
-    const text = `No leader under ${list(without)}${why ? `: ${why}` : ""}.`;
+    const text = `No leader with ${list(without)}${why ? `: ${why}` : ""}.`;
     if (!short || elsewhere.length === 0) return text;
     const [have, need] = elsewhere.length === 1 ? ["has one: it uses", "needs"] : ["have one: they use", "need"];
-    return `${text} ${list(elsewhere)} ${have} an external ZooKeeper, and ${need} no majority of these servers.`;
+    return `${text} ${list(elsewhere)} ${have} an external ZooKeeper, and so ${need} no majority of these servers.`;
   },
   sessions: ({ waiting: { protocols } }) =>
     `${list(protocols)} ${protocols.length === 1 ? "waits" : "wait"} for the failed server's ZooKeeper session to expire (see the sessionTimeout setting).`,
   two: ({ unguarded, refused, both }) =>
     [
-      ...(refused.length > 0 ? [`Under ${list(refused)} the other servers reject the old leader.`] : []),
+      ...(refused.length > 0 ? [`With ${list(refused)}, the other servers reject the old leader.`] : []),
       ...(unguarded.length > 0
-        ? [`Under ${list(unguarded)} an old leader can still write to other systems, which must reject it (fencing).`]
+        ? [
+            `With ${list(unguarded)}, an old leader can still write to other systems, so they must reject its writes (fencing).`,
+          ]
         : []),
       ...(both.length > 0
-        ? [`Under ${list(both)} both masters keep working if minimum_master_nodes is less than a majority.`]
+        ? [`With ${list(both)}, both masters keep working if minimum_master_nodes is less than a majority.`]
         : []),
     ].join(" "),
   writes: ({ fates: groups }) => {
     const { uncommitted, committed } = splitWriteOutcomes(groups);
     return [
       ...(uncommitted.length > 0
-        ? [`Writes not committed when the leader failed: ${under(uncommitted, (fate) => fates[fate])}.`]
+        ? [`Writes not committed when the leader failed: ${formatProtocolGroups(uncommitted, (fate) => fates[fate])}.`]
         : []),
-      ...(committed.length > 0 ? [`Committed writes are lost under ${list(committed)}.`] : []),
+      ...(committed.length > 0 ? [`Committed writes are lost with ${list(committed)}.`] : []),
     ].join(" ");
   },
   chance: ({ protocols }) =>
-    `The leader varies randomly under ${list(protocols.map(({ protocol }) => protocol))}: see the counts below.`,
+    `The leader varies from run to run with ${list(protocols.map(({ protocol }) => protocol))}: see the counts below.`,
   watches: ({ groups }) => {
-    const [herd, line] = groupByWatchPattern(groups);
-    return `Under ${list(herd)} all servers watch one znode, and all wake up when it is deleted (herd effect). Under ${list(line)} each server watches only the one before it.`;
+    const [herding, queueing] = groupByWatchPattern(groups);
+    return `With ${list(herding)}, all servers watch one znode, and all wake up when it is deleted (herd effect). With ${list(queueing)}, each server watches only the one before it.`;
   },
 };
 
@@ -91,10 +93,14 @@ export const en = {
     eligible: "-: the leader was not replaced",
     write: "writes that were not committed when the leader failed",
     /** Explains special values in the "write" column. */
-    writes: { none: "-: there were none", outside: "elsewhere: the protocol only elects" },
+    writes: {
+      none: "-: there were none",
+      outside: "elsewhere: the protocol only elects a leader and stores no writes",
+    },
   },
   /** Explains the "to step N" cells, which mark periods that only a later step ended. */
-  ofSteps: (steps: readonly number[]) => `To step ${steps.join(", ")}: this lasted until that step ended it.`,
+  ofSteps: (steps: readonly number[]) =>
+    `"To step ${steps.join(", ")}" means that the period lasted until that scenario step ended it.`,
   /** Says which of several runs the tables show. */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
   /** Explains a leader that is shown in brackets. */
@@ -129,10 +135,10 @@ export const en = {
   runs: (count: number, first: number, last: number) =>
     count === 1 ? `1 run, seed ${first}` : `${count} runs, seeds ${first} to ${last}`,
   medianAndWorst: "median / worst, times in ms",
-  single: (protocols: readonly string[]) => `There is no randomness under ${list(protocols)}, so one run is enough.`,
+  single: (protocols: readonly string[]) => `There is no randomness in ${list(protocols)}, so one run is enough.`,
   /** For protocols that use randomness but gave the same result in every run. */
   alike: (protocols: readonly string[]) =>
-    `Randomness changes nothing under ${list(protocols)}: every run has the same leader and the same time without one.`,
+    `Randomness has no effect on ${list(protocols)}: every run has the same leader and the same time without a leader.`,
   /** Lists the number of runs that each leader won. */
   led: (leaders: Runs["leaders"]) =>
     leaders.map(({ leader, runs }) => `${leader === null ? "no leader" : `leader S${leader}`}: ${runs}`).join(", "),
@@ -141,7 +147,7 @@ export const en = {
     `write: ${writes.map(({ write, runs }) => `${en.write[write]} ${runs}`).join(", ")}`,
 
   /** The progress line shown while a protocol's runs are simulated. */
-  running: (protocol: string, done: number, of: number) => `${protocol}: ${done} of ${of} runs`,
+  running: (protocol: string, done: number, total: number) => `${protocol}: ${done} of ${total} runs`,
   leftOut: (protocol: string, why: string) => `note: ${protocol} does not support this scenario and is skipped: ${why}`,
 };
 

@@ -62,11 +62,11 @@ export const en: ErrorMessages = {
   yamlIndent: "not indented like the lines around it",
   yamlColon: "a second colon in the line; put quotes around a value that contains a colon",
   yamlQuote: "a quoted string has no closing quote",
-  yamlBracket: (bracket) => `a closing ${bracket} is missing before this`,
+  yamlBracket: (bracket) => `a closing ${bracket} is missing before this position`,
   yamlSign: (sign) => `a value that begins with ${sign} must be quoted`,
   yamlUnexpected: (found) => `not valid YAML: ${formatPart(found)} is not expected here`,
   severalFields: "several fields on one line; expected one field per line, or { sid: 1, zxid: 8 }",
-  yamlComma: "a comma is missing before this",
+  yamlComma: "a comma is missing before this position",
   aliasesForTooMuch: "not valid YAML: too many nested aliases",
   aliasInItself: "not valid YAML: an alias refers to the node that contains it",
   deepYaml: (max) => `more than ${max} levels deep`,
@@ -102,7 +102,7 @@ export const en: ErrorMessages = {
   intervalsReversed: (min, max) => `minNotificationInterval (${min}) is larger than maxNotificationInterval (${max})`,
 
   // Servers.
-  noStep: (step, of) => `no step ${step}; ${of === 0 ? "the scenario has no steps" : `the last one is ${of}`}`,
+  noStep: (step, total) => `no step ${step}; ${total === 0 ? "the scenario has no steps" : `the last one is ${total}`}`,
   noRound: (round, last) => `no round ${round}; ${last === 0 ? "no vote was cast" : `the last one is ${last}`}`,
   noServer: (sid, known) =>
     `no server ${sid}; ${"first" in known ? pluralForm(known.first, "the only server is", "servers are") : "servers are"} ${sidsText(known)}`,
@@ -114,7 +114,7 @@ export const en: ErrorMessages = {
   listsDiffer: (containers, sids) =>
     `${list(containers)} have server lists that differ for ${servers(sids)}; use the same list everywhere`,
   podsUnlisted: (replicas, listed) =>
-    `replicas is ${replicas}, but the server list names ${listed} of these pods; make the two numbers match`,
+    `the replicas field is ${replicas}, but the server list names ${listed} of these pods; make the two numbers match`,
   sidTaken: (sid, by) => `sid ${sid} is taken by ${formatPart(by)}`,
   onlyObservers: "every server is an observer; expected at least one participant",
   observerWith: (sid, field) => `server ${sid} is an observer; only participants have a ${field}`,
@@ -130,12 +130,12 @@ export const en: ErrorMessages = {
   epochBegins: (epoch, expected, zxid) =>
     `expected ${expected} as the first transaction of epoch ${epoch}, found ${zxid}`,
   otherThanLog: (zxid, last) => `${zxid} is not the last zxid in the server's log; expected ${last}, or omit zxid`,
-  snapshotAhead: (snapshot, zxid) => `the snapshot holds ${snapshot}, but the server's last zxid is ${zxid}`,
+  snapshotAhead: (snapshot, zxid) => `the snapshot goes up to zxid ${snapshot}, but the server's last zxid is ${zxid}`,
   snapshotGap: (expected, first, snapshot) =>
     `expected a snapshot up to ${expected} or later, since the log begins with ${first}; found ${snapshot}`,
   committedNowhere: (zxid) => `${zxid} is committed, but no server has it`,
-  committedShort: (zxid, have, of, need) =>
-    `${zxid} is committed, but only on ${have} of ${of} participants; a quorum is ${need}`,
+  committedShort: (zxid, have, total, need) =>
+    `${zxid} is committed, but only on ${have} of ${total} participants; a quorum is ${need}`,
   committedAhead: (zxid, leader) => `${zxid} is committed, but leader ${leader} does not have it`,
 
   // Kafka's partitions.
@@ -144,7 +144,7 @@ export const en: ErrorMessages = {
     `server ${sid} has no replica of this partition; replicas are on ${sidsText(replicas)}`,
   noInSync: (replicas) => `no in-sync replica; expected at least one of ${sidsText(replicas)}`,
   tooFewBrokers: (factor, brokers) =>
-    `${factor} replicas of each partition need as many servers, but the cluster has ${brokers}`,
+    `a replication factor of ${factor} needs that many servers, but the cluster has ${brokers}`,
 
   // Elasticsearch's master.
   tooFewEligible: (need, have) => `an initial master needs ${need} master-eligible nodes, but the cluster has ${have}`,
@@ -197,13 +197,13 @@ export const en: ErrorMessages = {
   leaderUnsaid: "the text does not name the leader; add, for example: S3 is the leader.",
   leaderDown: (sid) => `server ${sid} is down after the last step and cannot lead`,
   unsettled: (events, ms) =>
-    `the cluster has not settled after ${events} events, ${ms} ms into the scenario; \`for\` can end a step early`,
+    `the cluster has not settled after ${events} events, ${ms} ms into the scenario; add \`for\` to a step to limit its duration`,
   electionTooLarge: (servers, maxEvents) =>
     `an election among ${servers} servers would take the simulation past its limit of ${maxEvents} events; use fewer servers`,
   waitTooLong: (step, ms, maxEvents) =>
     `step ${step} lasts ${ms} ms, which would take the simulation past its limit of ${maxEvents} events; shorten its \`wait\` or \`for\``,
   waitTraceTooLong: (step, ms, maxLines) =>
-    `step ${step} lasts ${ms} ms, which would add more trace lines than the ${maxLines} that are kept in memory for waits; shorten its \`wait\` or \`for\``,
+    `step ${step} lasts ${ms} ms, so the trace would exceed its limit of ${maxLines} lines for waits; shorten its \`wait\` or \`for\``,
 
   // Arguments.
   noServers: "no servers given; pass --servers, a file, or the name of a built-in scenario",
@@ -228,7 +228,7 @@ export const en: ErrorMessages = {
   changedTwice: (target) => `${target} is changed twice`,
   takesNoValue: (found) => `takes no value, found ${found}`,
   nobodyStarts: (leader) =>
-    `the scenario begins with leader ${leader} and has no start step to change; set a server up or down instead`,
+    `the scenario begins with leader ${leader} and has no start step to change; mark a server as up or down instead`,
   nobodyToStart: "no server is left to start",
   severalEnsembles: (commands) =>
     `these logs come from ${commands.length} ensembles; pass one ensemble at a time: ${commands.join(", or ")}`,
@@ -245,10 +245,10 @@ export const en: ErrorMessages = {
   notServerLog: "is not a ZooKeeper server log, or contains nothing about elections",
   noFileNear: (meant) => `no such file or directory; ${didYouMean([meant])}`,
   noLogs: "no logs given; expected files, directories or patterns, or logs on standard input",
-  noElectionThen: (of) => `no election in that period; the logs have ${of === 0 ? "none" : of} (see --list)`,
+  noElectionThen: (total) => `no election in that period; the logs have ${total === 0 ? "none" : total} (see --list)`,
   noLinesThen: (first, last) => `no log lines in that period; the logs cover ${first} to ${last}`,
-  noElection: (number, of) =>
-    `election ${number} is not in these logs; they have ${of === 0 ? "none" : of} (see --list)`,
+  noElection: (number, total) =>
+    `election ${number} is not in these logs; they have ${total === 0 ? "none" : total} (see --list)`,
   counterexampleRerun: "a counterexample cannot be simulated again, because zk-elect check chose its delays",
   nothingToCheck:
     "the scenario has no election to check; add a step that causes one, such as --fail with the leader's sid",

@@ -245,14 +245,14 @@ export const en = {
       description: "try every order of messages in an election: who can win, and can two servers lead?",
       arguments: { scenario: `${scenario} (default: three empty servers)` },
       options: {
-        wait: "when a server's wait may end: at any time, when no message is on its way to it, or when none is on its way at all",
+        wait: "when a server may stop waiting: at any time, only when no message is in transit to it, or only when no message is in transit at all",
         slow: "allow at most k slow connections; other messages arrive in a fixed order (default: 2 with five or more voters)",
         faults: "allow at most this many faults in a run, such as loss=1,timeout=1,crash=1",
         property: "check only these properties: agreement, one-leader, best-vote",
         states: "stop the search after n states, with exit code 4 (default: 8000000, or 500 MB)",
         walks: "try n random orders instead of all orders",
         counterexample: "print the shortest run that violates this property, as a trace",
-        seed: "seed for --walks, or else for random latency and loss before the election",
+        seed: "seed for --walks; without --walks, for random latency and loss before the election",
       },
       examples: [
         ["zk-elect check", "three servers, any delay"],
@@ -282,7 +282,7 @@ export const en = {
         questions: "maximum number of questions",
         answers: "grade these answers, such as a,c,b (- skips a question); exit 1 unless all are right",
         json: "print questions and answers as one JSON document (the same as --format json)",
-        seed: "seed for the elections of --random, or else for random latency and loss",
+        seed: "seed for the elections of --random; without --random, for random latency and loss",
       },
       examples: [
         ["zk-elect quiz five-server-restart", ""],

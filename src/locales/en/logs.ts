@@ -30,11 +30,11 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   "no-server": (count) =>
     `cannot tell which server wrote this log; skipped ${plural(Number(count), "line")}; name the file after the server, such as zookeeper-1.log`,
   "voted-server": (sid) =>
-    `assumed to be the log of S${sid}, because its vote comes first and a server receives its own vote at once`,
+    `assumed to be the log of S${sid}: the first vote in it is from S${sid}, and a server normally receives its own vote first`,
   "assumed-server": (sid, name) =>
     name === undefined
       ? `lines are assumed to be from S${sid}, based only on the text above them`
-      : `assumed to be S${sid}, based only on the name (${name})`,
+      : `assumed to be the log of S${sid}, based only on the name (${name})`,
   "same-server": (sid, other) => `this log and ${other} both claim to be from S${sid} at the same time`,
   "unknown-notification": (count) =>
     `skipped a notification in an unknown format${repeatCount(Number(count))}; please report it`,
@@ -67,7 +67,7 @@ export const en = {
     `note: members inferred from the logs: ${servers(sids)}; pass --config for the exact list`,
   /** Reports servers that appear to have weight 0: their votes are better, but no other server adopts them. */
   weightless: (sids: readonly number[]) =>
-    `note: no other server votes for ${anyServer(sids)}, although that vote was better, which indicates weight 0 in a zoo.cfg with groups; pass that file with --config to get the quorums right`,
+    `note: no other server votes for ${anyServer(sids)}, although that vote was better. This indicates weight 0 in a zoo.cfg with groups; pass that file with --config so that quorums are counted correctly`,
   /** Counts the additional files that have the same warning as the files already named. */
   moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
   configured: (file: string) => `note: members read from ${file}`,
@@ -86,11 +86,11 @@ export const en = {
   noElection: "note: these logs contain no votes, so there is no election to show",
   diverged: (count: number) =>
     `note: ${plural(count, "line")} ${pluralForm(count, "disagrees", "disagree")} with the election algorithm; use --replay for details`,
-  picked: (shown: number, of: number) =>
-    `note: showing ${shown} of ${plural(of, "election")}; --list lists them, --all shows all`,
+  picked: (shown: number, total: number) =>
+    `note: showing ${shown} of ${plural(total, "election")}; --list lists them, --all shows all`,
   /** Reports that only the last of several elections is explained. */
-  last: (of: number) =>
-    `note: showing the last of ${of} elections; zk-elect trace … --list lists them, and zk-elect trace … --election N | zk-elect explain explains another`,
+  last: (total: number) =>
+    `note: showing the last of ${total} elections; zk-elect trace … --list lists them, and zk-elect trace … --election N | zk-elect explain explains another`,
   reading: (megabytes: number) => `reading: ${megabytes} MB`,
 
   columns: { number: "#", when: "when", looking: "LOOKING", outcome: "outcome", took: "took" },

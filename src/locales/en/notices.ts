@@ -24,7 +24,7 @@ export const en = {
     picture: "show the votes as a table",
   },
   /** The prompt of `simulate --play`, below the rows that are shown so far. */
-  play: (row: number, of: number) => `Row ${row} of ${of} (Enter: next, a number: that row, q: stop) `,
+  play: (row: number, total: number) => `Row ${row} of ${total} (Enter: next, a number: that row, q: stop) `,
   /** The prompt at the end of a full screen. */
   continue: "(Enter: continue, q: stop) ",
   afterTrace: `
@@ -48,7 +48,7 @@ export const en = {
     `note: ${vote} is read as ${order}; to use another order, write the field names above the votes`,
   /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
-    `note: ${list(names)} ${pluralForm(names, "is", "are")} ${list(sids.map((sid) => `S${sid}`))} here; on a tie, the highest sid wins`,
+    `note: ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; on a tie, the highest sid wins`,
   /** The heading above the starter scenarios in `zk-elect scenarios`. */
   beginWith: "Start here:",
   /** Reports the zxid that was assumed for servers whose zxid the scenario leaves unknown. */
@@ -63,11 +63,11 @@ export const en = {
   aheadOfLeader: (sids: readonly number[], leader: number, by: "epoch" | "zxid") =>
     `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}: this cannot happen in a real ensemble, because followers get all their data from the leader`,
   /** Warns that a server table may have omitted the servers that are down. */
-  leftOut: (sids: readonly number[], of: number) =>
-    `note: the table has ${sids.length} servers, which are assumed to be the whole ensemble; if the ensemble has ${of} servers and the others are down, add --servers ${of} --start ${sids.join("+")}`,
+  leftOut: (sids: readonly number[], total: number) =>
+    `note: the table has ${sids.length} servers, which are assumed to be the whole ensemble; if the ensemble has ${total} servers and the others are down, add --servers ${total} --start ${sids.join("+")}`,
   /** Warns that `--server` was given without a scenario, probably as a typo for `--servers`. */
   serverOfExample: (sids: readonly number[]) =>
-    `note: --server ${sids.join(",")} shows ${list(sids.map((sid) => `S${sid}`))} in the default example; to define your own ensemble, use --servers`,
+    `note: --server ${sids.join(",")} only shows ${list(sids.map((sid) => `S${sid}`))} in the default example; to define your own ensemble, use --servers`,
   /** Reports that standard input is an open pipe, but no data arrived. */
   silentPipe: (seconds: number) =>
     `note: no data on standard input after ${seconds} s, so it is ignored; pass - to wait for it`,
@@ -85,7 +85,7 @@ export const en = {
     inOrder: (sids: readonly number[]) =>
       `note: the pods start one after another (podManagementPolicy: OrderedReady) and are assumed to become ready without a leader; to start them together, use --start ${sids.join("+")}`,
     firstAlone: (sids: readonly number[]) =>
-      `note: only S${sids[0]} starts: the others wait until it is ready (podManagementPolicy: OrderedReady), and its probe requires a leader, which needs a quorum; podManagementPolicy: Parallel starts them together, as --start ${sids.join("+")} does here`,
+      `note: only S${sids[0]} starts: the others wait until it is ready (podManagementPolicy: OrderedReady). But its readiness probe requires a leader, which needs a quorum. Set podManagementPolicy: Parallel to start them together; to simulate that, use --start ${sids.join("+")}`,
     joining: (sids: readonly number[]) =>
       `note: the operator starts S${sids[0]} as a one-server ensemble, and the others join it; to start them together, use --start ${sids.join("+")}`,
   },
@@ -101,8 +101,8 @@ export const en = {
   /** Warns that lines were removed from a trace, for example by grep. */
   gap: (sid: number, line: number) =>
     `note: lines are missing from the trace before line ${line}, where S${sid} changed; the output may be wrong`,
-  votesMissing: (votes: number, of: number) =>
-    `note: lines are missing from the trace, which has ${votes} of ${of} received votes; the output may be wrong`,
+  votesMissing: (votes: number, total: number) =>
+    `note: lines are missing from the trace, which shows only ${votes} of the ${total} votes that were received; the output may be wrong`,
   /** Reports that a truncated trace is simulated again from the scenario in its header. */
   runAgain: (line: number) => `the trace is cut after line ${line}; running the scenario from its header again`,
 };

@@ -71,7 +71,7 @@ export const protocolBoard = {
   vacancy: (office: string, times: readonly number[]) => {
     const [first = 0] = times;
     if (times.length === 1) return `No ${office} for ${formatThousands(first)} ms.`;
-    return `No ${office} ${times.length} times, for ${formatThousands(times.reduce((sum, ms) => sum + ms, 0))} ms in total.`;
+    return `There were ${times.length} periods with no ${office}, lasting ${formatThousands(times.reduce((sum, ms) => sum + ms, 0))} ms in total.`;
   },
   vacantFromThen: (office: string) => `No ${office} from then on.`,
 };

@@ -36,7 +36,7 @@ export const en = {
     reply: "reply that names the leader",
     lost: "does not arrive",
   },
-  compared: "The received vote against the server's own, in this order:",
+  compared: "The server compares the received vote with its own, in this order:",
   known: "Votes known to this server:",
   source: "In FastLeaderElection.lookForLeader:",
 
@@ -49,16 +49,16 @@ export const en = {
   wrong: "Wrong.",
 
   // Changes. `{name}` is the selected server.
-  tryIt: "Click a server to change it now.",
+  tryIt: "Click a server to change what happens to it at this point.",
   start: "Start {name}",
   fail: "Fail {name}",
   restart: "Restart {name}",
   pause: "Pause {name}",
   resume: "Resume {name}",
   cut: "Cut a link",
-  pickOtherEnd: "Click the server at the other end.",
+  pickOtherEnd: "Click the server at the other end of the link.",
   split: "Split network",
-  pickSide: "Click the servers of one side.",
+  pickSide: "Click the servers on one side of the network partition.",
   confirmSplit: "Split now",
   cancel: "Cancel",
   heal: "Heal network",
@@ -66,7 +66,7 @@ export const en = {
   initialZxid: "Initial zxid",
   runAgain: "Run again",
   badZxid: "This scenario cannot start with that zxid. Enter a zxid such as 9 or 1:9.",
-  skippedChanges: "This link has impossible changes. They were skipped.",
+  skippedChanges: "This link contains changes that cannot be applied, so they were skipped.",
 
   // Sharing.
   share: "Share",

@@ -163,18 +163,18 @@ export const en = {
       epochShown ? "Votes are (sid, zxid, eN), where N is the peerEpoch" : "Votes are (sid, zxid)",
     everyEpoch: (epoch: number) => `every epoch is ${epoch}`,
     splitZxid: "a zxid a:b is write b of epoch a",
-    shortZxid: "zxids are written without their epoch, as in articles",
+    shortZxid: "zxids are written without their epoch, as in most tutorials",
     changed: "a * marks changed votes",
   },
 
   round: (round: number) => `Round ${round}`,
   ownVotes: "each votes for itself",
-  votesArrive: "votes arrive; epoch, then zxid, then sid decides",
+  votesArrive: "servers compare votes by epoch, then zxid, then sid",
   counting: "The votes are counted",
   /** The heading of the table for a server that joins an existing leader. */
   answers: "Answers and older votes",
   noChange: "no vote changes",
-  noChangeLate: "no vote changes; a server stops counting once it has a quorum",
+  noChangeLate: "no server changes its vote; counting stops at a quorum",
 
   wins: (sign: string) => `wins, ${sign}`,
   loses: (sign: string) => `loses, ${sign}`,
@@ -183,7 +183,7 @@ export const en = {
   agreesLate: "agrees late",
   /** Marks a vote whose sender has found a leader since sending it. `said` is the result of the comparison. */
   old: (said: string) => `old, ${said}`,
-  oldVotes: "old votes were sent before their senders had a leader",
+  oldVotes: '"old" marks a vote sent before its sender found a leader',
   weightless: "loses, weight 0",
   rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },
   newerElection: (epoch: number, comparison: string) => `newer election epoch ${epoch}; ${comparison}`,
@@ -208,13 +208,13 @@ export const en = {
   told: (leader: number) => `S${leader} leads`,
 
   triedAgain: (sids: readonly number[], from: number, to: number) =>
-    `${servers(sids)} heard nothing new for ${from === to ? `${from} ms` : `${from} to ${to} ms`} and tried again.`,
+    `${servers(sids)} received no new votes for ${from === to ? `${from} ms` : `${from} to ${to} ms`} and tried again.`,
   finalized: (ms: number) => `${ms} ms pass without a better vote.`,
   become: (becoming: StateTransitions) =>
     `${becoming.map(({ state, sids, leader }) => are(sids, leader === undefined ? state : `${state} S${leader}`)).join("; ")}.`,
-  joins: (sids: readonly number[], leader: number, told: readonly number[]) =>
-    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, as ${servers(told)} ${pluralForm(told, "reports", "report")}.`,
-  established: (epoch: number) => `Epoch ${epoch} begins: a quorum follows.`,
+  joins: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, as ${servers(reporters)} ${pluralForm(reporters, "reports", "report")}.`,
+  established: (epoch: number) => `Epoch ${epoch} begins: a quorum follows the leader.`,
   commit: (count: number, leader: number, zxid: string, on: readonly number[]) =>
     `Leader S${leader} commits ${plural(count, "transaction", "transactions")}, up to zxid ${zxid}, on ${servers(on)}.`,
   nothingCommitted: "There is no active leader, so nothing is written.",
@@ -235,15 +235,15 @@ export const en = {
     const where = election === undefined ? "" : ` in election epoch ${election}`;
     return `S${leader} leads${where}: ${votedText(voted, support)}; ${plural(rounds, "round", "rounds")}, ${ms} ms.`;
   },
-  follows: (sids: readonly number[], leader: number, told: readonly number[]) =>
-    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, as ${servers(told)} ${pluralForm(told, "reports", "report")}; there is no new election.`,
+  follows: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, which ${servers(reporters)} ${pluralForm(reporters, "reports", "report")} as the leader; there is no new election.`,
   undecided: (sids: readonly number[] | undefined, vote: string, support: Support, ms: number) =>
     `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: ${formatSupport(support)} for ${vote}, ${formatNeededSupport(support)} needed.`,
   pending: (vote: string, support: Support, ms: number, waitMs: number) =>
-    `No decision yet after ${ms} ms: ${formatSupport(support)} for ${vote} are a quorum, but the wait of ${waitMs} ms for a better vote is not over.`,
+    `No decision yet after ${ms} ms: ${vote} has a quorum (${formatSupport(support)}), but the ${waitMs} ms wait for a better vote is not over.`,
   noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING.`,
   turnedAway: (sid: number, accepted: number, leader: number, epoch: number) =>
-    `S${sid} has accepted epoch ${accepted}; leader S${leader}, which serves in epoch ${epoch}, will keep rejecting it.`,
+    `S${sid} has already accepted the newer epoch ${accepted}, so leader S${leader}, which serves in epoch ${epoch}, will keep rejecting it.`,
   end: (leader: number | null, byState: ServersByState) =>
     `In the end ${leader === null ? "nobody leads" : `S${leader} leads`}: ${byState
       .map(({ state, sids }) => `${state} ${servers(sids)}`)

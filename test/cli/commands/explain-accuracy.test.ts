@@ -54,7 +54,7 @@ describe("votes", () => {
   test("sent before their senders had a leader are called old, and get no round number", async () => {
     for (const name of ["deposed-leader", "late-joiner", "repeated-failures"]) {
       for (const text of [await told(["explain", name, "--full"]), await told(["simulate", name, "--messages"])]) {
-        expect(text).toContain("Answers and older votes old votes were sent before their senders had a leader");
+        expect(text).toContain('Answers and older votes "old" marks a vote sent before its sender found a leader');
         expect(text).not.toContain("Round 3");
       }
     }
@@ -182,7 +182,7 @@ describe("FAQ answers agree with simulations", () => {
     const servers = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `{ sid: ${sid}, group: ${Math.ceil(sid / 3)} }`);
     const scenario = `servers: [${servers}]\nsteps: [{ start: [1, 2, 4, 5] }]\n`;
     expect(await told(["simulate", "my.yaml"], scenario)).toContain("S5 becomes the leader");
-    expect(await card("groups")).toContain("in three groups of three, four servers can be enough");
+    expect(await card("groups")).toContain("with three groups of three, four servers can be enough");
   });
 
   test("one lost disk can lose a confirmed write", async () => {
@@ -192,7 +192,7 @@ steps: [{ start: [1, 2] }, { fail: [1] }, { wipe: [1] }, { fail: [2] }, { start:
 `;
     expect(await told(["simulate", "my.yaml"], scenario)).toContain("Write 0:8 is lost, though clients were told");
     expect(await card("can I lose data")).toContain(
-      "a server with an empty disk votes even for a server that lacks the write",
+      "a server with an empty disk may vote for a server that lacks the write",
     );
   });
 });

@@ -32,7 +32,7 @@ test("a vote that slow links delay loses, and the explanation says so", async ()
   const files = { "c.json": JSON.stringify(description) };
   expect((await run(["simulate", "c.json"], { files })).out).toContain("Messages from S5 take 400 ms.");
   expect((await run(["explain", "c.json"], { files })).out.replace(/\s+/g, " ")).toContain(
-    "S5 had a better vote, but it took 400 ms and arrived after the election",
+    "S5 had a better vote, but the vote took 400 ms and arrived after the election",
   );
 });
 

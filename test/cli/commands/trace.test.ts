@@ -367,7 +367,7 @@ test("a server whose better vote no other server adopts is inferred to have weig
     return run(["explain", ...Object.keys(world.files)], world);
   };
   const { out, err } = await explained([260, "FOLLOWING"]);
-  expect(err).toContain("no other server votes for S3, although that vote was better, which indicates weight 0");
+  expect(err).toContain("no other server votes for S3, although that vote was better. This indicates weight 0");
   expect(out).toMatch(/S2 leads: S1 and S2 voted for it\..*S3 +a server with weight 0 cannot lead/s);
   // Once another server votes for S3, weight 0 is no longer inferred.
   expect((await explained([250, note(1, 3)])).err).not.toContain("weight 0");

@@ -19,7 +19,7 @@ test("after a cold start, the leader stored in ZooKeeper is not reported as havi
   const texts = facts
     .filter(({ kind }) => kind === "changed")
     .map((fact) => presenter.words("en")["changed"]?.(fact as never));
-  expect(texts[0]).toContain("ZooKeeper still names S");
+  expect(texts[0]).toContain("ZooKeeper still lists S");
   expect(texts.join()).not.toContain("remains the leader");
   const later = presenter.explain(traceOf(fails)).parts.flatMap(({ told }) => told.map(({ fact }) => fact));
   expect(later.filter((fact) => fact.kind === "changed" && fact.fromBefore)).toEqual([]);
@@ -49,7 +49,7 @@ test("two leaders of one partition have separate records, and a commit by one do
     clusterOf([9, 9, 9], [at({ kind: "partition", groups: [[1], [2, 3]] }), at({ kind: "write", count: 2 })], 1),
   );
   expect(said(trace)[1]?.join(" ")).toContain(
-    "4 records are appended to 1 partition, which has two leaders, each with its own records. All in-sync replicas have fetched 2 of them",
+    "4 records are appended to 1 partition, which has two leaders, each with its own records. All in-sync replicas have fetched 2 of the records",
   );
 });
 

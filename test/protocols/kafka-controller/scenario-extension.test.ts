@@ -43,7 +43,7 @@ test("duplicate partition names and more replicas than servers are rejected", ()
     'kafka-controller.partitions[1].name: the name "a" is taken by partitions[0]',
   );
   expect(() => kafkaControllerExtension.options({ partitions: 1, replicationFactor: 4 }, cluster)).toThrow(
-    "kafka-controller.replicationFactor: 4 replicas of each partition need as many servers, but the cluster has 3",
+    "kafka-controller.replicationFactor: a replication factor of 4 needs that many servers, but the cluster has 3",
   );
 });
 

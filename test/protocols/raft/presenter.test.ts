@@ -265,12 +265,12 @@ test("a write that a later step commits is not reported as lost", async () => {
   };
   const alone = [{ fail: [1, 2] }, { write: 1 }];
   expect(await writtenIn([...alone, { restart: [1] }])).toEqual([
-    "Leader S3 appends entry 1 in term 1. Only S3 has it: 1 of 3, and 2 are needed; committed only in step 3.",
+    "Leader S3 appends entry 1 in term 1. Only S3 has it (1 of 3 servers), but 2 are needed; committed only in step 3.",
   ]);
   expect((await writtenIn(alone)).join()).toContain("2 are needed; not committed.");
   // The next leader has the written entry, and commits it together with the first entry of its own term.
   expect((await writtenIn([{ write: { n: 1, reach: [2] } }, { fail: [3] }])).join()).toContain(
-    "S2 and S3 have it, 2 of 3, but S3 gets no confirmation; committed only in step 2.",
+    "S2 and S3 have it (2 of 3 servers), but S3 gets no confirmation; committed only in step 2.",
   );
 });
 
@@ -286,7 +286,7 @@ test("a write that no leader accepts is reported", async () => {
 
 test("there is no leader in term 0, except in traces from version 0.1", async () => {
   const { out } = await run("simulate --protocol raft --servers 3 --leader 1 --fail 1".split(" "));
-  expect(out).toContain("LEADS t1: it leads in term 1.");
+  expect(out).toContain('"LEADS t1" means leader in term 1.');
   const { out: trace } = await run("simulate --protocol raft --servers 3 --leader 1 --fail 1 --json".split(" "));
   const before = trace.replace(
     /"(term|was|voterTerm)":(\d+)/g,

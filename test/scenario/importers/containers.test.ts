@@ -101,7 +101,7 @@ test.each([
   [
     "more pods than are listed",
     json(set({ image: "zookeeper", command, env }, 5)),
-    "f:12: replicas is 5, but the server list names 3 of these pods; make the two numbers match",
+    "f:12: the replicas field is 5, but the server list names 3 of these pods; make the two numbers match",
   ],
 ])("containers are rejected with %s", async (_, text, problem) => {
   expect(await problemsOf(text, "f")).toEqual([problem]);

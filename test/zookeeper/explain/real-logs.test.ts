@@ -172,7 +172,7 @@ describe("a majority that agrees but has not decided", () => {
     [
       "may count votes otherwise",
       log([9, "Notification time out: 6400"]),
-      "S3 has 2 of 3 votes, but no server decides",
+      "S3 has 2 of 3 votes, but no server accepts",
     ],
   ])("is explained as one that %s", async (_, text, expected) => {
     const files = { "a.log": text, "zoo.cfg": cfg([1, 2, 3]) };

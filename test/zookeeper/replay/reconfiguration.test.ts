@@ -50,7 +50,14 @@ describe("a removed server", () => {
   });
 
   test.each([
-    ["en", ["Since the members changed, S1 and S2 vote, so 2 votes are needed.", "04:30:52: members now S1", "S1: 1"]],
+    [
+      "en",
+      [
+        "After the membership change, the voters are S1 and S2, so 2 votes are needed.",
+        "04:30:52: members now S1",
+        "S1: 1",
+      ],
+    ],
     ["zh-CN", ["成员变更后，由 S1、S2 投票，需要 2 票。", "04:30:52 成员变为 S1、S2", "S1: 1"]],
   ])("the removal is reported in %s", async (language, texts) => {
     const { out } = await run(["trace", ...Object.keys(logs), "--format", "table", "--lang", language], {

@@ -77,7 +77,7 @@ test("an even split has no leader, and no server is said to lose by its vote", a
       },
     ],
   });
-  expect(text).toContain("There is no leader: the best vote has 2 of 4 votes, and a quorum is 3.");
+  expect(text).toContain("There is no leader: the best vote has 2 of 4 votes, but a quorum is 3.");
   for (const side of ["S1, S2", "S3, S4"])
     expect(text).toContain(`${side} their side of the network has only 2 of 4 votes`);
 });
@@ -110,7 +110,7 @@ test("a shortened list leaves out votes, but keeps every elected leader", async 
   );
   const text = await explained(lines);
   const leaders = lines.filter((line) => line.type === "state" && line.to === "LEADING");
-  expect(text).toMatch(/items are left out/);
+  expect(text).toMatch(/items are not shown/);
   expect(text.match(/becomes LEADING/g)).toHaveLength(leaders.length);
 });
 

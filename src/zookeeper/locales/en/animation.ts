@@ -28,12 +28,12 @@ export const en = {
     return `${act(sids, "changes its vote", "change their votes")} to ${vote}: ${why}.`;
   },
   refused: ({ sids, from, rule }: Claim<"refused">) =>
-    `${act(sids, "rejects", "reject")} the vote for S${from}: lower ${rule === "zxid" ? "zxid" : "epoch"}. Its higher sid is never compared.`,
+    `${act(sids, "rejects", "reject")} the vote for S${from}, whose ${rule === "zxid" ? "zxid" : "epoch"} is lower. Its higher sid does not matter.`,
   majority: ({ sids, support }: Claim<"majority">, vote: string) =>
     `${act(sids, "votes", "vote")} for ${vote}${support.guessed ? "" : `: ${formatSupport(support)}, which is a quorum`}.`,
   waited: ({ sid, ms, isRestarted }: Claim<"waited">) =>
     isRestarted
-      ? `No better vote reaches S${sid}. Its wait for one restarts with each message, so it takes ${duration(ms)}.`
+      ? `No better vote reaches S${sid}. Each message restarts its wait, so it waits ${duration(ms)}.`
       : `S${sid} waits ${duration(ms)} for a better vote. None arrives.`,
   leading: ({ leader, followers, rivals }: Claim<"leading">) =>
     [

@@ -5,11 +5,11 @@ import type { CheckBounds, PropertyName } from "../../check/report.ts";
 const count = (n: number, noun: string) => `${formatThousands(n)} ${noun}${n === 1 ? "" : "s"}`;
 
 function describeDelays({ wait, slow }: CheckBounds): string {
-  if (slow !== undefined) return `at most ${plural(slow, "slow connection")}, one fixed order on the others`;
+  if (slow !== undefined) return `at most ${plural(slow, "slow connection")}, a fixed message order on the others`;
   return {
     any: "any delay",
-    own: "no wait ends while a message is on its way to that server",
-    all: "no wait ends while any message is on its way",
+    own: "a server keeps waiting while a message to it is in transit",
+    all: "servers keep waiting while any message is in transit",
   }[wait];
 }
 
@@ -29,12 +29,12 @@ export const en = {
     `Election${step === undefined ? "" : ` in step ${step}`}${voters.length === 0 ? "" : ` among ${servers(voters)}`}:`,
   winners: (sids: readonly number[], complete: boolean): string => {
     if (!complete) return sids.length === 0 ? "no winner was found." : `${anyServer(sids)} can win, and maybe others.`;
-    if (sids.length === 0) return "no server can win within the bounds.";
-    return sids.length === 1 ? `only S${sids[0]} can win within the bounds.` : `${anyServer(sids)} can win.`;
+    if (sids.length === 0) return "no server can win within the search bounds.";
+    return sids.length === 1 ? `only S${sids[0]} can win within the search bounds.` : `${anyServer(sids)} can win.`;
   },
   searched: (states: number) => `Searched all ${count(states, "state")}.`,
   stopped: (states: number, depth: number) =>
-    `Incomplete: the search stopped at ${count(states, "state")}, ${count(depth, "step")} deep.`,
+    `Incomplete: the search stopped after ${count(states, "state")}, at a depth of ${count(depth, "step")}.`,
   walked: (walks: number, seed: number) => `Incomplete: ${count(walks, "random walk")} with seed ${seed}.`,
   bounds: (bounds: CheckBounds) => `Bounds: ${describeDelays(bounds)}, ${describeFaults(bounds)}.`,
   ignoresNetwork: "These bounds replace the scenario's latency and loss.",
@@ -54,7 +54,7 @@ export const en = {
     "This costs clients time, not data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
   risksData: "A leader with older data than a quorum may lack committed writes.",
   traceHint: (property: PropertyName) => `To see how a run ends, add: --counterexample ${property} | zk-elect table`,
-  slowHint: "More slow connections may break a property. Try --walks 100000.",
+  slowHint: "A property may still fail with more slow connections. Try --walks 100000.",
   incompleteHint: "To go further, raise --states, or try --slow 2 or --walks 100000.",
 
   noCounterexample: (property: PropertyName) => `no run that violates ${property} was found.`,

@@ -59,9 +59,9 @@ export interface LossNumbers {
 
 const pausedText = (paused: number) => (paused === 0 ? "" : `, ${paused} ${pluralForm(paused, "is", "are")} paused`);
 
-function votes({ have, of, unit, guessed }: Support): string {
+function votes({ have, of: total, unit, guessed }: Support): string {
   if (guessed) return plural(have, "vote");
-  return unit === "votes" ? `${have} of ${of} votes` : `${have} of ${of} groups`;
+  return unit === "votes" ? `${have} of ${total} votes` : `${have} of ${total} groups`;
 }
 
 function missing({ have, need, unit }: Support): string {
@@ -72,7 +72,9 @@ function missing({ have, need, unit }: Support): string {
 
 function groupsText(groups: readonly GroupSupport[] | undefined): string {
   if (!groups) return "";
-  const texts = groups.map(({ group, have, need, of }) => `group ${group} has weight ${have} of ${of}, ${need} needed`);
+  const texts = groups.map(
+    ({ group, have, need, of: total }) => `group ${group} has weight ${have} of ${total} and needs ${need}`,
+  );
   return ` (${texts.join("; ")})`;
 }
 
@@ -132,7 +134,7 @@ const lookingBecause: Partial<Record<StateReason, (sids: readonly number[], lost
   "sync-timeout": (sids) =>
     `${servers(sids)} cannot synchronize with ${pluralForm(sids, "its", "their")} leader in time`,
   "leader-behind": (sids, lost) =>
-    `${servers(sids)} cannot follow ${lost === null ? "the leader" : `leader S${lost}`}, which is behind ${pluralForm(sids, "it", "them")},`,
+    `${servers(sids)} cannot follow ${lost === null ? "the leader" : `leader S${lost}`}, whose epoch or data is older than ${pluralForm(sids, "its own", "theirs")},`,
   "zxid-rollover": (sids) =>
     `${servers(sids)} ${pluralForm(sids, "uses", "use")} up the zxid counter of this epoch as leader`,
   left: (sids) => `${servers(sids)} ${pluralForm(sids, "gives", "give")} up`,
@@ -168,7 +170,7 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
         ? "too late: the leader was already elected when it went LOOKING"
         : loss.leaderBegan === undefined
           ? `too late: its vote beats the winning vote (${sign}), but ${lateText(loss)}`
-          : `too early: its vote beats the winning vote (${sign}), but was sent at ${loss.began} ms, when the others still had a leader and did not count votes; a vote is resent only after a timeout`,
+          : `too early: its vote beats the winning vote (${sign}), but was sent at ${loss.began} ms. The others still had a leader then and did not count it, and a vote is resent only after a timeout`,
     "cut-off": () =>
       `not heard: ${loss.how ? cutOff[loss.how] : "cut off"}${sign ? `; its vote would have ${better ? "won" : "lost"} (${sign})` : ""}`,
     short: () => (best ? shortText(best) : "no server votes for it"),
@@ -182,7 +184,7 @@ function lossText({ loss, sign, ahead: number, votes: best, since, better }: Los
 function shortText(best: Support): string {
   if (best.guessed) return `the best vote, with ${votes(best)} as far as the logs show`;
   return best.have >= best.need
-    ? `the best vote, with ${votes(best)}, but the wait for a better one is not over`
+    ? `the best vote, with ${votes(best)}, but the wait for a better vote is not over`
     : `the best vote, but only ${votes(best)}: ${missing(best)}`;
 }
 
@@ -231,8 +233,8 @@ export const en = {
     if (by === null) return `${count}; the trace does not show all their votes.`;
     return by === "only" ? `${count}; there was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
   },
-  leadsAgain: (leader: number, told: readonly number[]) =>
-    `S${leader} leads: it restarted, and ${servers(told)} still ${pluralForm(told, "follows", "follow")} it.`,
+  leadsAgain: (leader: number, reporters: readonly number[]) =>
+    `S${leader} leads: it restarted, and ${servers(reporters)} still ${pluralForm(reporters, "follows", "follow")} it.`,
   /** @param ofLog whether the trace is from logs, which do not show what happened before them */
   inOffice: (leader: number, ofLog: boolean) =>
     ofLog
@@ -298,17 +300,17 @@ export const en = {
   stillLooking: (sids: readonly number[], vote: string | undefined, epoch: number) =>
     `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, voting for ${vote}`}.`,
   /** @param paused the number of paused servers, which are not included in `up` */
-  needed: ({ need, of, unit, guessed }: Support, up: number, paused: number) => {
-    if (guessed) return explainUnknownQuorum(of, guessed);
+  needed: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) => {
+    if (guessed) return explainUnknownQuorum(total, guessed);
     if (unit === "groups")
-      return `A quorum is ${need} of ${of} groups, and a group needs more than half of its weight.`;
+      return `A quorum is ${need} of ${total} groups, and a group needs more than half of its weight.`;
     const there = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
-    return `${of} ${pluralForm(of, "server votes", "servers vote")}, so a quorum (more than half) is ${need}; ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}.`;
+    return `${total} ${pluralForm(total, "server votes", "servers vote")}, so a quorum (more than half) is ${need}; ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}.`;
   },
-  up: ({ need, of, unit, guessed }: Support, up: number, paused: number) =>
+  up: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) =>
     unit === "groups" || guessed
       ? ""
-      : `${up} of ${of} ${pluralForm(up, "is", "are")} up${pausedText(paused)}; ${need} ${pluralForm(need, "is", "are")} needed.`,
+      : `${up} of ${total} ${pluralForm(up, "is", "are")} up${pausedText(paused)}; ${need} ${pluralForm(need, "is", "are")} needed.`,
   epochNow: (epoch: number) => `Their votes now carry epoch ${epoch}, the epoch of the previous leader.`,
 
   ownVoteEach: (sids: readonly number[]) =>
@@ -355,7 +357,7 @@ export const en = {
       : `${joins} ${compared} loses${sign}: ${servers(sids)} ${pluralForm(sids, "votes", "vote")} ${vote}.`;
   },
   olderElection: (sids: readonly number[], from: readonly number[], epoch: number, answered: boolean) =>
-    `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} of ${servers(from)} from the older election epoch ${epoch}${answered ? `, but ${pluralForm(sids, "answers with its own vote", "answer with their own votes")}` : ""}.`,
+    `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} that ${servers(from)} sent in the older election epoch ${epoch}${answered ? `, but ${pluralForm(sids, "answers with its own vote", "answer with their own votes")}` : ""}.`,
   notCounted: (
     sids: readonly number[],
     from: readonly number[],
@@ -391,7 +393,7 @@ export const en = {
   reached: (sids: readonly number[], vote: string, support: Support) =>
     `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}${support.guessed ? "" : ": a quorum"}.`,
   waitBroken: (sids: readonly number[], vote: string, better: string, waited: number) =>
-    `${servers(sids)} had a quorum for ${vote}, but the better vote ${better} arrived ${waited} ms into the wait. The wait exists for this case.`,
+    `${servers(sids)} had a quorum for ${vote}, but the better vote ${better} arrived ${waited} ms into the wait. This is why servers wait before they decide.`,
 
   waited: (sids: readonly number[], waits: readonly number[]) => {
     const [first = 0, ...rest] = waits;
@@ -400,14 +402,14 @@ export const en = {
     const twice = rest.length === 1 ? `then for ${longest} ms` : `then twice as long each time, up to ${longest} ms`;
     const more = doubled ? twice : `then ${rest.length} more times, up to ${longest} ms`;
     const wait = rest.length === 0 ? `for ${first} ms` : `for ${first} ms, ${more}`;
-    return `${servers(sids)} ${pluralForm(sids, "hears", "hear")} nothing new ${wait}, and ${pluralForm(sids, "tries", "try")} to reach the others again${rest.length === 0 ? "" : " after each timeout"}.`;
+    return `${servers(sids)} ${pluralForm(sids, "receives", "receive")} no new votes ${wait}, and ${pluralForm(sids, "tries", "try")} to reach the others again${rest.length === 0 ? "" : " after each timeout"}.`;
   },
   counted: (sids: readonly number[], vote: string, support: Support, supporters: readonly number[]) => {
     if (support.have < support.need || support.guessed) return countedShort(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     if (same)
       return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}: ${formatSupport(support)}, a quorum.`;
-    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, from ${servers(supporters)}: a quorum.`;
+    return `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, from ${servers(supporters)}. That is a quorum.`;
   },
   /** Lists all voters, if there are more than any one server has counted. */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
@@ -420,24 +422,25 @@ export const en = {
     return `${servers(first.sids)} ${pluralForm(first.sids, "stops", "stop")} counting after the votes of ${first.at}${others.join("")}.`;
   },
   countedEach: (sids: readonly number[], vote: string, least: Support) =>
-    `${servers(sids)} each count at least ${votes(least)} for ${vote}: a quorum.`,
+    `${servers(sids)} each count at least ${votes(least)} for ${vote}. That is a quorum.`,
   /** A note that follows the votes that an observer has counted. */
-  toldObserver: "A server answers an observer with its current vote, not with the vote that it proposes while LOOKING.",
+  toldObserver:
+    "A server answers an observer with its stored vote (currentVote). This can differ from the vote that it proposes while it is LOOKING.",
   /** Prefixes a text with its election epoch, for a part that has several elections. */
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
   /** @param isNamed true if other servers waited for a different time, so the sentence must name these */
   waitsOut: (sids: readonly number[], ms: Span, isNamed: boolean) =>
     `${isNamed ? `${servers(sids)} ${pluralForm(sids, "waits", "wait")}` : pluralForm(sids, "It waits", "Each waits")} ${span(ms)} ms in case a better vote is still on its way; none arrives.`,
-  joins: (sids: readonly number[], leader: number, told: readonly number[], isQuorum: boolean) => {
+  joins: (sids: readonly number[], leader: number, reporters: readonly number[], isQuorum: boolean) => {
     const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}`;
-    if (told.length === 0) return `${joins}; the trace does not show who reported it.`;
+    if (reporters.length === 0) return `${joins}; the trace does not show who reported it.`;
     if (!isQuorum)
-      return `${joins} because ${servers(told)} ${pluralForm(told, "reports", "report")} it as the leader, but that is not a quorum of the known members.`;
-    const among = told.includes(leader) ? " that includes the leader itself" : "";
-    return `${joins}: ${servers(told)} ${pluralForm(told, "reports", "report")} it as the leader. That is a quorum${among}, so there is no new election.`;
+      return `${joins} because ${servers(reporters)} ${pluralForm(reporters, "reports", "report")} it as the leader, but that is not a quorum of the known members.`;
+    const among = reporters.includes(leader) ? " that includes the leader itself" : "";
+    return `${joins}: ${servers(reporters)} ${pluralForm(reporters, "reports", "report")} it as the leader. That is a quorum${among}, so there is no new election.`;
   },
   wouldHaveWon: (sid: number, vote: string, leader: number, elected: string) =>
-    `S${sid}'s own vote ${vote} beats ${elected}, which elected S${leader}, but was not counted in time.`,
+    `S${sid}'s own vote ${vote} was not counted in time, although it beats ${elected}, the vote that elected S${leader}.`,
   short: (sids: readonly number[], vote: string, support: Support, groups: readonly GroupSupport[] | undefined) =>
     `${vote} has ${votes(support)}${groupsText(groups)}, ${missing(support)}: ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
   pending: (vote: string, support: Support) =>
@@ -447,7 +450,7 @@ export const en = {
   tooFew: ({ have, need, unit }: Support) =>
     unit === "votes"
       ? `With ${have} voting ${pluralForm(have, "server", "servers")} up, no candidate can get ${need} votes.`
-      : `The servers that are up have a majority in ${have} ${pluralForm(have, "group", "groups")}, and ${need} are needed.`,
+      : `The servers that are up have a majority in ${have} ${pluralForm(have, "group", "groups")}, but ${need} groups are needed.`,
 
   loss: lossText,
   zab,
@@ -463,24 +466,24 @@ export const en = {
 
   /** The stages that a notification passes from sender to receiver, each with its untranslated Java name. */
   way: [
-    ["FastLeaderElection.sendNotifications", "puts a ToSend for each voting member into sendqueue"],
+    ["FastLeaderElection.sendNotifications", "puts one message (ToSend) for each voting member into sendqueue"],
     [
       "Messenger.WorkerSender",
-      "passes it to QuorumCnxManager.toSend; a message that a server sends to itself goes directly into recvQueue",
+      "passes the message to QuorumCnxManager.toSend; a message that a server sends to itself goes directly into recvQueue",
     ],
     ["queueSendMap", "keeps one unsent message for each server; a newer one replaces it"],
     [
       "QuorumCnxManager.SendWorker",
-      "writes it to the socket; the server with the higher sid opened the connection. On a new connection with an empty queue, it resends the last message (lastMessageSent)",
+      "writes the message to the connection, which the server with the higher sid opened. On a new connection with an empty queue, it resends the last message (lastMessageSent)",
     ],
-    ["QuorumCnxManager.RecvWorker", "reads it on the other side into recvQueue"],
+    ["QuorumCnxManager.RecvWorker", "reads the message on the receiving server and puts it into recvQueue"],
     [
       "Messenger.WorkerReceiver",
-      "while LOOKING, puts it into recvqueue and replies if it is from an older election; after the decision, replies to LOOKING senders; a message from an observer only gets a reply",
+      "while the server is LOOKING, puts the message into recvqueue, and replies if it is from an older election. After the server has decided, replies to senders that are LOOKING. A message from an observer only gets a reply",
     ],
     [
       "FastLeaderElection.lookForLeader",
-      "compares it with totalOrderPredicate, then checks for a quorum with the quorum verifier",
+      "compares the vote with its own (totalOrderPredicate), then checks for a quorum with the quorum verifier",
     ],
   ] as readonly (readonly [string, string])[],
 };

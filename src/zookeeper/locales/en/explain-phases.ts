@@ -1,9 +1,11 @@
 import { pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 
-function quorum({ have, need, of, unit }: Support): string {
+function quorum({ have, need, of: total, unit }: Support): string {
   const groups = unit === "groups" ? " groups" : "";
-  return have >= need ? `${have} of ${of}${groups}, a quorum` : `${have} of ${of}${groups}, and ${need} are needed`;
+  return have >= need
+    ? `${have} of ${total}${groups}, a quorum`
+    : `${have} of ${total}${groups}, and ${need} are needed`;
 }
 
 /** A set of transactions, formatted for a sentence. */
@@ -18,12 +20,12 @@ function zxidsText({ count, zxids }: ZxidListText): string {
 }
 
 /** Names transactions, such as "transactions 1:9 and 1:10" or "transactions 1:9 to 1:508 (500)". */
-function transactions(what: ZxidListText): string {
-  const many = what.count > 2 ? ` (${what.count})` : "";
-  return `${pluralForm(what.count, "transaction", "transactions")} ${zxidsText(what)}${many}`;
+function transactions(txns: ZxidListText): string {
+  const many = txns.count > 2 ? ` (${txns.count})` : "";
+  return `${pluralForm(txns.count, "transaction", "transactions")} ${zxidsText(txns)}${many}`;
 }
 
-const Transactions = (what: ZxidListText) => `T${transactions(what).slice(1)}`;
+const Transactions = (txns: ZxidListText) => `T${transactions(txns).slice(1)}`;
 const it = ({ count }: ZxidListText) => pluralForm(count, "it", "them");
 const was = ({ count }: ZxidListText) => pluralForm(count, "was", "were");
 
@@ -53,18 +55,24 @@ export interface Electors {
 /** The full explanation's messages about the phases after an election, in English. */
 export const zab = {
   /** Used only if the highest accepted epoch is higher than the epoch in the winning vote. */
-  epochSkipped: (epoch: number, highest: readonly number[], most: number) =>
-    `The new epoch is ${epoch}: ${servers(highest)} had already accepted epoch ${most}, and no epoch is proposed twice.`,
-  epochRaised: (epoch: number, heard: readonly number[], most: number) =>
-    `The highest epoch that ${servers(heard)} had accepted was ${most}, so the new one is ${epoch}.`,
-  proposesEpoch: (leader: number, epoch: number, heard: readonly number[], most: number, accepted: readonly number[]) =>
-    `S${leader} proposes epoch ${epoch}, because the highest epoch that ${servers(heard)} had accepted was ${most}. ${
+  epochSkipped: (epoch: number, highest: readonly number[], highestEpoch: number) =>
+    `The new epoch is ${epoch}: ${servers(highest)} had already accepted epoch ${highestEpoch}, and no epoch is proposed twice.`,
+  epochRaised: (epoch: number, responders: readonly number[], highestEpoch: number) =>
+    `The highest epoch that ${servers(responders)} had accepted was ${highestEpoch}, so the new one is ${epoch}.`,
+  proposesEpoch: (
+    leader: number,
+    epoch: number,
+    responders: readonly number[],
+    highestEpoch: number,
+    accepted: readonly number[],
+  ) =>
+    `S${leader} proposes epoch ${epoch}, because the highest epoch that ${servers(responders)} had accepted was ${highestEpoch}. ${
       accepted.length === 0
         ? "No other server has accepted it yet."
         : `${servers(accepted)} ${pluralForm(accepted, "accepts", "accept")} it, but S${leader} has no acknowledgement from a quorum yet.`
     }`,
   refused: (leader: number, from: number, ahead: readonly [string, string] | undefined) =>
-    `S${leader} rejects S${from}, because S${from} is ahead of it${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}: a leader must have everything that its followers have.`,
+    `S${leader} rejects S${from}, because S${from} has a newer epoch or newer data${ahead ? ` (${ahead[0]} > ${ahead[1]})` : ""}: a leader must have everything that its followers have.`,
   acceptedAhead: (sids: readonly number[], leader: number) =>
     `${servers(sids)} ${pluralForm(sids, "has", "have")} accepted a higher epoch (acceptedEpoch) than that of leader S${leader}, so ${pluralForm(sids, "it is", "they are")} rejected repeatedly for as long as S${leader} leads.`,
   epochSign: (epoch: number) => `epoch ${epoch}`,
@@ -93,7 +101,7 @@ export const zab = {
     const reasons: Record<string, string> = {
       "too-far": `${last} is older than the transactions that leader S${leader} can still send one by one`,
       "other-epoch": `${last} is not in the log of leader S${leader}. S${leader} has already written in a later epoch and cannot use TRUNC`,
-      unknown: `${last} is not a point from which leader S${leader} can continue`,
+      unknown: `${last} is not a zxid from which leader S${leader} can continue the log`,
     };
     const reason = why === undefined ? undefined : reasons[why];
     const receives = `${pluralForm(sids, "receives", "receive")} leader S${leader}'s snapshot${to === undefined ? "" : `, up to ${to}`} (SNAP)`;
@@ -111,31 +119,31 @@ export const zab = {
 
   notEstablished: (leader: number, epoch: number, sids: readonly number[], support: Support) =>
     support.have >= support.need
-      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} (${quorum(support)}), but S${leader} has no acknowledgement from a quorum yet, so the epoch does not begin.`
-      : `Only ${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} (${quorum(support)}), so the epoch does not begin.`,
+      ? `${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk (${quorum(support)}), but S${leader} has no acknowledgement from a quorum yet, so the epoch does not begin.`
+      : `Only ${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk (${quorum(support)}), so the epoch does not begin.`,
   establishedLater: (leader: number, epoch: number) => `A quorum has answered S${leader}: epoch ${epoch} begins.`,
 
-  logged: (what: ZxidListText, leader: number, sids: readonly number[], support: Support) => {
-    const verb = what.count === 1 ? "is" : "are";
+  logged: (txns: ZxidListText, leader: number, sids: readonly number[], support: Support) => {
+    const verb = txns.count === 1 ? "is" : "are";
     const enough = support.have >= support.need;
     return enough
-      ? `${Transactions(what)} ${verb} logged on ${servers(sids)}: ${quorum(support)}. But leader S${leader} does not know that and has not committed ${it(what)}.`
-      : `${Transactions(what)} ${verb} logged only on ${servers(sids)}: ${quorum(support)}. Nothing is committed.`;
+      ? `${Transactions(txns)} ${verb} logged on ${servers(sids)}: ${quorum(support)}. But leader S${leader} does not know that and has not committed ${it(txns)}.`
+      : `${Transactions(txns)} ${verb} logged only on ${servers(sids)}: ${quorum(support)}. Nothing is committed.`;
   },
-  survived: (what: ZxidListText, { leader, sids, voters, both }: Electors) =>
-    `${Transactions(what)} ${was(what)} not committed, but ${servers(sids)} had ${it(what)}. Among the servers that elected S${leader} (${servers(voters)}), ${servers(both)} had ${it(what)}. The highest zxid wins, so S${leader} has ${it(what)} too, and commits ${it(what)} when it starts to serve.`,
+  survived: (txns: ZxidListText, { leader, sids, voters, both }: Electors) =>
+    `${Transactions(txns)} ${was(txns)} not committed, but ${servers(sids)} had ${it(txns)}. Among the servers that elected S${leader} (${servers(voters)}), ${servers(both)} had ${it(txns)}. The highest zxid wins, so S${leader} has ${it(txns)} too, and commits ${it(txns)} when it starts to serve.`,
   /** @param doubt whether the transactions may have been committed before the first event */
-  lost: (what: ZxidListText, { leader, sids, voters, both }: Electors, doubt: boolean) =>
+  lost: (txns: ZxidListText, { leader, sids, voters, both }: Electors, doubt: boolean) =>
     both.length === 0
-      ? `${Transactions(what)} ${was(what)} only on ${servers(sids)}, not on any server that elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(what.count, "It", "They")} may still have been committed before the trace begins.` : `${pluralForm(what.count, "It was", "They were")} not committed, so no committed transaction is lost.`}`
-      : `${Transactions(what)} ${was(what)} on ${servers(sids)}, but the votes of ${servers(both)} still lost, because the epoch is compared before the zxid. S${leader} begins without ${it(what)}.`,
+      ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}, not on any server that elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(txns.count, "It", "They")} may still have been committed before the trace begins.` : `${pluralForm(txns.count, "It was", "They were")} not committed, so no committed transaction is lost.`}`
+      : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}, but the votes of ${servers(both)} still lost, because the epoch is compared before the zxid. S${leader} begins without ${it(txns)}.`,
   /** @param wiped the servers that had the transactions on a disk that was replaced by an empty one */
-  committedLost: (what: ZxidListText, leader: number, wiped: readonly number[]) =>
-    `${Transactions(what)} ${was(what)} committed, and ${pluralForm(what.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(what)}, were replaced by empty ones, and S${leader} begins without ${it(what)}. Committed transactions are safe only as long as a majority keeps its disks.`,
+  committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
+    `${Transactions(txns)} ${was(txns)} committed, and ${pluralForm(txns.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(txns)}, were replaced by empty ones, and S${leader} begins without ${it(txns)}. Committed transactions are safe only as long as a majority keeps its disks.`,
   kept: (zxid: string, { leader, sids, voters, both }: Electors) =>
-    `Nothing committed is lost: a quorum, ${servers(sids)}, had logged everything up to ${zxid}, and any other quorum shares a server with it. ${both.length === voters.length ? `All servers that elected S${leader} had these transactions` : `Among the servers that elected S${leader} (${servers(voters)}), ${servers(both)} had these transactions`}. A server of the same epoch that lacks them has a lower zxid and cannot win.`,
-  undone: (what: ZxidListText, { leader, sids, voters, both }: Electors) =>
-    `${Transactions(what)} ${was(what)} logged by ${servers(sids)} and committed, but ${pluralForm(what.count, "is", "are")} lost. S${leader} does not have ${it(what)}, but has a newer epoch, which is compared before the zxid.${both.length === 0 ? "" : ` Among its voters (${servers(voters)}), ${servers(both)} had ${it(what)}.`} If a server crashes after writing its currentEpoch but before writing the leader's transactions, it appears more up to date than it is. ZooKeeper up to 3.8.4 and 3.9.1 writes in that order; later releases write the transactions first (ZOOKEEPER-4643).`,
+    `Nothing committed is lost: a quorum (${servers(sids)}) had logged everything up to ${zxid}, and any two quorums share a server. ${both.length === voters.length ? `All servers that elected S${leader} had these transactions` : `Among the servers that elected S${leader} (${servers(voters)}), ${servers(both)} had these transactions`}. A server of the same epoch that lacks them has a lower zxid and cannot win.`,
+  undone: (txns: ZxidListText, { leader, sids, voters, both }: Electors) =>
+    `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${pluralForm(txns.count, "is", "are")} lost. S${leader} does not have ${it(txns)}, but has a newer epoch, which is compared before the zxid.${both.length === 0 ? "" : ` Among its voters (${servers(voters)}), ${servers(both)} had ${it(txns)}.`} If a server crashes after writing its currentEpoch but before writing the leader's transactions, it appears more up to date than it is. ZooKeeper up to 3.8.4 and 3.9.1 writes in that order; later releases write the transactions first (ZOOKEEPER-4643).`,
   keptAgain: (zxid: string, { leader, both }: Electors) =>
     `Everything committed, up to ${zxid}, is kept: it was on ${servers(both)}, which voted for S${leader}.`,
   snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>
@@ -143,7 +151,7 @@ export const zab = {
 
   fates: {
     lost: (
-      what: ZxidListText,
+      txns: ZxidListText,
       leader: number,
       sids: readonly number[],
       dropped: readonly number[],
@@ -152,24 +160,24 @@ export const zab = {
       /** Whether the transactions may have been committed before the first event. */
       doubt: boolean,
     ) => {
-      const is = what.count === 1 ? "is" : "are";
-      const only = `${Transactions(what)}, which only ${servers(sids)} had logged, ${is} ${doubt ? "lost, and may have been committed before" : "never committed"}`;
+      const is = txns.count === 1 ? "is" : "are";
+      const only = `${Transactions(txns)}, which only ${servers(sids)} had logged, ${is} ${doubt ? "lost, and may have been committed before" : "never committed"}`;
       if (inTree.length > 0)
-        return `${only}: ${servers(inTree)} ${pluralForm(inTree, "has", "have")} truncated ${it(what)} from the log, but ${pluralForm(inTree, "keeps", "keep")} ${it(what)} in the data tree.`;
-      if (left.length > 0 && dropped.length === 0) return `${only}: leader S${leader} began without ${it(what)}.`;
+        return `${only}: ${servers(inTree)} ${pluralForm(inTree, "has", "have")} truncated ${it(txns)} from the log, but ${pluralForm(inTree, "keeps", "keep")} ${it(txns)} in the data tree.`;
+      if (left.length > 0 && dropped.length === 0) return `${only}: leader S${leader} began without ${it(txns)}.`;
       if (left.length > 0)
-        return `${only}: ${servers(dropped)} ${pluralForm(dropped, "has", "have")} dropped ${it(what)}, ${servers(left)} still ${pluralForm(left, "has", "have")} ${it(what)}.`;
-      if (doubt) return `${only}: leader S${leader} began without ${it(what)}.`;
+        return `${only}: ${servers(dropped)} ${pluralForm(dropped, "has", "have")} dropped ${it(txns)}, ${servers(left)} still ${pluralForm(left, "has", "have")} ${it(txns)}.`;
+      if (doubt) return `${only}: leader S${leader} began without ${it(txns)}.`;
       return `${only}, and dropped when ${pluralForm(dropped, "it follows", "they follow")} the new leader.`;
     },
-    survived: (what: ZxidListText, leader: number, sids: readonly number[]) =>
-      `${Transactions(what)}, logged by ${servers(sids)} but not committed, ${pluralForm(what.count, "survives", "survive")}: leader S${leader} had ${it(what)} and commits ${it(what)}.`,
-    undone: (what: ZxidListText, leader: number, sids: readonly number[]) =>
-      `${Transactions(what)}, committed on ${servers(sids)}, ${pluralForm(what.count, "is", "are")} lost: leader S${leader} won with a newer epoch and began without ${it(what)}.`,
-    open: (what: ZxidListText, sids: readonly number[], support: Support) =>
-      `${Transactions(what)} ${pluralForm(what.count, "is", "are")} logged only on ${servers(sids)}: ${quorum(support)}${support.have >= support.need ? ", but not committed yet" : ""}.`,
-    committedLost: (what: ZxidListText, wiped: readonly number[]) =>
-      `${Transactions(what)} ${was(what)} committed, and ${pluralForm(what.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(what)}, were replaced by empty ones.`,
+    survived: (txns: ZxidListText, leader: number, sids: readonly number[]) =>
+      `${Transactions(txns)}, logged by ${servers(sids)} but not committed, ${pluralForm(txns.count, "survives", "survive")}: leader S${leader} had ${it(txns)} and commits ${it(txns)}.`,
+    undone: (txns: ZxidListText, leader: number, sids: readonly number[]) =>
+      `${Transactions(txns)}, committed on ${servers(sids)}, ${pluralForm(txns.count, "is", "are")} lost: leader S${leader} won with a newer epoch and began without ${it(txns)}.`,
+    open: (txns: ZxidListText, sids: readonly number[], support: Support) =>
+      `${Transactions(txns)} ${pluralForm(txns.count, "is", "are")} logged only on ${servers(sids)}: ${quorum(support)}${support.have >= support.need ? ", but not committed yet" : ""}.`,
+    committedLost: (txns: ZxidListText, wiped: readonly number[]) =>
+      `${Transactions(txns)} ${was(txns)} committed, and ${pluralForm(txns.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(txns)}, were replaced by empty ones.`,
     kept: (zxid: string) => `Everything that was committed, up to ${zxid}, is kept.`,
     snapshot: (sids: readonly number[], zxid: string) =>
       `No transaction has zxid ${zxid}: ${servers(sids)} got it with a snapshot when ${pluralForm(sids, "it", "they")} joined.`,

@@ -87,7 +87,7 @@ function describeLoss(
     case "late": {
       if (isEarly) return `voted before the winner was LOOKING, and the election ended without ${their} vote`;
       if (latency)
-        return `had a better vote, but it took ${formatSpan(latency, " to ")} ms and arrived after the election`;
+        return `had a better vote, but the vote took ${formatSpan(latency, " to ")} ms and arrived after the election`;
       const field = better && { peerEpoch: "higher epoch", zxid: "higher zxid", sid: "same zxid, higher sid" }[better];
       return field ? `${field}${compared}, but too late for the election` : "too late for the election";
     }
@@ -164,20 +164,20 @@ export const en = {
   },
   noLeader: (claim: Claim<"no-leader">) => {
     if (claim.why === "other") return "There is no leader.";
-    const { have, need, of, unit } = claim.support;
+    const { have, need, of: total, unit } = claim.support;
     if (claim.why === "split")
-      return `There is no leader: the best vote has ${votesOf(claim.support)}, and a quorum is ${need}.`;
+      return `There is no leader: the best vote has ${votesOf(claim.support)}, but a quorum is ${need}.`;
     if (unit === "groups")
-      return `There is no leader: a quorum is ${need} of ${of} groups, and only ${have} can agree.`;
+      return `There is no leader: a quorum is ${need} of ${total} groups, but only ${have} of them can reach a majority.`;
     if (have === 0)
-      return `There is no leader: ${of === 1 ? "the only voting server is" : "all voting servers are"} down.`;
-    return `There is no leader: a quorum is ${need} of ${of} votes, and only ${plural(have, "voter is", "voters are")} up.`;
+      return `There is no leader: ${total === 1 ? "the only voting server is" : "all voting servers are"} down.`;
+    return `There is no leader: a quorum is ${need} of ${total} votes, and only ${plural(have, "voter is", "voters are")} up.`;
   },
   whyMajority:
     "A minority cannot tell whether the other servers are down or only cut off. If both sides continued, they could accept different writes. Only one side can have more than half.",
   undecided: ({ candidate, support, isOverdue }: Claim<"undecided">) =>
     isOverdue
-      ? `There is no leader: S${candidate} has ${votesOf(support)}, but no server decides on it. The quorum may use groups or weights, so pass zoo.cfg with the logs.`
+      ? `There is no leader: S${candidate} has ${votesOf(support)}, but no server accepts it as the leader. The quorum may use groups or weights, so pass zoo.cfg with the logs.`
       : `There is no leader yet: S${candidate} has ${votesOf(support)}, and the logs end during the wait for a better vote.`,
   lastSeen: ({ sids, state }: Claim<"last-seen">) =>
     state === "DOWN" ? `${act(sids, "stops", "stop")}.` : `${act(sids, "is", "are")} ${state}.`,
@@ -188,7 +188,7 @@ export const en = {
   duration,
   /** @param canSelect whether the trace has steps that `--step` can select */
   leftOut: (items: number, canSelect: boolean) =>
-    `From here on, ${plural(items, "item is", "items are")} left out. ${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
+    `The remaining ${plural(items, "item is", "items are")} not shown. ${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
   shortened: "Earlier steps are shortened. Use --step N to see their votes.",
   step: (text: string) => `${capitalize(text)}.`,
   /** @param write the value of a `write` step */
@@ -211,9 +211,9 @@ export const en = {
     const named = sids && act(sids, "votes for itself", "vote for themselves");
     return `${named ?? `${pluralForm(count, "It", "Each")} votes for itself`}${votes.length > 0 ? `: ${list(votes)}` : ""}.`;
   },
-  quorumSize: ({ need, of, unit, guessed }: Support) => {
-    if (guessed) return explainUnknownQuorum(of, guessed);
-    return of === 1 && unit === "votes" ? "Its own vote is a quorum." : `A quorum is ${need} of ${of} ${unit}.`;
+  quorumSize: ({ need, of: total, unit, guessed }: Support) => {
+    if (guessed) return explainUnknownQuorum(total, guessed);
+    return total === 1 && unit === "votes" ? "Its own vote is a quorum." : `A quorum is ${need} of ${total} ${unit}.`;
   },
   /** @param numbers the two numbers that decided, such as `8 > 7` */
   voteChanged: (
@@ -240,7 +240,7 @@ export const en = {
   waited: ({ sid, ms }: Claim<"waited">) =>
     `S${sid} has had a quorum for ${duration(ms)}, and no better vote has arrived.`,
   waitedLonger: ({ sid, ms }: Claim<"waited">, finalizeWait: number) =>
-    `S${sid} has a quorum, and no better vote arrives. The ${duration(finalizeWait)} wait for one restarts with each message, so it takes ${duration(ms)}.`,
+    `S${sid} has a quorum, and no better vote arrives. Each message restarts its ${duration(finalizeWait)} wait, so it waits ${duration(ms)}.`,
   elected: ({ leader, via, voters, support, outdated, followers }: Claim<"elected">) => {
     const how =
       via === "quorum"

@@ -9,16 +9,16 @@ interface LessonText {
 /** The lesson messages that each language must provide. */
 export interface LessonMessages {
   readonly title: string;
-  readonly heading: (number: number, of: number, title: string) => string;
+  readonly heading: (number: number, total: number, title: string) => string;
   /** Joins the status notes of one lesson in the lesson list, such as its score. */
   readonly notes: (texts: readonly string[]) => string;
-  readonly done: (right: number, of: number) => string;
+  readonly done: (right: number, total: number) => string;
   readonly here: string;
   readonly more: (command: string) => string;
   readonly next: (command: string) => string;
   readonly end: (command: string) => string;
   readonly prompt: (number: number) => string;
-  readonly unknown: (of: number) => string;
+  readonly unknown: (total: number) => string;
   readonly notSaved: string;
   readonly lessons: Readonly<Record<LessonId, LessonText>>;
 }
@@ -26,15 +26,15 @@ export interface LessonMessages {
 /** The lessons, in English. */
 export const en: LessonMessages = {
   title: "How ZooKeeper elects its leader, in fifteen short lessons",
-  heading: (number, of, title) => `Lesson ${number} of ${of}: ${title}`,
+  heading: (number, total, title) => `Lesson ${number} of ${total}: ${title}`,
   notes: (texts) => texts.join("; "),
-  done: (right, of) => `done, ${right} of ${of} right`,
+  done: (right, total) => `done, ${right} of ${total} right`,
   here: "you are here",
   more: (command) => `More detail: ${command}`,
   next: (command) => `Next: ${command}`,
   end: (command) => `That was the last lesson. For more questions: ${command}`,
   prompt: (number) => `(Enter: lesson ${number}, a number: that lesson, q: stop) `,
-  unknown: (of) => `Type a number from 1 to ${of}.`,
+  unknown: (total) => `Type a number from 1 to ${total}.`,
   notSaved: "could not save your progress",
 
   lessons: {

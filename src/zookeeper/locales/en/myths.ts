@@ -22,12 +22,12 @@ export const en = {
     "newest-for-speed": {
       claim: "The newest write wins so that less data must be copied.",
       truth:
-        "It wins so that no confirmed write is lost: a server that has the write never votes for a server that lacks it.",
+        "The newest write wins so that no confirmed write is lost: a server that has the write never votes for a server that lacks it.",
     },
     "second-to-start": {
       claim: "The second server to start usually leads.",
       truth:
-        "Once a majority is up, the server in it with the newest write leads. On a tie, the highest id wins. If servers start in id order, that is the second of three, but the third of five.",
+        "Once a majority is up, the server in it with the newest write leads. On a tie, the highest id wins. If servers start in id order, S2 wins among three servers, but S3 wins among five.",
     },
     "half-survives": {
       claim: "ZooKeeper works as long as half of the servers are up.",
@@ -54,7 +54,7 @@ export const en = {
     "only-one-elected": {
       claim: "The election guarantees that only one server becomes LEADING.",
       truth:
-        "If messages are slow, two servers can become LEADING. Each counts a majority, but one of them counts a vote that has since changed.",
+        "If messages are slow, two servers can become LEADING. Each sees a majority for itself, but one of the two relies on a vote that has since changed.",
     },
     "majority-ends-it": {
       claim: "The election is over as soon as one server has more than half of the votes.",
@@ -123,7 +123,7 @@ export const en = {
     },
     "starts-each-time": {
       claim: "Each election restarts FastLeaderElection.",
-      truth: "Its threads start once, when the server starts. An election only calls lookForLeader().",
+      truth: "The election's threads start once, when the server starts. An election only calls lookForLeader().",
     },
     "server-leads": {
       claim: "A leader runs new LeaderZooKeeperServer().lead().",
@@ -145,7 +145,7 @@ export const en = {
     "fast-paxos": {
       claim: "ZooKeeper elects with basic Paxos or, by default, with fast Paxos.",
       truth:
-        "It uses neither. Its only algorithm is FastLeaderElection: servers adopt better votes until more than half have the same vote.",
+        "ZooKeeper uses neither kind of Paxos. Its only algorithm is FastLeaderElection: servers adopt better votes until more than half have the same vote.",
     },
     "named-candidates": {
       claim: "In Raft, an administrator chooses the candidates.",
@@ -171,7 +171,8 @@ export const en = {
     },
     "all-preferred": {
       claim: "All five of Kafka's leader selectors pick the preferred replica.",
-      truth: "Only one does. The others pick a live, in-sync replica, and NoOpLeaderSelector is never called.",
+      truth:
+        "Only one selector picks the preferred replica. The others pick a live, in-sync replica, and NoOpLeaderSelector is never called.",
     },
   } satisfies Record<MythId, MythText>,
 

@@ -7,6 +7,9 @@ const groups = ({ unit }: Support) => (unit === "votes" ? "" : " groups");
 const needed = (support: Support) => `${support.need}${groups(support)} needed`;
 const are = (count: number) => pluralForm(count, "is", "are");
 
+/** Formats a number of writes for a narrow table cell. `count` is undefined if the trace does not show it. */
+const writes = (count: number | undefined) => (count === undefined ? "some writes" : plural(count, "write"));
+
 /** The messages for the Zab phases after an election (discovery, synchronization and broadcast), in English. */
 export const en = {
   phases: { discovery: "Discovery", synchronization: "Synchronization", broadcast: "Broadcast" },
@@ -52,7 +55,7 @@ export const en = {
     `leader S${leader}, epoch ${epoch}; a write commits when a quorum acknowledges it`,
 
   refused: (what: "epoch" | "zxid", its: string, leaders: string) => `refused, ${what} ${its} > ${leaders}`,
-  refusedAhead: "refused, ahead of the leader",
+  refusedAhead: "refused: newer than the leader",
   later: "later",
 
   snapshot: "a snapshot",
@@ -64,13 +67,13 @@ export const en = {
   behind: (lacks: number | undefined) => (lacks === undefined ? "lacks transactions" : `lacks ${transactions(lacks)}`),
   newEpochOnly: (zxid: string, lacks: number | undefined) =>
     `${zxid} only marks the start of an epoch${lacks === undefined ? "" : `; lacks ${transactions(lacks)}`}`,
-  ahead: (count: number | undefined) => `has ${count ?? "some"} the leader never had`,
-  diverged: (count: number | undefined) => `has ${count ?? "some"} in conflict with the leader`,
+  ahead: (count: number | undefined) => `${writes(count)} the leader lacks`,
+  diverged: (count: number | undefined) => `${writes(count)} in conflict with leader`,
   otherEpoch: (count: number | undefined) =>
-    `has ${count ?? "some"} the leader never had; the leader has written in a later epoch`,
+    `${writes(count)} the leader lacks; the leader has written in a later epoch`,
   tooFar: "too far behind the leader's recent transactions",
   /** @param zxid the leader's last zxid */
-  keepsNone: (zxid: string) => `the leader at ${zxid} has no recent transactions`,
+  keepsNone: (zxid: string) => `the leader (zxid ${zxid}) has no recent transactions to send`,
   unknown: "history unknown",
   mode: (mode: string, why: string) => `${mode}, ${why}`,
 
@@ -108,7 +111,7 @@ export const en = {
   sendsSnapshot: (leader: number, sids: readonly number[]) =>
     `Leader S${leader} sends its snapshot to ${servers(sids)} (SNAP).`,
   onlyLoggedBy: (count: number, sids: readonly number[], support: Support) =>
-    `${capitalize(transactions(count))} ${are(count)} only logged, on ${servers(sids)}: ${formatSupport(support)}, ${needed(support)}; nothing is committed.`,
+    `${capitalize(transactions(count))} ${are(count)} logged only on ${servers(sids)}: ${formatSupport(support)}, ${needed(support)}; nothing is committed.`,
   unheardBy: (count: number, sids: readonly number[], support: Support, leader: number) =>
     `${capitalize(transactions(count))} ${are(count)} logged by a quorum, ${servers(sids)} (${formatSupport(support)}), but leader S${leader} does not know yet; nothing is committed.`,
   /** Summarizes all proposed transactions: how many were committed, and which were lost or are still uncommitted. */

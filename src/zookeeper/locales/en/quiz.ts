@@ -29,9 +29,9 @@ function heardTexts(heard: readonly HeardText[]): string {
 
 /** The quiz messages, in English. */
 export const en = {
-  /** @param of the total number of questions; undefined if the quiz is endless or is printed as a sheet */
-  progress: (number: number, of: number | undefined, right: number | undefined) =>
-    `Question ${number}${of === undefined ? "" : ` of ${of}`}${right === undefined ? "" : `, ${right} right so far`}`,
+  /** @param total the total number of questions; undefined if the quiz is endless or is printed as a sheet */
+  progress: (number: number, total: number | undefined, right: number | undefined) =>
+    `Question ${number}${total === undefined ? "" : ` of ${total}`}${right === undefined ? "" : `, ${right} right so far`}`,
 
   vote: (sid: number, holds: string, election: number | undefined, hasQuorum: boolean, heard: readonly HeardText[]) => {
     const where = election === undefined ? "" : `, in election ${election}`;
@@ -45,8 +45,8 @@ export const en = {
   },
   needed: (voters: number, up: number) =>
     `${plural(voters, "server")} ${pluralForm(voters, "is", "are")} configured, and ${up} of them ${pluralForm(up, "is", "are")} up. How many votes does a leader need?`,
-  decision: (sid: number, { have, of, unit }: Support) =>
-    `S${sid} has the votes of ${have} of ${of} ${unit === "votes" ? "servers" : "groups"}. When does it become the leader?`,
+  decision: (sid: number, { have, of: total, unit }: Support) =>
+    `S${sid} has the votes of ${have} of ${total} ${unit === "votes" ? "servers" : "groups"}. When does it become the leader?`,
   epoch: (leader: number, accepted: number) =>
     `S${leader} is elected. The newest epoch that it or its followers know is ${accepted}. Which epoch starts now?`,
   clock: (
@@ -66,11 +66,11 @@ export const en = {
     `When leader S${failed} failed, the last write was ${list(writes.map(({ sids, zxid }) => `${zxid} on ${servers(sids)}`))}. What is the last write once S${leader} leads?`,
 
   nobody: "nobody",
-  moment: (moment: DecisionTiming, of: number, waitMs: number) =>
+  moment: (moment: DecisionTiming, total: number, waitMs: number) =>
     ({
       "at-once": "at once",
       "after-wait": `${duration(waitMs)} later, if no better vote arrives`,
-      "all-voted": `when all ${of} have voted`,
+      "all-voted": `when all ${total} have voted`,
     })[moment],
   fate: (fate: LearnerDataOutcome, sid: number, leader: number) =>
     ({
@@ -86,7 +86,7 @@ export const en = {
   right: (answer: string) => `Right: ${answer}.`,
   wrong: (answer: string) => `Wrong. The answer: ${answer}.`,
   shown: (answer: string) => `The answer: ${answer}.`,
-  score: (right: number, of: number) => `${right} of ${of} right.`,
+  score: (right: number, total: number) => `${right} of ${total} right.`,
   key: "Answers",
   nothing: "This run has no election to ask about. To cause one, add --fail with the leader's sid.",
   see: (command: string) => `See it happen: ${command}`,
@@ -105,12 +105,14 @@ export const en = {
   because: {
     stays: (leader: number) =>
       `S${leader} is already the leader, and stays the leader until it fails or loses its majority`,
-    noMajority: (need: number, of: number) => `${need} of ${of} votes are needed, and no candidate gets that many`,
+    noMajority: (need: number, total: number) =>
+      `${need} of ${total} votes are needed, and no candidate gets that many`,
     elected: (winner: string) => `${winner} is the best vote among the LOOKING servers`,
     enough: (leader: number) => `more than half of the servers end up voting for S${leader}`,
     unheard: (leader: number, sids: readonly number[]) =>
       `S${leader} has enough votes; the better ${pluralForm(sids, "vote", "votes")} of ${servers(sids)} ${pluralForm(sids, "does", "do")} not arrive in time`,
-    needed: (need: number, of: number) => `a majority of ${of} is ${need}, no matter how many servers are up`,
+    needed: (need: number, total: number) =>
+      `a majority of ${total} servers is ${need}, no matter how many servers are up`,
     decision: (waitMs: number) =>
       `it has enough votes, but waits ${duration(waitMs)} because a better vote may be on its way`,
     epoch: (accepted: number) => `the new epoch is the newest epoch that any of them knows (${accepted}) plus one`,

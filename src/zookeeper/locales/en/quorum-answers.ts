@@ -31,7 +31,7 @@ export const en = {
     if (isSought) {
       return {
         answer: `You need ${servers} servers to survive ${plural(mayFail, "failure")}`,
-        why: `That is 2 × ${mayFail} + 1: the remaining ${needed} are more than half.`,
+        why: `That is 2 × ${mayFail} + 1, so that more than half (${needed}) are still up.`,
       };
     }
     if (servers === 1) return { answer: "A single server works", why: "If it fails, there is no service." };
@@ -41,7 +41,8 @@ export const en = {
         why: "A majority of two is two, so two servers are no safer than one. Three survive one failure.",
       };
     }
-    const fewer = servers % 2 === 0 ? ` ${servers - 1} servers survive the same number of failures.` : "";
+    const fewer =
+      servers % 2 === 0 ? ` An ensemble of only ${servers - 1} servers survives just as many failures.` : "";
     return {
       answer: `With ${servers} servers, ${needed} are needed and ${mayFail} may fail`,
       why: `More than half must be up and vote for the same leader. Observers do not count.${fewer}`,

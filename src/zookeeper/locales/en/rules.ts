@@ -65,7 +65,7 @@ export const en = {
     disks: {
       question: "Can a confirmed write be lost?",
       answer:
-        "Not through crashes: the next leader has it. (Before 3.8.5 and 3.9.2, a crash at a rare moment can lose it.) But it can be lost with a disk, because a server with an empty disk votes even for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
+        "A crash does not lose it, because the next leader has it. (Before 3.8.5 and 3.9.2, a crash at a rare moment can lose it.) Replacing a disk can lose it: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
     },
     "first-start": {
       question: "Does the first election differ from later elections?",
@@ -247,7 +247,7 @@ export const en = {
         },
         "late-server": {
           term: "late server",
-          text: "gets replies from the servers that have decided. It joins once a quorum names the same leader and that leader reports LEADING",
+          text: "it gets replies from the servers that have decided. It joins once a quorum names the same leader and that leader reports LEADING",
         },
       },
     },

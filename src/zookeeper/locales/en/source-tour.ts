@@ -35,15 +35,15 @@ export const en = {
   branches: {
     begin: "increments logicalclock, votes for itself (updateProposal) and notifies every voter (sendNotifications)",
     timeout:
-      "nothing arrived for notTimeout ms: resends its vote, or reconnects if nothing was delivered (haveDelivered), and doubles the wait",
+      "if nothing arrived for notTimeout ms, resends its vote, or reconnects if nothing was delivered (haveDelivered), and doubles the wait",
     invalid: "ignores the vote unless both the sender and the proposed leader are voters (validVoter)",
     newer:
       "a vote from a newer election: adopts its number, clears recvset, and sends the better of that vote and its own initial vote",
     older: "a vote from an older election: ignored here; WorkerReceiver replies to the sender",
     better: "a better vote (totalOrderPredicate): adopts it and notifies every voter",
     count: "stores the vote in recvset and counts it (getVoteTracker), whether or not it was adopted",
-    wait: "a quorum (hasAllQuorums): waits 200 ms (finalizeWait) for a better vote, and drops all other votes",
-    decide: "no better vote arrived: becomes LEADING if its vote is for itself, otherwise FOLLOWING (setPeerState)",
+    wait: "once there is a quorum (hasAllQuorums), waits 200 ms (finalizeWait) for a better vote, and drops all other votes",
+    decide: "if no better vote arrived, becomes LEADING if its vote is for itself, otherwise FOLLOWING (setPeerState)",
     report:
       "a notification from a server that has decided: stored in recvset or outofelection. The server joins once a majority names the same leader and that leader reports LEADING (checkLeader)",
   } satisfies Record<JavaBranch, string>,

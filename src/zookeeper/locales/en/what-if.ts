@@ -110,7 +110,7 @@ const noChange: Record<NoChange, string> = {
   "no-quorum": "No change helps: its vote would be the best, but it cannot get a quorum.",
   limit: "No change helps: the winner's values are already the highest possible.",
   "not-found":
-    "No change was found that makes it win. Its values, its role, whether it is up, and the start order were tried.",
+    "No change was found that makes it win. The search tried changing its values, its role, whether it is up, and the start order.",
 };
 
 /** The messages of `--what-if` and `--why-not`, in English. */
@@ -168,10 +168,10 @@ export const en = {
     server: (sid: number) => `S${sid}`,
   },
   by: { only: "no other candidate", office: "initial leader", told: "still followed" },
-  parting: (place: PlaceText, sid: number, here: ActionText, there: ActionText) =>
-    `The runs first differ${placeText(place)}: S${sid} ${actionText(here)}; with the change it ${actionText(there)}.`,
-  otherLeader: (here: number | null, there: number | null) =>
-    `Every server votes and decides the same way, but ${leads(here)} originally, and ${leads(there)} with the change.`,
+  parting: (place: PlaceText, sid: number, original: ActionText, changed: ActionText) =>
+    `The runs first differ${placeText(place)}: S${sid} ${actionText(original)}; with the change it ${actionText(changed)}.`,
+  otherLeader: (original: number | null, changed: number | null) =>
+    `Every server votes and decides the same way, but ${leads(original)} originally, and ${leads(changed)} with the change.`,
   same: "The runs do not differ: every server votes and decides as before.",
 };
 

@@ -43,15 +43,16 @@ export const en: CuratorFullMessages = {
     },
     line: ({ sids }) =>
       `The queue at the start: ${serversInOrder(sids)}. ${pluralForm(sids, "It watches no other server.", "The first server leads, and each of the others watches only the one before it.")}`,
-    woken({ gone, woken, asleep }) {
+    woken({ gone: departed, woken, asleep }) {
       if (woken.length === 0)
-        return `The znode of S${gone} was deleted, and no watch fired: no server was queued behind it.`;
+        return `The znode of S${departed} was deleted, and no watch fired: no server was queued behind it.`;
       const rest = asleep === 0 ? "" : `; ${others(asleep)} not woken`;
-      return `The znode of S${gone} was deleted: ${woken.length === 1 ? "1 watch" : `${woken.length} watches`} fired, and woke ${servers(woken)}, next in line${rest}.`;
+      return `The znode of S${departed} was deleted: ${woken.length === 1 ? "1 watch" : `${woken.length} watches`} fired, and woke ${servers(woken)}, next in line${rest}.`;
     },
     first: ({ sid, since, znode }) =>
-      `S${sid} read the queue, found that its own ${znode} is the lowest, and took over ${since} ms into this step.`,
-    behind: ({ sid, behind }) => `S${sid} read the queue and set its watch on S${behind}, the one before it.`,
+      `S${sid} read the queue, found that its own znode ${znode} is the lowest, and took over ${since} ms into this step.`,
+    behind: ({ sid, behind }) =>
+      `S${sid} read the queue and set its watch on S${behind}, the server before it in the queue.`,
     stopped: ({ sid, since, silence }) =>
       `S${sid} stopped leading by itself, ${since} ms into this step: it had heard nothing from ZooKeeper for ${silence} ms, two thirds of the session timeout (SUSPENDED).`,
     "led-on": ({ sid, ms }) =>
@@ -59,14 +60,16 @@ export const en: CuratorFullMessages = {
     closed: ({ sid, led }) =>
       led
         ? `S${sid} closed its latch: its znode was deleted at once, which ended its leadership. It is no longer a candidate (OBSERVING).`
-        : `S${sid} closed and left the queue: it is no longer a candidate (OBSERVING).`,
-    turns({ order, ms, holds, inTurns }) {
+        : `S${sid} withdrew from the election and left the queue, so it is no longer a candidate (OBSERVING).`,
+    turns({ order, ms, holds: lastLeader, inTurns }) {
       const last =
-        holds === null ? "" : ` In the simulation, S${holds}'s last turn continues until something else happens.`;
+        lastLeader === null
+          ? ""
+          : ` In the simulation, S${lastLeader}'s last turn continues until the next event in the scenario.`;
       return `The servers lead in turn, for ${ms} ms each: ${serversInOrder(order)}. Each server hands over to the next and ${inTurns === "again" ? "queues again at the end" : "does not queue again"}.${last}`;
     },
     keeps: () =>
-      "Since Curator 5.4 (CURATOR-644) a latch that reconnects in the same session keeps its znode and its place; before that, it created a new one at the end of the queue. The simulation follows 5.9.",
+      "Since Curator 5.4 (CURATOR-644) a latch that reconnects in the same session keeps its znode and its place in the queue. Earlier versions created a new znode at the end of the queue. The simulation follows Curator 5.9.",
     policy: () =>
       "A latch stops leading when its connection is SUSPENDED, although its session may still be alive. With SessionConnectionStateErrorPolicy it leads until its session expires (LOST). When ZooKeeper's own ensemble elects a new leader, every connection breaks for a moment, and every latch is suspended.",
     listener: () =>
@@ -83,7 +86,7 @@ export const en: CuratorFullMessages = {
         : "Without autoRequeue each server has one turn, and is then no longer a candidate (OBSERVING). autoRequeue is on by default here, but off in Curator.",
   },
   above: (inTurns) => [
-    `Each server queues with a znode in ZooKeeper. The first in line leads${inTurns ? " for one turn, then queues again at the end" : ""}; each of the others watches only the one before it.`,
+    `Each server joins a queue by creating a znode in ZooKeeper. The first in line leads${inTurns ? " for one turn, then queues again at the end" : ""}; each of the others watches only the one before it.`,
   ],
   decides: "the first in line",
   table: {

@@ -33,13 +33,13 @@ export const en: CuratorShortMessages = {
       isNew("line")
         ? `The queue was ${serversInOrder(sids)}${pluralForm(sids, "", ": the first leads, and each of the others watches only the one before it")}.`
         : undefined,
-    woken({ gone, woken, asleep }, isNew) {
-      if (woken.length === 0) return `No server was queued behind S${gone}, so none is woken.`;
+    woken({ gone: departed, woken, asleep }, isNew) {
+      if (woken.length === 0) return `No server was queued behind S${departed}, so none is woken.`;
       const rest =
         asleep === 0 || !isNew("herd")
           ? ""
           : `, but not the ${asleep === 1 ? "other one" : `${asleep} others`} (no herd effect)`;
-      return `S${gone}'s znode is deleted, which wakes ${servers(woken)}, next in line${rest}.`;
+      return `S${departed}'s znode is deleted, which wakes ${servers(woken)}, next in line${rest}.`;
     },
     first: ({ sid }) => `S${sid} is first in line now, and leads.`,
     behind: ({ sid, behind }) => `S${sid} watches S${behind} from now on.`,

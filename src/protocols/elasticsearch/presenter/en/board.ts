@@ -6,7 +6,7 @@ const givenUp = {
   "master-crashed": () => "its connection broke",
   "master-silent": (tries: number) => `it did not answer ${tries === 1 ? "a ping" : `${tries} pings in a row`}`,
   "no-longer-master": () => "it reports that it is no longer master",
-  "not-in-cluster": () => "it had removed them from its cluster",
+  "not-in-cluster": () => "the master had removed them from its cluster",
 };
 
 export const steppedDown = {
@@ -45,20 +45,20 @@ export const en = {
       if (why === "not-enough-nodes") isNew("too few");
       return `S${sid} is no longer master: ${steppedDown[why](have, need)}.`;
     },
-    round({ sids, sees, versions, chosen, why, need }, isNew) {
+    round({ sids, sees: visibleNodes, versions, chosen, why, need }, isNew) {
       if (why === "too-few") {
         if (!isNew("too few")) return undefined;
-        return `${shortServers(sids)} ${pluralForm(sids, "sees", "see")} ${plural(sees.length, "master-eligible node")}, but ${need} are needed: no master is chosen.`;
+        return `${shortServers(sids)} ${pluralForm(sids, "sees", "see")} ${plural(visibleNodes.length, "master-eligible node")}, but ${need} are needed: no master is chosen.`;
       }
       if (chosen === null || why === "unreachable" || !isNew(`${why} ${chosen}`)) return undefined;
       if (why === "named")
         return `${shortServers(sids)} ${pluralForm(sids, "hears", "hear")} that S${chosen} is master, and ${pluralForm(sids, "joins", "join")} it.`;
-      if (sees.length === 1) return `S${chosen} sees no other master-eligible node, and one is enough.`;
-      const newest = versions[sees.indexOf(chosen)] ?? 0;
-      const isLowest = chosen === Math.min(...sees);
+      if (visibleNodes.length === 1) return `S${chosen} sees no other master-eligible node, and one is enough.`;
+      const newest = versions[visibleNodes.indexOf(chosen)] ?? 0;
+      const isLowest = chosen === Math.min(...visibleNodes);
       return isLowest
-        ? `S${chosen} has the lowest id of ${shortServers(sees)}, which see each other; ${need} ${pluralForm(need, "is", "are")} needed.`
-        : `S${chosen} has the newest cluster state, version ${newest}, of ${shortServers(sees)}, which see each other.`;
+        ? `S${chosen} has the lowest id among ${shortServers(visibleNodes)}, which see each other; ${plural(need, "node is", "nodes are")} needed.`
+        : `S${chosen} has the newest cluster state (version ${newest}) among ${shortServers(visibleNodes)}, which see each other.`;
     },
     "another-master": ({ sid, other, yields }) =>
       `Masters S${sid} and S${other} discover each other: S${yields} must step down.`,
@@ -66,7 +66,7 @@ export const en = {
       `${shortServers(masters)} never discover each other: a master pings only the nodes of its own cluster.`,
     overlap: ({ need, majority, eligible }, isNew) =>
       need < majority && isNew("split brain")
-        ? `minimum_master_nodes is ${need}: two sides had enough nodes. With ${majority}, more than half of ${eligible}, only one side could elect a master.`
+        ? `minimum_master_nodes is ${need}, so two sides had enough nodes. If it were ${majority} (a majority of ${eligible} nodes), only one side could elect a master.`
         : undefined,
   } as ShortFactMessages<ZenFact>,
 };

@@ -18,7 +18,7 @@ const lost: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number) =>
   "master-crashed": () => "its connection broke",
   "master-silent": (count) => `it did not answer ${tries(count)}`,
   "no-longer-master": () => "it reports that it is no longer master",
-  "not-in-cluster": () => "it had removed them from the cluster",
+  "not-in-cluster": () => "the master had removed them from the cluster",
 };
 
 const again: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number) => string> = {
@@ -30,7 +30,7 @@ const again: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number)
 };
 
 const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (have: number, need: number) => string> = {
-  "not-enough-nodes": (have, need) => `it has only ${have} of the master-eligible nodes left, and ${need} are needed`,
+  "not-enough-nodes": (have, need) => `it needs ${need} master-eligible nodes, but has only ${have} left`,
   "failed-to-publish": (have, need) =>
     `only ${have} of the nodes acknowledged its cluster state, and ${need} are needed`,
   "older-state": () => "the other master's cluster state is newer",
@@ -38,25 +38,25 @@ const steppedDown: Record<Extract<ZenFact, { kind: "stepped-down" }>["why"], (ha
 };
 
 const facts: FactMessages<ZenFact> = {
-  master: ({ sid, sees, newest, alike, have, need, eligible }) => {
+  master: ({ sid, sees: visibleNodes, newest, alike, have, need, eligible }) => {
     const rule =
       newest === undefined
         ? `the lowest id${alike ? "; their cluster states are equally new" : ""}`
         : `the newest cluster state (version ${newest})`;
     const which =
-      sees.length === 1
+      visibleNodes.length === 1
         ? "it sees no other master-eligible node"
-        : `among the master-eligible nodes that it saw (${serverList(sees)}), it has ${rule}`;
-    return `S${sid} is master: ${which}. ${need} of ${eligible} such nodes ${pluralForm(need, "is", "are")} needed; ${have === 1 ? "its own vote was enough" : `it got ${have} votes, including its own (a join counts as a vote)`}.`;
+        : `among the master-eligible nodes that it saw (${serverList(visibleNodes)}), it has ${rule}`;
+    return `S${sid} is master: ${which}. ${need} of ${eligible} master-eligible nodes ${pluralForm(need, "is", "are")} needed; ${have === 1 ? "its own vote was enough" : `it got ${have} votes, including its own (a join counts as a vote)`}.`;
   },
   stays: ({ sid, nodes: its }) =>
     `S${sid} is still master, with ${shortServers(its)} in its cluster. No election is held while there is a master.`,
   two: ({ sides, need, majority }) =>
-    `There are ${sides.length} masters at once: ${sides.map(side).join("; ")}. minimum_master_nodes is ${need}, so each side had enough nodes; ${majority} would have allowed only one master.`,
+    `There are ${sides.length} masters at once: ${sides.map(side).join("; ")}. minimum_master_nodes is ${need}, so each side had enough nodes. A value of ${majority} would have allowed only one master.`,
   nobody: ({ most, need, eligible }) =>
     most >= need
       ? "There is no master: enough master-eligible nodes see each other, but they had not agreed on one by the end."
-      : `There is no master: ${need} of the ${eligible} master-eligible nodes are needed, and none sees more than ${most}, including itself.`,
+      : `There is no master: ${need} of the ${eligible} master-eligible nodes must see each other. No node sees more than ${most} of them, including itself.`,
 
   step: ({ number, of, action }) => tables.step(number, of, action),
   started: ({ sids }) =>
@@ -71,25 +71,25 @@ const facts: FactMessages<ZenFact> = {
     }.`,
   "stepped-down": ({ sid, why, have, need }) => `S${sid} is no longer master: ${steppedDown[why](have, need)}.`,
   round: (fact) => {
-    const { sids, sees, masters, need, chosen, why, times } = fact;
+    const { sids, sees: visibleNodes, masters, need, chosen, why, times } = fact;
     const often = times > 1 ? ` ${times} times` : "";
     const who = `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")}${often}`;
-    const seen = sees.length === 0 ? "no master-eligible node" : serverList(sees);
+    const seen = visibleNodes.length === 0 ? "no master-eligible node" : serverList(visibleNodes);
     switch (why) {
       case "named":
-        return `${who}: other nodes report ${masters.length === 1 ? `master S${chosen}` : `the masters ${shortServers(masters)}, of which S${chosen} has the lowest id`}, so ${pluralForm(sids, "it joins", "they join")} that one.`;
+        return `${who}: other nodes report ${masters.length === 1 ? `master S${chosen}` : `the masters ${shortServers(masters)}, of which S${chosen} has the lowest id`}, so ${pluralForm(sids, "it joins", "they join")} that master.`;
       case "unreachable":
         return `${who}: other nodes report master S${chosen}, which does not answer, so ${pluralForm(sids, "it pings", "they ping")} again.`;
       case "first":
-        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen} (${sees.length} in total), and ${need} ${pluralForm(need, "is", "are")} needed. The best candidate is S${chosen}: ${pluralForm(sids, "it chooses", "they choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : `S${chosen}`}.`;
+        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen} (${visibleNodes.length} in total); ${need} ${pluralForm(need, "node is", "nodes are")} needed. The best candidate is S${chosen}: ${pluralForm(sids, "it chooses", "they choose")} ${sids.length === 1 && sids[0] === chosen ? "itself" : `S${chosen}`}.`;
       case "too-few":
-        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen} (${sees.length} in total), and ${need} are needed. No master is chosen; ${pluralForm(sids, "it pings", "they ping")} again.`;
+        return `${who} and ${pluralForm(sids, "sees", "see")} ${seen} (${visibleNodes.length} in total), but ${need} nodes are needed. No master is chosen; ${pluralForm(sids, "it pings", "they ping")} again.`;
     }
   },
   again: ({ sids, chosen, why }) =>
     `${shortServers(sids)} ${pluralForm(sids, "pings", "ping")} again: ${again[why](chosen)}.`,
   elected: ({ sid, have, need, afterMs }) =>
-    `S${sid} is master ${after(afterMs)}: it has ${have} ${pluralForm(have, "vote", "votes")} including its own, ${need} ${pluralForm(need, "is", "are")} needed, and enough nodes have acknowledged its cluster state.`,
+    `S${sid} is master ${after(afterMs)}. It has ${have} ${pluralForm(have, "vote", "votes")}, including its own, and needs ${need}. Enough nodes have acknowledged its cluster state.`,
   joined: ({ sids, master }) => `${shortServers(sids)} ${pluralForm(sids, "follows", "follow")} master S${master}.`,
   "another-master": ({ sid, other, version, otherVersion, yields }) =>
     `Master S${sid} is pinged by another master, S${other}, three times. Their cluster state versions are ${version} and ${otherVersion}: S${yields} must step down, because ${version === otherVersion ? "on a tie the master that sent the pings steps down" : "its state is older"}.`,
@@ -104,7 +104,7 @@ const facts: FactMessages<ZenFact> = {
   },
 
   unaware: ({ masters }) =>
-    `${shortServers(masters)} stay masters: each pings only the nodes of its own cluster (NodesFaultDetection), and has removed the others. A node looking for a master would find both, but no node is looking.`,
+    `${shortServers(masters)} remain masters: each has removed the other side from its cluster, and pings only its own nodes (NodesFaultDetection). A node looking for a master would find both, but no node is looking.`,
   overlaps: () => "Two masters at once",
   overlap: ({ masters, from, to, cut, need, majority, eligible }) =>
     `${shortServers(masters)} were masters at the same time, from ${from} ms after the start ${to === null ? (cut ? "until the trace ends" : "to the end") : `to ${to} ms, for ${to - from} ms`}. ${
@@ -114,7 +114,7 @@ const facts: FactMessages<ZenFact> = {
     }`,
 
   others: () => "Why not the others",
-  not: ({ why, than }) => {
+  not: ({ why, than: master }) => {
     switch (why) {
       case "down":
         return "down";
@@ -123,13 +123,13 @@ const facts: FactMessages<ZenFact> = {
       case "data-only":
         return "not master-eligible (an observer represents a data-only node here)";
       case "higher-id":
-        return `higher id than S${than}`;
+        return `higher id than S${master}`;
       case "older-state":
-        return `older cluster state than that of S${than}; the id is compared only if the versions are equal`;
+        return `older cluster state than that of S${master}; the id is compared only if the versions are equal`;
       case "late":
-        return `not seen when S${than} was elected; no election is held while there is a master`;
+        return `not seen when S${master} was elected; no election is held while there is a master`;
       case "unseen":
-        return `not seen by S${than}`;
+        return `not seen by S${master}`;
     }
   },
 

@@ -8,14 +8,15 @@ import { en as onBoard } from "./board.ts";
 /** The English messages of Elasticsearch's short explanation. */
 export const en: ShortFactMessages<ZenFact> = {
   ...onBoard.reasons,
-  master({ sid, sees, newest, alike, need, eligible }) {
-    if (sees.length === 1) return `S${sid} is the master: it sees no other master-eligible node, and needs none.`;
-    const rule = newest === undefined ? "the lowest id" : `the newest cluster state, version ${newest},`;
-    return `S${sid} is the master: it has ${rule} of ${shortServers(sees)}, which see each other${alike ? " and have equally new cluster states" : ""}. ${need} of ${eligible} master-eligible nodes ${pluralForm(need, "is", "are")} needed.`;
+  master({ sid, sees: visibleNodes, newest, alike, need, eligible }) {
+    if (visibleNodes.length === 1)
+      return `S${sid} is the master: it sees no other master-eligible node, and needs none.`;
+    const rule = newest === undefined ? "the lowest id" : `the newest cluster state (version ${newest})`;
+    return `S${sid} is the master: it has ${rule} among ${shortServers(visibleNodes)}, which see each other${alike ? " and have equally new cluster states" : ""}. ${need} of ${eligible} master-eligible nodes ${pluralForm(need, "is", "are")} needed.`;
   },
   stays: ({ sid }) => `S${sid} is still the master: no election is held while there is one.`,
   two: ({ sides, need }) =>
-    `There are ${sides.length} masters at once, ${shortServers(sides.map(({ master }) => master))}: each side of the split network had the ${plural(need, "node")} that ${pluralForm(need, "is", "are")} needed.`,
+    `There are ${sides.length} masters at once, ${shortServers(sides.map(({ master }) => master))}: each side of the split network had the required ${plural(need, "node")}.`,
   nobody: ({ most, need, eligible }) =>
     most >= need
       ? "There is no master: enough nodes see each other, but they had not agreed on one by the end."

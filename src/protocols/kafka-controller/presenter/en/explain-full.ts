@@ -38,10 +38,10 @@ function replicasText({ isr, isrWas }: Changed): string {
 
 function changedText(fact: Changed): string {
   const { was, fromBefore, leader, replicas, reason, selector, epoch, partitions: which } = fact;
-  const of = replicas === null ? "its replicas" : `its replicas ${serversInOrder(replicas)}`;
+  const replicaList = replicas === null ? "its replicas" : `its replicas ${serversInOrder(replicas)}`;
   const epochs = epoch === null ? "" : `, leader epoch ${epoch}`;
   const them = which.count > 1 ? `${partitions(which)}: ` : "";
-  const before = `${them}ZooKeeper still names ${who(was)} as leader, as stored before the first step;`;
+  const before = `${them}ZooKeeper still lists ${who(was)} as the leader, from before the first step;`;
   const led = `${them}${them ? who(was) : capitalize(who(was))} led, now ${who(leader)}`;
   const change = fromBefore ? `${before} now ${who(leader)} leads` : led;
   const stays = fromBefore
@@ -49,21 +49,21 @@ function changedText(fact: Changed): string {
     : `${them}${them ? who(leader) : capitalize(who(leader))} remains the leader${epochs}`;
   const by = selector === null || selector === "no-op" ? "" : ` (${classOf[selector]})`;
   const rules: Record<Changed["reason"], string> = {
-    "in-sync": `${change}${epochs}: it is the first of ${of} that is live and in sync${by}.`,
-    unclean: `${change}${epochs}: no in-sync replica is live, and unclean election is allowed. So the first of ${of} that is live leads, with only the records that it has${by}.`,
-    "no-isr-live": `${change}: no in-sync replica is live, and out-of-sync replicas may not lead${by}. The last in-sync replica stays in the list, and only it can bring the partition back.`,
-    "no-replica-live": `${change}: none of ${of} is live${by}.`,
+    "in-sync": `${change}${epochs}: it is the first of ${replicaList} that is live and in sync${by}.`,
+    unclean: `${change}${epochs}: no in-sync replica is live, and unclean election is allowed. So the first live broker among ${replicaList} leads, and keeps only its own records${by}.`,
+    "no-isr-live": `${change}: no in-sync replica is live, and out-of-sync replicas may not lead${by}. The last in-sync replica stays in the in-sync list, and only it can bring the partition back.`,
+    "no-replica-live": `${change}: none of ${replicaList} is live${by}.`,
     "replica-gone": `${stays}; a failed replica is removed from the in-sync replicas.`,
-    preferred: `${change}${epochs}: it is the first of ${of}, live and in sync${by}.`,
+    preferred: `${change}${epochs}: it is the first of ${replicaList}, and it is live and in sync${by}.`,
     reassigning: `${stays}; the old and new replicas both hold the partition until the new ones are in sync${replicas === null ? "" : `: ${serversInOrder(replicas)}`}.`,
     reassigned:
       was === leader
-        ? `${stays}${by}: all new replicas are in sync, and it is one of them. The old replicas are removed.`
+        ? `${stays}${by}: all new replicas are in sync, and the leader is one of them. The old replicas are removed.`
         : `${change}${epochs}: all new replicas are in sync, and it is the first of ${replicas === null ? "them" : serversInOrder(replicas)} that is live${by}. The old replicas are removed.`,
     "shutting-down":
       was === leader
         ? `${stays}; the broker that shuts down is no longer in sync.`
-        : `${change}${epochs}: it is the first of ${of} that is live, in sync and not shutting down${by}.`,
+        : `${change}${epochs}: it is the first of ${replicaList} that is live, in sync and not shutting down${by}.`,
   };
   const still = fact.leaderStill
     ? ` ${capitalize(who(leader))} is not running, but its session has not expired yet, so it still counts as live.`
@@ -105,7 +105,9 @@ function toldText(fact: Extract<KafkaFact, { kind: "told" }>): string {
 function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaFact, { kind: "inSync" }>): string {
   const changes = [
     ...(joined.length > 0 ? [`${servers(joined)} ${pluralForm(joined, "has", "have")} caught up`] : []),
-    ...(fell.length > 0 ? [`${servers(fell)} ${pluralForm(fell, "has", "have")} not fetched for too long`] : []),
+    ...(fell.length > 0
+      ? [`${servers(fell)} ${pluralForm(fell, "has", "have")} not fetched records for too long`]
+      : []),
   ];
   return `${partitions(which)}: ${list(changes)}, so leader S${by} now counts ${serversInOrder(isr)} as in sync.`;
 }
@@ -119,9 +121,9 @@ export const words: FactMessages<KafkaFact> = {
     `S${sid} is still the controller, epoch ${epoch}: its session has not expired, so it still owns /controller. ${standing(end)}`,
   nobody: ({ up, ...end }) =>
     `There is no controller: ${up.length === 0 ? "no broker is up" : "no running broker has a ZooKeeper session that owns /controller"}. ${standing(end)}`,
-  step: ({ number: index, of, action }) => tables.step(index, of, action),
+  step: ({ number: index, of: replicaList, action }) => tables.step(index, replicaList, action),
   before: ({ brokers: all, partitions: count, replicas }) =>
-    `Brokers ${servers(all)} hold ${plural(count, "partition")} in ${plural(replicas, "replica")}. The broker that owns the ephemeral znode /controller in ZooKeeper is the controller, and picks the partitions' leaders. The others watch that znode.`,
+    `Brokers ${servers(all)} hold ${plural(count, "partition")}, with ${plural(replicas, "replica")} in total. The broker that owns the ephemeral znode /controller in ZooKeeper is the controller, and picks the partitions' leaders. The others watch that znode.`,
   ended: ({ sid, how, ms, controller }) =>
     `${
       how === "expired"
@@ -129,7 +131,7 @@ export const words: FactMessages<KafkaFact> = {
         : `S${sid} closes its session, after ${ms} ms.`
     } /brokers/ids/${sid} ${controller ? "and /controller are" : "is"} deleted.`,
   woken: ({ woken, again, partitions: count, followers }) =>
-    `${plural(woken, "watch", "watches")} on /controller ${pluralForm(woken, "fires", "fire")}, one per broker. If every follower watched its partition's leader instead, ZooKeeper would hold ${followers} for ${count === 1 ? "this partition" : `these ${count} partitions`}${count === 0 || count === 1000 ? "" : `, and ${Math.round((followers / count) * 1000)} for 1000`}. With a controller it holds ${woken}, regardless of the number of partitions. The controller also has its own watch on /brokers/ids. A real controller has more watches: on /admin and /brokers/topics, one per topic and, since 1.1, one per broker.${again > 0 ? ` A watch fires only once, so the brokers set it again, and ${plural(again, "watch", "watches")} ${pluralForm(again, "reports", "report")} the new /controller.` : ""}`,
+    `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. The number of these watches does not depend on the number of partitions. If every follower watched its partition's leader instead, ZooKeeper would need ${plural(followers, "watch", "watches")} for ${count === 1 ? "this partition" : `these ${count} partitions`}${count === 0 || count === 1000 ? "" : `, and ${Math.round((followers / count) * 1000)} for 1000 partitions`}. The controller also watches /brokers/ids. A real controller also watches /admin, /brokers/topics, each topic and, since Kafka 1.1, each broker.${again > 0 ? ` A watch fires only once, so the brokers set it again, and ${plural(again, "watch", "watches")} ${pluralForm(again, "reports", "report")} the new /controller.` : ""}`,
   race: ({ tried, winner, epoch, ms }) =>
     `${servers(tried)} try to create /controller. S${winner}'s request arrives first; the others find that the znode exists and watch it. ${ms} ms into the step, S${winner} has raised /controller_epoch to ${epoch} and is the controller.`,
   unopposed: ({ sid, epoch, ms }) =>
@@ -146,7 +148,7 @@ export const words: FactMessages<KafkaFact> = {
   kept: keptText,
   told: toldText,
   fenced: ({ from, by, rpcs, epoch, current }) =>
-    `${plural(rpcs, "RPC")} that S${from} sent as controller of epoch ${epoch} ${pluralForm(rpcs, "arrives", "arrive")}. ${servers(by)} ${pluralForm(by, "has", "have")} seen epoch ${current} and ${pluralForm(by, "refuses", "refuse")} (StaleControllerEpoch): ${epoch} < ${current}. Nothing changes.`,
+    `${plural(rpcs, "RPC")} that S${from} sent as controller of epoch ${epoch} ${pluralForm(rpcs, "arrives", "arrive")}. ${servers(by)} ${pluralForm(by, "has", "have")} already seen the newer epoch ${current} and ${pluralForm(by, "refuses", "refuse")} ${pluralForm(rpcs, "it", "them")} (StaleControllerEpoch). Nothing changes.`,
   inSync: inSyncText,
   notWritten: () => "Client writes are not accepted: no partition has a running leader.",
   written: ({ records, committed, partitions: count, twoLeaders, later = 0 }) => {
@@ -154,17 +156,16 @@ export const words: FactMessages<KafkaFact> = {
       twoLeaders === 0
         ? ""
         : `, ${count === 1 ? "which has" : `${twoLeaders} of which ${pluralForm(twoLeaders, "has", "have")}`} two leaders, each with its own records`;
-    const fetched = "in-sync replicas have fetched";
     const done =
       committed === records
         ? records === 1
-          ? `All ${fetched} it: it is committed.`
-          : `All ${fetched} them: they are committed.`
+          ? `All in-sync replicas have fetched the record, so it is committed.`
+          : `All in-sync replicas have fetched the records, so they are committed.`
         : committed === 0
           ? records === 1
-            ? `Not all ${fetched} it: it is not committed.`
-            : `Not all ${fetched} them: none is committed.`
-          : `All ${fetched} ${committed} of them: ${pluralForm(committed, "that one is", "those are")} committed. The other ${records - committed === 1 ? "is" : `${records - committed} are`} not.`;
+            ? `Not all in-sync replicas have fetched the record, so it is not committed.`
+            : `Not all in-sync replicas have fetched the records, so none is committed.`
+          : `All in-sync replicas have fetched ${committed} of the records, so ${pluralForm(committed, "that one is", "those are")} committed. The other ${records - committed === 1 ? "is" : `${records - committed} are`} not.`;
     const those = later < records - committed ? `${later} of them` : pluralForm(later, "it", "them");
     const after = later === 0 ? "" : ` A later step commits ${those}.`;
     return `${plural(records, "record")} ${pluralForm(records, "is", "are")} appended to ${plural(count, "partition")}${two}. ${done}${after}`;
@@ -180,7 +181,7 @@ export const words: FactMessages<KafkaFact> = {
   dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
     `${partitions(which)}: S${sid} became leader while out of sync, and lacks ${plural(committedLost, "committed record")}${lost > 0 ? ` and ${lost} uncommitted` : ""}${which.count > 1 ? " each" : ""}. They are lost, although they had been acknowledged to clients.`,
   truncated: ({ partitions: which, sid, records }) =>
-    `${partitions(which)}: S${sid} truncates its log by ${plural(records, "record")} that its new leader does not have.`,
+    `${partitions(which)}: S${sid} truncates its log, removing ${plural(records, "record")} that its new leader does not have.`,
   registered: ({ sids: list }) =>
     list.length === 1
       ? `${servers(list)} registers in ZooKeeper, with an ephemeral znode under /brokers/ids.`
@@ -195,11 +196,11 @@ export const words: FactMessages<KafkaFact> = {
   defaults: () =>
     "The default session timeout here is 18000 ms and replica.lag.time.max.ms is 30000, as in Kafka 2.5 and later. Earlier versions used 6000 and 10000, and so detected a failed broker sooner. Unclean election has been off by default since 0.11.",
   rebalance: () =>
-    "Kafka also restores preferred leaders automatically (auto.leader.rebalance.enable). Since 0.8.2 it checks every 300 s, and holds an election if other brokers lead more than 10 % of a broker's preferred partitions. The simulation does so only on a command.",
+    "Kafka also restores preferred leaders automatically (auto.leader.rebalance.enable). Since 0.8.2 it checks every 300 s, and holds an election if a broker has lost the leadership of more than 10 % of its preferred partitions. The simulation does so only on a command.",
   epochs: () =>
-    "Leader epochs are simplified: here each change adds 1, but Kafka adds 1 for each step of a change. Since 2.3, a new controller first removes a failed leader from the in-sync replicas, and then elects another. A reassignment adds 1 for each old replica that is removed, and keeps the order of the in-sync replicas.",
+    "Leader epochs are simplified: here each change adds 1, but Kafka adds 1 for each step of a change. Since Kafka 2.3, a new controller first removes a failed leader from the in-sync replicas, and then elects another. A reassignment adds 1 for each old replica that is removed, and keeps the order of the in-sync replicas.",
   model: () =>
-    "The race is simulated as in Kafka up to 2.0: create /controller, then raise /controller_epoch with a version check. Logs are truncated by leader epoch, as in 0.11 and later. A new controller removes failed replicas from the in-sync replicas, as in 2.3 and later; before that, the partition leaders did so after replica.lag.time.max.ms. A lagging follower is out of sync after replica.lag.time.max.ms. Kafka checks only every half of that time, so it can notice that much later. The selectors have their names from 0.8 to 1.0; since 1.1 they are functions (PartitionLeaderElectionAlgorithms). The fifth, NoOpLeaderSelector, is a default that no election uses. A controller writes partitions only in the session that owns /controller, and only if their version is unchanged since it read them. Not simulated: transactions, quotas, min.insync.replicas (with fewer in-sync replicas, a leader refuses writes with acks=all), and what clients do when a write fails.",
+    "The race is simulated as in Kafka up to 2.0: create /controller, then raise /controller_epoch with a version check. Logs are truncated by leader epoch, as in 0.11 and later. A new controller removes failed replicas from the in-sync replicas, as in 2.3 and later; before that, the partition leaders did so after replica.lag.time.max.ms. A lagging follower is out of sync after replica.lag.time.max.ms. Real Kafka checks at intervals of half that time, so it can notice up to one interval later. The selector names are those of Kafka 0.8 to 1.0; since 1.1 the selectors are functions (PartitionLeaderElectionAlgorithms). The fifth, NoOpLeaderSelector, is a default that no election uses. A controller writes partitions only in the session that owns /controller, and only if their version is unchanged since it read them. Not simulated: transactions, quotas, min.insync.replicas (with fewer in-sync replicas, a leader refuses writes with acks=all), and what clients do when a write fails.",
 };
 
 export const tableWords: KafkaTableMessages = {
@@ -237,11 +238,11 @@ export const tableWords: KafkaTableMessages = {
   more: (count) => `… and ${plural(count, "more partition")}`,
   counts: ["broker", "led before", "leads now"],
   watches: (deleted, created, held, ofController) =>
-    `Watches on /controller that fired: ${deleted} when it was deleted, ${created} when it was created. ZooKeeper now holds ${held} of the simulated watches${ofController ? ", including the controller's on /brokers/ids" : ""}.`,
+    `Deleting /controller triggered ${plural(deleted, "watch", "watches")}, and creating it triggered ${created}. ZooKeeper now holds ${held} of the simulated watches${ofController ? ", including the controller's on /brokers/ids" : ""}.`,
   ended: (sid, ms, controller) =>
     `Session of S${sid} ended after ${ms} ms${controller ? ": /controller is gone" : ""}.`,
   fenced: (from, epoch, by, current) =>
-    `Fenced: RPCs of S${from} with controller epoch ${epoch} refused by ${servers(by)}, which ${pluralForm(by, "has", "have")} seen epoch ${current}.`,
+    `Fenced: ${servers(by)} refused the RPCs of S${from}, because its controller epoch ${epoch} is older than epoch ${current}.`,
   offline: (names) => `Offline: ${names}.`,
   lost: (committed, uncommitted) =>
     `Records lost: ${committed} committed${uncommitted > 0 ? `, ${uncommitted} not committed` : ""}.`,

@@ -58,14 +58,14 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
         : `S${leader} leads${instead}`;
   const change = `${partitions(which)}: ${led}`;
   if (!isNew(`changed ${reason}`)) return `${change}.`;
-  const of = replicas === null ? "the replicas" : `its replicas ${serversInOrder(replicas)}`;
+  const replicaList = replicas === null ? "the replicas" : `its replicas ${serversInOrder(replicas)}`;
   const rules: Record<Changed["reason"], string> = {
-    "in-sync": `, the first of ${of} that is live and in sync`,
-    unclean: `, the first of ${of} that is live: no in-sync replica is live, and unclean election is allowed`,
-    "no-isr-live": ": no in-sync replica is live, and the others may not lead",
-    "no-replica-live": `: none of ${of} is live`,
+    "in-sync": `, the first of ${replicaList} that is live and in sync`,
+    unclean: `, the first of ${replicaList} that is live: no in-sync replica is live, and unclean election is allowed`,
+    "no-isr-live": ": no in-sync replica is live, and out-of-sync replicas may not lead",
+    "no-replica-live": `: none of ${replicaList} is live`,
     "replica-gone": "; the failed replica is no longer in sync",
-    preferred: `, the preferred one: the first of ${of}`,
+    preferred: `, the preferred one: the first of ${replicaList}`,
     reassigning: " until the new replicas are in sync",
     reassigned:
       was === leader
@@ -74,7 +74,7 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
     "shutting-down":
       was === leader
         ? "; the broker that shuts down is no longer in sync"
-        : `, the first of ${of} that is in sync and not shutting down`,
+        : `, the first of ${replicaList} that is in sync and not shutting down`,
   };
   return `${change}${rules[reason]}.`;
 }
@@ -127,10 +127,10 @@ export const en: KafkaShortMessages = {
     },
     woken: ({ woken, followers, partitions: count }, isNew) =>
       isNew("woken") && count > 100
-        ? `${woken === 1 ? "1 watch fires" : `${woken} watches fire`}, one per broker. If each replica watched its partition's leader, there would be ${formatThousands(followers)}: the controller avoids this herd effect.`
+        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. If each replica watched its partition's leader, there would be ${formatThousands(followers)} watches. The controller avoids this herd effect.`
         : undefined,
     race: ({ tried, winner, epoch }) =>
-      `${servers(tried)} try to create it; S${winner} is first, and is the controller of epoch ${epoch}.`,
+      `${servers(tried)} try to create /controller; S${winner} is first, and becomes the controller in epoch ${epoch}.`,
     unopposed: ({ sid, epoch }) => `S${sid} creates /controller, and is the controller of epoch ${epoch}.`,
     vacant: ({ ms }) => `There was no controller for ${formatThousands(ms)} ms.`,
     stale: ({ sid, ms, step }) =>
@@ -146,7 +146,7 @@ export const en: KafkaShortMessages = {
     told: ({ by, underway }) =>
       underway ? `S${by}'s messages to the brokers are still in transit when the next step begins.` : undefined,
     fenced: ({ from, by, rpcs, epoch, current }) =>
-      `${plural(rpcs, "message")} that S${from} sent as controller of epoch ${epoch} ${pluralForm(rpcs, "arrives", "arrive")} only now. ${servers(by)} ${pluralForm(by, "knows", "know")} epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} ${pluralForm(rpcs, "it", "them")}.`,
+      `${plural(rpcs, "message")} that S${from} sent as controller of epoch ${epoch} ${pluralForm(rpcs, "arrives", "arrive")} only now. ${servers(by)} ${pluralForm(by, "knows", "know")} the newer epoch ${current}, and ${pluralForm(by, "refuses", "refuse")} ${pluralForm(rpcs, "it", "them")}.`,
     inSync: ({ joined, fell }) => {
       const parts = [
         ...(joined.length > 0 ? [`${servers(joined)} ${pluralForm(joined, "is", "are")} in sync now`] : []),
@@ -168,7 +168,7 @@ export const en: KafkaShortMessages = {
     left: ({ remaining }) =>
       remaining === 0
         ? undefined
-        : `After three attempts it still leads ${plural(remaining, "partition")} that no other broker can lead.`,
+        : `After three shutdown attempts, the broker still leads ${plural(remaining, "partition")} that no other broker can lead.`,
     kraft: () => "Kafka 4.0 no longer uses ZooKeeper: its controllers elect a leader with Raft (KRaft).",
     defaults: () => undefined,
     rebalance: ({ asked }, isNew) =>

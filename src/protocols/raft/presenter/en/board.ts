@@ -10,7 +10,7 @@ export function describeOlderLog({ sids, end, candidate }: Answer): string {
   const theirs = `${pluralForm(sids, "that", "those")} of ${shortServers(sids)}`;
   if (candidate.index === 0) return `it is empty, but ${theirs} ${pluralForm(sids, "is", "are")} not`;
   return end.term === candidate.term
-    ? `it ends at entry ${candidate.index}, ${theirs} at ${end.index}`
+    ? `it ends at entry ${candidate.index}, ${theirs} at entry ${end.index}`
     : `it ends in term ${candidate.term}, ${theirs} in term ${end.term}`;
 }
 
@@ -34,8 +34,8 @@ export const en = {
 
   /** The first line of the legend. `term` is the term of the first leader shown, and is used as the example. */
   needed: (voters: number, need: number, term: number) =>
-    `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. LEADS t${term}: it leads in term ${term}.`,
-  rule: "A server that hears no leader within its random timeout becomes a candidate in a new term. Each server votes for a term's first candidate, unless its own log is newer.",
+    `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. "LEADS t${term}" means leader in term ${term}.`,
+  rule: "A server that hears from no leader within its random timeout becomes a candidate in a new term. Each server votes for the first candidate in a term, unless its own log is newer.",
   preVote: "Before a server starts a term, it asks if the others would vote for it (pre-vote).",
 
   reasons: {
@@ -67,15 +67,15 @@ export const en = {
       return undefined;
     },
     "won-late": ({ sid, term }) => `S${sid} wins term ${term} with votes that it had requested earlier.`,
-    "led-on": ({ sid, beside }) =>
-      `S${sid} still considers itself the leader, alongside ${shortServers(beside)}, until it reads its pending messages. It cannot commit, but may answer reads with stale data.`,
+    "led-on": ({ sid, beside: otherLeaders }) =>
+      `S${sid} still considers itself the leader, alongside ${shortServers(otherLeaders)}, until it reads its pending messages. It cannot commit, but may answer reads with stale data.`,
     "steps-down": ({ sid, from }) =>
       `S${sid} steps down because S${from} is in a higher term: the higher term always wins.`,
     written({ leader, entries: written, on, of, need, committed, later }) {
       const what = `${capitalize(entries(written))} of leader S${leader}`;
       const have = `${shortServers(on)} ${pluralForm(on, "has", "have")} it, ${on.length} of ${of}`;
       if (committed) return `${what}: committed, because ${have}.`;
-      const why = on.length < need ? `only ${have}` : `S${leader} does not hear that ${have}`;
+      const why = on.length < need ? `only ${have}` : `S${leader} has no confirmation that ${have}`;
       return later === undefined
         ? `${what}: not committed, because ${why}.`
         : `${what}: committed only in step ${later}; at first ${why}.`;

@@ -23,7 +23,7 @@ function refusal({ sids, why, end, term, votedFor, leader, candidate }: Answer):
     case "granted":
       return `${shortServers(sids)} ${pluralForm(sids, "agrees", "agree")}`;
     case "log-behind":
-      return `${shortServers(sids)} ${pluralForm(sids, "refuses", "refuse")}: ${many ? "their logs end" : "its log ends"} at ${log(end)}, more up to date than ${log(candidate)}`;
+      return `${shortServers(sids)} ${pluralForm(sids, "refuses", "refuse")}: ${many ? "their logs end" : "its log ends"} at ${log(end)}, which is more up to date than the candidate's ${log(candidate)}`;
     case "already-voted":
       if (votedFor === sid)
         return `${shortServers(sids)} ${many ? "have voted for themselves" : "has voted for itself"}`;
@@ -41,35 +41,35 @@ const wherever = (end: End) => `its log ends at ${log(end)}`;
 
 /** The English messages of Raft's full explanation. */
 export const words: FactMessages<RaftFact> = {
-  leads: ({ leader, term, votes, of, ms, end, first, behind, split }) => {
+  leads: ({ leader, term, votes, of: total, ms, end, first, behind, split }) => {
     const others = votes.filter((sid) => sid !== leader);
-    const good =
+    const logComparison =
       others.length > 0
         ? `its log ${log(end)} is at least as up to date as ${pluralForm(others, "that", "those")} of ${shortServers(others)}`
         : "it is the only voter";
     const because = first
-      ? `its timeout ran out first, ${ms} ms into the step, and ${good}`
-      : `its timeout ran out ${ms} ms into the step, and ${good}`;
+      ? `its timeout ran out first, ${ms} ms into the step, and ${logComparison}`
+      : `its timeout ran out ${ms} ms into the step, and ${logComparison}`;
     const before =
       behind.length > 0
         ? ` ${capitalize(shortServers(behind))} asked earlier, with ${pluralForm(behind, "a log that is", "logs that are")} behind.`
         : "";
-    return `S${leader} leads in term ${term} with ${votes.length} of ${of} votes (${shortServers(votes)}): ${because}.${before}${split > 0 ? ` In the ${split === 1 ? "term" : `${split} terms`} before, the votes were split.` : ""}`;
+    return `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}): ${because}.${before}${split > 0 ? ` In the ${split === 1 ? "term" : `${split} terms`} before, the votes were split.` : ""}`;
   },
-  "leads-late": ({ leader, term, votes, of, end }) => {
+  "leads-late": ({ leader, term, votes, of: total, end }) => {
     const others = votes.filter((sid) => sid !== leader);
-    return `S${leader} leads in term ${term} with ${votes.length} of ${of} votes (${shortServers(votes)}), which it had requested in an earlier step. Its log ${log(end)} is at least as up to date as ${pluralForm(others, "that", "those")} of ${shortServers(others)}.`;
+    return `S${leader} leads in term ${term} with ${votes.length} of ${total} votes (${shortServers(votes)}), which it had requested in an earlier step. Its log ${log(end)} is at least as up to date as ${pluralForm(others, "that", "those")} of ${shortServers(others)}.`;
   },
   "still-leads": ({ leader, term }) =>
     `S${leader} leads in term ${term}, as it did from the beginning: no other server won an election.`,
-  "too-few": ({ up, of, need, terms }) =>
-    `There is no leader: a leader needs ${need} of ${of} votes, and ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
-  "cut-off": ({ leader, term, need, of }) =>
-    `No leader has a majority: S${leader} considers itself the leader of term ${term}, but cannot reach ${need} of ${of} voters.`,
+  "too-few": ({ up, of: total, need, terms }) =>
+    `There is no leader: a leader needs ${need} of ${total} votes, and ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
+  "cut-off": ({ leader, term, need, of: total }) =>
+    `No leader has a majority: S${leader} considers itself the leader of term ${term}, but cannot reach ${need} of ${total} voters.`,
   "no-winner": ({ terms, won, split, slow }) => {
     const begun = `There is no leader: ${plural(terms, "term was", "terms were")} started,`;
     const why = slow
-      ? ` Answers may take ${slow.roundTrip} ms, but election timeouts are ${slow.timeout.join(" to ")} ms, so they run out before the votes arrive (a broadcast must take far less than an election timeout, §5.6).`
+      ? ` Answers may take ${slow.roundTrip} ms, but election timeouts are ${slow.timeout.join(" to ")} ms, so candidates time out before the votes arrive. A broadcast must take far less time than an election timeout (§5.6).`
       : "";
     if (won > 0) {
       return `${begun} and ${plural(won, "was", "were")} won, but each leader learned of a higher term and stepped down.${why}`;
@@ -78,13 +78,13 @@ export const words: FactMessages<RaftFact> = {
   },
   unknown: () => "There is no leader yet: no timeout has run out.",
 
-  step: ({ number, of, action }) => steps.step(number, of, action),
+  step: ({ number, of: total, action }) => steps.step(number, total, action),
   "why-not": () => "Why not the others",
   "beside-zookeeper": () => "Compared with ZooKeeper",
 
   "leader-gone": ({ leader, term, alone }) =>
     `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". The followers are not notified: each waits for a heartbeat until its own random timeout runs out (§5.2)."}`,
-  candidacy: ({ sid, term, pre, encouraged, ms, end, yes, no, silent, votes, need, of, won, first, rivals }) => {
+  candidacy: ({ sid, term, pre, encouraged, ms, end, yes, no, silent, votes, need, of: total, won, first, rivals }) => {
     const when = encouraged
       ? ""
       : first
@@ -107,12 +107,12 @@ export const words: FactMessages<RaftFact> = {
     const quiet =
       silent.length > 0 ? ` ${capitalize(shortServers(silent))} ${pluralForm(silent, "does", "do")} not answer.` : "";
     const result = won
-      ? ` It leads with ${votes} of ${of} votes.`
+      ? ` It leads with ${votes} of ${total} votes.`
       : votes >= need
         ? pre
-          ? ` ${votes} of ${of}: a majority.`
-          : ` ${votes} of ${of} gave it their votes, but a later term began before their answers arrived.`
-        : ` ${votes} of ${of}${pre ? " is not a majority, so its term stays unchanged" : `, and ${need} are needed`}${rivals.length > 0 && !pre ? `: ${shortServers(rivals)} asked in the same term` : ""}.`;
+          ? ` ${votes} of ${total} servers are a majority.`
+          : ` ${votes} of ${total} servers voted for it, but a later term began before their answers arrived.`
+        : ` It has ${votes} of ${total} votes${pre ? ", not a majority, so its term stays unchanged" : `, but ${need} are needed`}${rivals.length > 0 && !pre ? `: ${shortServers(rivals)} asked in the same term` : ""}.`;
     return `${pre ? `Before term ${term}` : `Term ${term}`}: ${when}${asks}${agree}${refuse}${quiet}${result}`;
   },
   likewise: ({ pre, first, last, candidates, unanswered, need }) =>
@@ -134,37 +134,37 @@ export const words: FactMessages<RaftFact> = {
           : ` ${shortServers(yes)} ${pluralForm(yes, "votes", "vote")} for it in term ${last}.`;
     return `The requests that S${candidate} sent ${what} arrive only now.${agree}${refuse}`;
   },
-  "won-late": ({ sid, term, votes, of }) =>
-    `S${sid} now has ${votes.length} of ${of} votes in term ${term} (${shortServers(votes)}), and leads.`,
+  "won-late": ({ sid, term, votes, of: total }) =>
+    `S${sid} now has ${votes.length} of ${total} votes in term ${term} (${shortServers(votes)}), and leads.`,
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down: the higher term always wins (§5.1).`,
-  "no-op": ({ leader, term, index, commits, later, on, of }) =>
-    `S${leader} begins its term with an empty entry (§8), entry ${index} of term ${term}. Entries from earlier terms are committed only together with one from the leader's own term (§5.4.2). ${commits === undefined ? `It is on ${shortServers(on)}, ${on.length} of ${of}: ${unfinished(later)}.` : `It reaches ${shortServers(on)}, ${on.length} of ${of}: everything up to ${commits} is committed.`}`,
-  written({ leader, term, entries, on, of, need, committed, later }) {
+  "no-op": ({ leader, term, index, commits, later, on, of: total }) =>
+    `S${leader} begins its term with an empty entry (§8), entry ${index} of term ${term}. Entries from earlier terms are committed only together with one from the leader's own term (§5.4.2). ${commits === undefined ? `The empty entry is on ${shortServers(on)} (${on.length} of ${total} servers): ${unfinished(later)}.` : `The empty entry reaches ${shortServers(on)} (${on.length} of ${total} servers), so everything up to entry ${commits} is committed.`}`,
+  written({ leader, term, entries, on, of: total, need, committed, later }) {
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
-    if (committed) return `${appends} This is committed on ${shortServers(on)}, ${on.length} of ${of}.`;
+    if (committed) return `${appends} This is committed on ${shortServers(on)} (${on.length} of ${total} servers).`;
     const have = `${shortServers(on)} ${pluralForm(on, "has", "have")} ${entries.first === entries.last ? "it" : "them"}`;
     return on.length < need
-      ? `${appends} Only ${have}: ${on.length} of ${of}, and ${need} are needed; ${unfinished(later)}.`
-      : `${appends} ${capitalize(have)}, ${on.length} of ${of}, but S${leader} gets no confirmation; ${unfinished(later)}.`;
+      ? `${appends} Only ${have} (${on.length} of ${total} servers), but ${need} are needed; ${unfinished(later)}.`
+      : `${appends} ${capitalize(have)} (${on.length} of ${total} servers), but S${leader} gets no confirmation; ${unfinished(later)}.`;
   },
   "not-written": () => "Client writes are not accepted: there is no leader.",
   "caught-up": ({ sids, last }) =>
     `${capitalize(shortServers(sids))} lacked entries, and now ${pluralForm(sids, "has", "have")} all of them up to ${log(last)}.`,
   discards: ({ sids, entries, leader, wiped }) => {
     const them = pluralForm(entries.last - entries.first + 1, "It", "They");
-    const promised = wiped
+    const commitNote = wiped
       ? `${them} may have been committed: the disks of ${shortServers(wiped)} were replaced by empty ones, and committed entries are safe only while a majority keeps its disks.`
       : `${them} ${pluralForm(entries.last - entries.first + 1, "was", "were")} not committed, so no acknowledged write is lost.`;
-    return `${capitalize(shortServers(sids))} ${pluralForm(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}): leader S${leader} has different entries there (§5.3). ${promised}`;
+    return `${capitalize(shortServers(sids))} ${pluralForm(sids, "discards", "discard")} ${range(entries)} (term ${entries.term}): leader S${leader} has different entries there (§5.3). ${commitNote}`;
   },
   quiet: ({ leader, term }) =>
     leader === undefined ? "Nothing changes." : `Nothing changes: S${leader} leads in term ${term}.`,
   "two-leaders": ({ old, oldTerm, leader, term }) =>
-    `S${old} does not know this and still considers itself the leader of term ${oldTerm}. It cannot commit without a majority, and should not answer reads without asking one (§8). S${leader} leads in term ${term}.`,
+    `S${old} does not know this and still considers itself the leader of term ${oldTerm}. It cannot commit without a majority, and should not answer reads without asking a majority first (§8). S${leader} leads in term ${term}.`,
 
-  "led-on": ({ sid, term, beside, ms }) =>
-    `S${sid} remained the leader of term ${term} for ${ms} ms after its pause, alongside ${shortServers(beside)}, because it had not read its pending messages yet. It could not commit, but it could answer reads with stale data, unless a leader asks a majority before each answer (§8).`,
+  "led-on": ({ sid, term, beside: otherLeaders, ms }) =>
+    `S${sid} remained the leader of term ${term} for ${ms} ms after its pause, alongside ${shortServers(otherLeaders)}, because it had not read its pending messages yet. It could not commit, but it could answer reads with stale data, unless a leader asks a majority before each answer (§8).`,
 
   down: () => "down",
   "not-up": ({ leader }) => `was not up when S${leader} was elected`,
@@ -174,7 +174,7 @@ export const words: FactMessages<RaftFact> = {
   deposed: ({ term, now }) => `led in term ${term}, until it learned of term ${now}`,
   observer: () => "has no vote (an observer): it receives entries, but is never a candidate",
   "log-behind": ({ end, newer, newest, need }) =>
-    `log behind: ${log(end)} < ${log(newest)}; ${shortServers(newer)} would refuse it, and it needs ${need} votes`,
+    `its log is behind: ${log(end)} < ${log(newest)}; ${shortServers(newer)} would not vote for it, and it needs ${need} votes`,
   "too-late": ({ leader, asked }) =>
     asked
       ? `its log was good enough, but its timeout ran out too late: S${leader} already had the votes`
@@ -183,14 +183,14 @@ export const words: FactMessages<RaftFact> = {
   "no-majority": ({ need }) => `does not get the ${need} votes that are needed`,
   follows: ({ leader }) => `hears from leader S${leader}, so it does not ask for votes`,
   contrast: () =>
-    "In Raft the first candidate wins, as long as its log is as up to date as a majority's and the votes are not split. In ZooKeeper each server votes for the best candidate that it knows, so the highest (epoch, zxid, sid) wins even if it is not the first.",
+    "In Raft the first candidate wins, unless the votes are split or its log is too old to get a majority. In ZooKeeper each server votes for the best candidate that it knows, so the highest (epoch, zxid, sid) wins even if it is not the first.",
   "contrast-none": () => "ZooKeeper's election also needs a majority, and elects no leader without one.",
   "pre-vote-today": ({ preVote }) =>
     preVote
       ? "Pre-vote is an option here, as in the thesis (§9.6). It is on by default in etcd since 3.5, and in HashiCorp's library (used by Consul) since 1.7."
       : "This is Raft as in the paper. Current systems hold a pre-vote before they start a term (thesis §9.6; the preVote option here): etcd by default since 3.5, HashiCorp's library (used by Consul) since 1.7, and Kafka's KRaft since 4.0.",
   "left-out": () =>
-    "Not simulated: snapshots and membership changes (§6, §7). Nor is the paper's defence against disruptive servers, in which a server ignores vote requests and their terms if it has heard from a leader within the minimum election timeout (§6). Nor is etcd's check quorum, in which a leader steps down when it no longer hears from a majority.",
+    "Not simulated: snapshots and membership changes (§6, §7). The paper's defence against disruptive servers is also left out (§6): a server ignores vote requests and their terms if it has heard from a leader within the minimum election timeout. So is etcd's check quorum: a leader steps down when it no longer hears from a majority.",
 };
 
 /** The English messages of Raft's tables. */
@@ -201,7 +201,7 @@ export const tables = {
   timeout: (sid: number, ms: number) => `S${sid}'s timeout runs out after ${ms} ms`,
   encouraged: (sid: number) => `a majority would vote for S${sid}`,
   legend:
-    "A log is shown as the (term, index) of its last entry. The higher term is more up to date. On a tie, the longer log is.",
+    "A log is shown as the (term, index) of its last entry. The log with the higher term is more up to date. If the terms are equal, the longer log is more up to date.",
   columns: { candidate: "candidate", log: "log", answers: "answers", votes: "votes" },
   /** Formats an answer with the servers that gave it, for example "S1,S2: yes". */
   said: (sids: string, answer: string) => `${sids}: ${answer}`,
@@ -214,7 +214,7 @@ export const tables = {
   leadsItself: (many: boolean): string => (many ? "no, are leaders" : "no, is the leader"),
   leaderAlive: (leader: number, many: boolean) => `no, ${many ? "hear" : "hears"} leader S${leader}`,
   silent: "no answer",
-  amount: (have: number, of: number) => `${have} of ${of}`,
+  amount: (have: number, total: number) => `${have} of ${total}`,
   leads: "leads",
   majority: "majority",
   likewise: (pre: boolean, first: number, last: number, sids: readonly number[], unanswered: boolean, need: number) =>
@@ -237,9 +237,9 @@ export const tables = {
   believes: (sid: number, term: number) => `S${sid} still considers itself the leader of term ${term}.`,
   stepsDown: (sid: number, was: number, term: number) =>
     `S${sid}, leader of term ${was}, learns of term ${term} and steps down.`,
-  nobody: (up: number, of: number, need: number) =>
+  nobody: (up: number, total: number, need: number) =>
     up < need
-      ? `There is no leader: ${up === 0 ? "none" : up} of ${of} voters ${up <= 1 ? "is" : "are"} up, and ${need} votes are needed.`
+      ? `There is no leader: ${up === 0 ? "none" : up} of ${total} voters ${up <= 1 ? "is" : "are"} up, and ${need} votes are needed.`
       : "There is no leader.",
 };
 

@@ -35,10 +35,11 @@ export const en: RaceFullMessages = {
   facts: {
     ...sessions,
     leads({ leader, tried, partitions, led }) {
-      const what = partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} in total`;
-      if (tried === 0) return `S${leader} ${what}: its znode was never lost.`;
-      if (tried === 1) return `S${leader} ${what}: no other server tried to create the znode.`;
-      return `S${leader} ${what}: ${tried} servers raced for the znode, and its request reached ZooKeeper first. This is random, so another seed may give another winner.`;
+      const leadsText =
+        partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} partitions in total`;
+      if (tried === 0) return `S${leader} ${leadsText}: its znode was never lost.`;
+      if (tried === 1) return `S${leader} ${leadsText}: no other server tried to create the znode.`;
+      return `S${leader} ${leadsText}: ${tried} servers raced for the znode, and its request reached ZooKeeper first. This is random, so another seed may give another winner.`;
     },
     nobody: ({ down }) =>
       down
@@ -63,7 +64,7 @@ export const en: RaceFullMessages = {
       return `The race for /partition-1/leader: requests arrived in the order ${serversInOrder(order)}; ${won}.`;
     },
     "own-znode": ({ sid }) =>
-      `S${sid} reads its own name in the znode, left over from its earlier session, and considers itself the leader.`,
+      `S${sid} finds its own name in a znode left over from its earlier session, and so considers itself the leader.`,
     spread({ won, tried, refused }) {
       if (won.length === 0) return `Over all partitions, ${tried} create requests were sent, and all failed.`;
       const shares = won.map(([sid, partitions]) => `S${sid} won ${partitions}`);
@@ -71,10 +72,10 @@ export const en: RaceFullMessages = {
     },
     views({ first, last, ms, worst, partitions }) {
       const most = partitions === 1 || worst === ms ? "" : ` (up to ${worst} ms for other partitions)`;
-      return `The replicas' views of the leader differed for ${ms} ms${most}: from when S${first} knew that it had won until S${last} read the znode.`;
+      return `The replicas disagreed about the leader for ${ms} ms${most}: from when S${first} knew that it had won until S${last} read the znode.`;
     },
     load: ({ messages, held, replicas, partitions }) =>
-      `Cost: ${messages} messages, and ZooKeeper holds ${watches(held)}, one for each of ${plural(replicas, "replica")}${partitions === 1 ? "" : ` of each of ${partitions} partitions`}.`,
+      `The race took ${messages} messages. ZooKeeper holds ${watches(held)}, one for each of ${plural(replicas, "replica")}${partitions === 1 ? "" : ` of each of ${partitions} partitions`}.`,
     choice: () =>
       "ZooKeeper's own recipe for leader election avoids the herd effect: each client watches only the znode before its own. Curator's LeaderLatch does it that way (--protocol curator).",
     kafka: () =>

@@ -22,10 +22,11 @@ export const en: RaceShortMessages = {
   facts: {
     ...sessions.facts,
     leads({ leader, tried, partitions, led }) {
-      const what = partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} in total`;
-      if (tried === 0) return `S${leader} ${what}: its znode was never lost.`;
-      if (tried === 1) return `S${leader} ${what}: no other server tried to create the znode.`;
-      return `S${leader} ${what}: it was the first of ${formatThousands(tried)} servers that tried to create the leader's znode. This is random: another --seed may give another winner.`;
+      const leadsText =
+        partitions === 1 ? "leads" : `leads partition 1, and ${led} of ${partitions} partitions in total`;
+      if (tried === 0) return `S${leader} ${leadsText}: its znode was never lost.`;
+      if (tried === 1) return `S${leader} ${leadsText}: no other server tried to create the znode.`;
+      return `S${leader} ${leadsText}: it was the first of ${formatThousands(tried)} servers that tried to create the leader's znode. This is random: another --seed may give another winner.`;
     },
     herd({ fired, partitions, woken }, isNew) {
       const many =
@@ -49,7 +50,7 @@ export const en: RaceShortMessages = {
     load: ({ messages, replicas, partitions }) =>
       partitions === 1
         ? undefined
-        : `That takes ${formatThousands(messages)} messages, and ${formatThousands(partitions * replicas)} new watches.`,
+        : `The race takes ${formatThousands(messages)} messages, and ${formatThousands(partitions * replicas)} new watches.`,
     choice: () =>
       "To avoid the herd effect, let each server watch only the one before it, as Curator does (--protocol curator).",
     kafka: () => undefined,
