@@ -22,28 +22,36 @@ import { en as service } from "./outages.ts";
 const writes = (count: number) => plural(count, "write");
 const them = (count: number) => pluralForm(count, "it", "them");
 
-/** Some writes. `text` lists their zxids, such as "9 and 10". */
+/** A group of writes that a message mentions. `text` lists their zxids, such as "9 and 10". */
 interface Written {
   readonly text: string;
   readonly count: number;
 }
 
-/** What the zxids of some votes stand for: writes, no data at all, or the start of an epoch. */
+/**
+ * Describes the zxids in a group of votes: they are real writes, they are all 0, or they only mark the start of an
+ * epoch.
+ */
 type Held = "writes" | "nothing" | "epoch";
 
 /** The field in which one vote beats another. */
 export type BetterBy = "peerEpoch" | "zxid" | "sid";
 
-/** Why a server does not lead although a reader would expect it to. */
+/** The reason why a server did not become the leader, although it was the previous leader or had a better vote. */
 export type PassedOverReason =
   /**
-   * When the leader was elected, the server had not started (`late`), was down (`back`), or was down after it had led
-   * (`led`). `early`: it voted while the leader still followed another server. `leading`: it was LEADING itself.
-   * `uncounted`: the leader decided without its vote for any other reason.
+   * The server's situation when the leader was elected:
+   * - `late`: it had not started.
+   * - `back`: it was down.
+   * - `led`: it was a former leader and was down.
+   * - `early`: it had voted while the winner was still FOLLOWING.
+   * - `leading`: it was LEADING itself.
+   * - `uncounted`: the winner did not count its vote for another reason.
+   * - `weightless`: it had weight 0.
    */
   | { readonly kind: "late" | "back" | "led" | "early" | "leading" | "uncounted" | "weightless" }
   | { readonly kind: "slow"; readonly latency: Span }
-  /** `side` is what all servers on its side of the network amount to. */
+  /** A network partition isolated the server. `side` is the number of votes on its side of the partition. */
   | { readonly kind: "cut-off"; readonly side: Support };
 
 const staysLeader = "A leader stays until it fails or loses its majority.";
@@ -72,10 +80,10 @@ function passedOverText(leader: number, why: PassedOverReason): string {
 
 /** Why clients may have been told that lost writes succeeded. */
 interface Doubt {
-  /** Who had the writes: a quorum, an observer, or most of the members that had any data. `empty` had no data. */
+  /** The servers that had the lost writes: a quorum, an observer, or most of the members that had any data. */
   readonly why: "quorum" | "observer" | "members";
   readonly empty: readonly number[];
-  /** No disk was wiped, so only an earlier bug can explain the initial state. */
+  /** True if no disk was wiped. Only an earlier ZooKeeper bug can then have led to the scenario's initial state. */
   readonly isOddStart: boolean;
 }
 
@@ -100,12 +108,12 @@ const moments = {
   acknowledged: ", just up to date",
 };
 
-/** Servers that choose a leader and give up, again and again. */
+/** A group of servers that repeatedly choose the same leader and then give up on it. */
 interface VainChoice {
   readonly sids: readonly number[];
   readonly leader: number | undefined;
   readonly reason: StateReason;
-  /** The chosen server reaches too few servers to be elected. */
+  /** True if the chosen leader can reach too few servers to be elected. */
   readonly isCutOff: boolean;
 }
 
@@ -121,7 +129,10 @@ function vainText({ sids, leader, reason, isCutOff }: VainChoice): string {
   return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, ${why}, and ${begins}`;
 }
 
-/** @param leader the server that receives the writes */
+/**
+ * Returns the row label for a scenario step, such as "S3 fails". `leader` is the server that receives the step's
+ * writes.
+ */
 function stepText(action: StepAction, leader: number | undefined): string {
   const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
   const act = (value: unknown, one: string, many: string) =>
@@ -149,7 +160,10 @@ export const en = {
   server: (sid: number) => `S${sid}`,
   /** The heading of a column that several servers share. */
   columns: (sids: readonly number[]) => serverLabel(sids),
-  /** Cells. ZooKeeper's own board has its state names in place of the first three. */
+  /**
+   * The text in a server's cell for each state. ZooKeeper's board shows FOLLOWING, OBSERVING and LEADING instead of the
+   * first three.
+   */
   holding: {
     follows: "follows",
     observes: "observes",
@@ -163,7 +177,7 @@ export const en = {
   },
   itself: "itself",
   votesHeading: "votes",
-  /** @param counts the highest first */
+  /** Formats the votes per candidate, such as "S2: 3, S1: 1". `counts` is sorted with the highest count first. */
   count: (counts: readonly CandidateCount[], maxCandidates: number, check: string) => {
     if (isOneEach(counts)) return "1 each";
     const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
@@ -175,32 +189,36 @@ export const en = {
   /** The number of votes for the leader, on an arrow in a picture. */
   votes: ({ have, of: total, unit, guessed }: Support) =>
     guessed ? plural(have, "vote") : `${have} of ${total} ${unit}`,
-  /** The wait between the votes and the decision, in two lines. */
+  /** A two-line label for the time in which servers wait for a better vote before they decide. */
   waited: (ms: number): readonly string[] => [`${duration(ms)} pass:`, "no better vote comes"],
 
-  /** The legend of a slide that has both filled and outlined shapes. */
+  /** The legend that explains the filled shapes in a picture of the election. */
   filled: {
     leader: "Solid blue: the leader at the end.",
     comparison: "Solid orange: the closest comparison of two votes.",
   },
 
-  // Labels of rows.
+  // Labels for the rows of the board.
   first: "at first",
   step: stepText,
-  /** @param same whether `text` already names these servers */
+  /**
+   * Extends a row label to say that servers join the leader. `same` is true if the label already names these servers.
+   */
   joins: (text: string, sids: readonly number[], same: boolean) =>
     `${text}${same ? "," : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
-  /** @param at the time of day, in a real log */
+  /**
+   * Labels the row in which servers become LOOKING. Shows the time of day `at` for real logs, and otherwise the delay.
+   */
   looking: (afterMs: number, at: string | undefined) => at ?? `${duration(afterMs)} later`,
-  /** These servers cannot follow their leader. */
+  /** The row label for servers that cannot follow the leader because their epoch or data is newer. */
   ahead: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} ahead of the leader`,
-  /** A step with an election, folded into one row. */
+  /** The label of a single row that summarizes a whole step and its election. */
   wins: (text: string, leader: number) => `${text}: S${leader} wins`,
   moreSteps: (from: number, to: number) =>
     from === to ? `step ${from} is hidden; use --full` : `steps ${from} to ${to} are hidden; use --full`,
   /** A note in a sequence diagram that has too many messages to draw. */
   someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
-  /** @param anewIn the newer election epoch that servers move to */
+  /** Labels a round of votes. `anewIn` is set if servers move to a newer election epoch in this round. */
   round: (round: number, anewIn?: number) => `round ${round}${anewIn === undefined ? "" : `, election ${anewIn}`}`,
   elected: (leader: number) => `S${leader} is elected`,
   withFirstRound: (label: string) => `${label}, round 1`,
@@ -209,7 +227,7 @@ export const en = {
     `${time}: ${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up`,
   goDown: (time: string, sids: readonly number[]) =>
     `${time}: ${shortServers(sids)} ${pluralForm(sids, "stops", "stop")}`,
-  /** @param isJoin whether the leader was elected without these servers */
+  /** Labels the row in which servers accept a leader. `isJoin` is true if the leader was elected without them. */
   joined: (sids: readonly number[], leader: number | undefined, isJoin: boolean) => {
     if (leader === undefined) return `${shortServers(sids)} decide`;
     const verb = isJoin ? pluralForm(sids, "joins", "join") : pluralForm(sids, "chooses", "choose");
@@ -217,13 +235,13 @@ export const en = {
   },
   nobody: "nobody is elected",
   noNewLeader: "no new leader",
-  /** The logs end in the middle of an election. */
+  /** The row label for logs that end in the middle of an election. */
   logsEnd: "the logs end",
-  /** The rows above repeat. */
+  /** The row label which says that the preceding rows repeat at a fixed interval. */
   again: (ms: number) => `again every ${duration(ms)}`,
   lastWrite: "last zxid",
   epoch: "epoch",
-  /** Explains the cells if they have no room for whole votes and states. */
+  /** The legend for the abbreviations that narrow cells use for votes and states. */
   shortCells: (parts: readonly string[]) => `In the cells below, ${parts.join("; ")}.`,
   shortVote: (leader: number) => `"S${leader}" means a vote for S${leader}`,
   shortFollower: (arrow: string, leader: number) => `"${arrow}S${leader}" means FOLLOWING S${leader}`,
@@ -231,7 +249,7 @@ export const en = {
   sides: (sides: readonly (readonly number[])[]) =>
     `the network splits: ${sides.map((side) => serverLabel(side)).join(" | ")}`,
 
-  // Above the board.
+  // Messages that are printed above the board.
   headline: (subject: string | undefined, outcome: string) =>
     subject === undefined
       ? `${capitalize(outcome)}.`
@@ -240,10 +258,13 @@ export const en = {
   sentences: (texts: readonly string[]) => texts.join(" "),
   failsWithLeader: (leader: number, others: readonly number[]) =>
     others.length === 0 ? `Leader S${leader} fails` : `Leader S${leader} fails, and ${shortServers(others)} with it`,
-  /** This message and the next two give the cause of an election in real logs. */
+  /** Gives the start of servers as the cause of an election in real logs. */
   startsUp: (sids: readonly number[], again: boolean) =>
     `${shortServers(sids)} ${again ? pluralForm(sids, "restarts", "restart") : pluralForm(sids, "starts", "start")}`,
-  /** `down`: the logs do not show whether it crashed or was stopped. */
+  /**
+   * Gives the loss of the leader as the cause of an election. `down` is used if the logs do not show whether the leader
+   * crashed or was stopped.
+   */
   leaderLeaves: (leader: number, how: "exits" | "down" | "silent" | "gives-up") =>
     `Leader S${leader} ${{ exits: "stops", down: "goes down", silent: "falls silent", "gives-up": "gives up" }[how]}`,
   leaderDeserted: (leader: number) => `Leader S${leader} loses its majority`,
@@ -265,18 +286,20 @@ export const en = {
     open: "the logs end before a leader is elected",
     unknown: "the logs do not show who the leader is",
   },
-  /** The members after a reconfiguration. */
+  /** The row label that lists the ensemble's members after a reconfiguration. */
   members: (at: string | undefined, sids: readonly number[]) =>
     `${at === undefined ? "" : `${at}: `}members now ${shortServers(sids)}`,
-  /** @param voters the voters since the last reconfiguration */
+  /**
+   * States how many votes are needed after a reconfiguration. `voters` are the voting servers of the new configuration.
+   */
   neededSince: (voters: readonly number[], { need }: Support) =>
     `After the membership change, ${pluralForm(voters, "the only voter is", "the voters are")} ${shortServers(voters)}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`,
-  /** Running servers that are not in the server list. */
+  /** Reports servers that are running but are not in the ensemble's server list. */
   strangers: (sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "is not a member and has", "are not members and have")} no vote.`,
   /**
-   * @param others the servers whose votes do not count
-   * @param groups the servers of each group, for hierarchical quorums
+   * States how many servers there are and how many votes a leader needs. `groups` lists the servers of each group if
+   * the quorum is hierarchical.
    */
   needed: (
     voters: number,
@@ -315,8 +338,8 @@ export const en = {
   network: formatNetwork,
   chosenDelays: "zk-elect check chose the delays in this run.",
 
-  // Below the board.
-  /** @param numbers the two numbers that decided, such as `8 > 7` */
+  // Messages that are printed below the board.
+  /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
   reason: (
     rule: BetterBy | "restart",
     sids: readonly number[],
@@ -332,7 +355,7 @@ export const en = {
     const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
     return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
   },
-  /** The same reason in several elections. */
+  /** A one-line summary for a run in which all vote changes, in all elections, had the same reason. */
   always: (rule: BetterBy | "restart", held: Held) =>
     ({
       peerEpoch: "Votes always changed to a server with a higher epoch",
@@ -344,7 +367,10 @@ export const en = {
     isOver
       ? `${shortServers(sids)} were LEADING at the same time for ${duration(ms)}.`
       : `${shortServers(sids)} are LEADING at the same time.`,
-  /** Real servers may have different server lists, and then each leader can have a majority of its own list. */
+  /**
+   * Explains why two LEADING servers cannot both commit. For real logs, adds the condition that all servers have the
+   * same server list.
+   */
   overlapMeaning: (isLog: boolean) =>
     `${isLog ? "If their server lists are the same, only" : "Only"} one can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
   lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
@@ -360,18 +386,26 @@ export const en = {
   range: (from: string, to: string) => `${from} to ${to}`,
   sends: (leader: number, sids: readonly number[], { text, count }: Written, snapshot: boolean) =>
     `S${leader} sent ${shortServers(sids)} ${snapshot ? "a snapshot with " : ""}the ${pluralForm(count, "write", "writes")} that ${pluralForm(sids, "it was", "they were")} missing (zxid ${text}).`,
-  /** @param most the highest number of writes that one of the servers was missing */
+  /**
+   * Summarizes what the leader sent to several followers. `most` is the largest number of writes that any of them was
+   * missing.
+   */
   sendsAll: (leader: number, sids: readonly number[], most: number) =>
     `S${leader} sent ${shortServers(sids)} the writes that they were missing, up to ${most} each.`,
-  /** Readers may mistake the election epoch for the epoch that is compared in votes. */
+  /**
+   * Explains that servers joined a newer election. Also says that the election number does not decide the winner,
+   * because it is often confused with the leader's epoch.
+   */
   newerElection: (sids: readonly number[], epoch: number, there: number | undefined) =>
     `${there === undefined ? "Another server" : `S${there}`} was already in election ${epoch}, so ${shortServers(sids)} voted again in that election. This number (electionEpoch, n.round in logs) does not decide who wins.`,
-  /** A step that never settles. */
+  /** Describes a step in which the same failed election repeats forever. */
   repeats: (ms: number, choices: readonly VainChoice[]) =>
     `This repeats forever, every ${duration(ms)}: ${choices.map(vainText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `No write has zxid ${zxid}: ${shortServers(sids)} got it with the snapshot that S${leader} sent when ${pluralForm(sids, "it", "they")} joined.`,
-  /** @param epoch an epoch without writes @param wins the server that would have won after any write */
+  /**
+   * Explains that one write in `epoch` would have made all zxids equal. `wins` is the server that would then have won.
+   */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `If a client had written anything in epoch ${epoch}, all zxids would be equal, and S${wins} would ${isSame ? "still " : ""}win by its higher sid.`,
   deleted: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
@@ -380,13 +414,15 @@ export const en = {
       ? `${deletes}. ${doubtText(doubt, written.count)}`
       : `${deletes}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
-  /** A TRUNC leaves writes in the data tree (ZOOKEEPER-1549). */
+  /** Reports writes that TRUNC removed from a server's log but not from its data tree (ZOOKEEPER-1549). */
   staysInTree: (written: Written, sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}, but not from the data: the last snapshot has ${them(written.count)} (ZOOKEEPER-1549). Clients that read from ${shortServers(sids)} keep seeing ${them(written.count)}.`,
-  /** QuorumPeer.loadDataBase. */
+  /** Reports a server that fails the epoch check at startup, in QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: its currentEpoch file is older than the epoch of its last write, ${zxid}. It exits at once and does not vote.`,
-  /** A snapshot passes on writes that a TRUNC left in the data tree. */
+  /**
+   * Reports truncated writes that reappear, because they stayed in the leader's data tree and are sent in a snapshot.
+   */
   comesBack: (written: Written, leader: number, sids: readonly number[]) =>
     `${capitalize(write(written))}, which ${pluralForm(written.count, "was", "were")} never committed, ${pluralForm(written.count, "comes", "come")} back: S${leader} still had ${them(written.count)} in its data, and sends this data to ${shortServers(sids)} as a snapshot.`,
   lost: (written: Written, sids: readonly number[], doubt: Doubt | undefined) => {
@@ -395,14 +431,14 @@ export const en = {
       ? `${lost}. ${doubtText(doubt, written.count)}`
       : `${lost}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
-  /** Committed writes are lost. */
+  /** Reports committed writes that are lost because a server with a newer epoch but older data won. */
   undone: (written: Written, leader: number, left: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded: S${leader} leads without ${them(written.count)}, because the epoch is compared first. Up to ZooKeeper 3.8.4 and 3.9.1, a crash between saving an epoch and saving the data can cause this (ZOOKEEPER-4643).${left.length > 0 ? ` Only ${shortServers(left)} still ${pluralForm(left, "has", "have")} ${them(written.count)}.` : ""}`,
   survived: (written: Written, leader: number, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, including the new leader, S${leader}.`,
   open: (written: Written, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(written.count)}, and no client has been told that ${pluralForm(written.count, "it", "they")} succeeded.`,
-  /** @param wiped the servers that had the writes before their disks were wiped */
+  /** Reports committed writes that are lost because the disks of the servers in `wiped` were erased. */
   committedLost: (written: Written, wiped: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded: ${shortServers(wiped)} had ${them(written.count)}, and got ${pluralForm(wiped, "an empty disk", "empty disks")}.`,
   kept: "Every write that a majority had is kept.",
@@ -410,7 +446,7 @@ export const en = {
   expected: (leader: number | null) =>
     leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,
   noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
-  /** Ends a board that shows a single step. */
+  /** The last sentence below a board that shows a single step, if the ensemble is not serving clients. */
   noServiceNow: "Clients cannot write now.",
   noServiceAnyMore: "From then on clients cannot write.",
 };

@@ -98,14 +98,17 @@ export const en = {
       outside: "elsewhere: the protocol only elects a leader and stores no writes",
     },
   },
-  /** Explains the "to step N" cells, which mark periods that only a later step ended. */
+  /** Explains the table cells that read "to step N". Such a cell means that a period lasted until step N ended it. */
   ofSteps: (steps: readonly number[]) =>
     `"To step ${steps.join(", ")}" means that the period lasted until that scenario step ended it.`,
   /** Says which of several runs the tables show. */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
   /** Explains a leader that is shown in brackets. */
   believing: "In brackets: a server that wrongly believes it is still the leader.",
-  /** Shown if Raft runs with its default timeout, because readers compare its times with those of etcd. */
+  /**
+   * A note that is shown if Raft runs with its default timeout. Readers might otherwise take the simulated times for
+   * those of etcd.
+   */
   paperTimeout:
     "Raft's times above use the paper's election timeout of 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To use its timeout, add:",
   nobody: "none",
@@ -136,7 +139,7 @@ export const en = {
     count === 1 ? `1 run, seed ${first}` : `${count} runs, seeds ${first} to ${last}`,
   medianAndWorst: "median / worst, times in ms",
   single: (protocols: readonly string[]) => `There is no randomness in ${list(protocols)}, so one run is enough.`,
-  /** For protocols that use randomness but gave the same result in every run. */
+  /** Reports protocols that use randomness but gave the same result in every run. */
   alike: (protocols: readonly string[]) =>
     `Randomness has no effect on ${list(protocols)}: every run has the same leader and the same time without a leader.`,
   /** Lists the number of runs that each leader won. */

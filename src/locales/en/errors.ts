@@ -48,7 +48,7 @@ export const en: ErrorMessages = {
   notWritten: (reason) => `standard output: ${formatPart(reason)}`,
   cannotWrite: (reason) => `cannot write: ${formatPart(reason)}`,
 
-  // JSON and YAML.
+  // Syntax errors in JSON and YAML.
   badJson: (expected, found) => `not valid JSON: expected ${formatPart(expected)}, found ${formatPart(found)}`,
   badJsonText: "not valid JSON: a string is unterminated or has an invalid escape",
   deepJson: (max) => `not valid JSON: more than ${max} levels deep`,
@@ -77,7 +77,7 @@ export const en: ErrorMessages = {
   givenTwice: (field) => `field ${field} is given twice`,
   maybeZxids: (column) => `are these numbers zxids? If so, rename the column to zxid; otherwise remove ${column}`,
 
-  // Fields and values.
+  // Errors in a scenario's fields and values.
   unknown: (kind, word) => `unknown ${kind} ${word}`,
   unknownOf: (kind, word, known) => `unknown ${kind} ${word}; known: ${known.join(", ")}`,
   fieldOf: (field, owner) => `unknown field ${field}; it belongs in ${owner}`,
@@ -101,7 +101,7 @@ export const en: ErrorMessages = {
     `the heartbeat interval is ${heartbeat} ms; expected less than the shortest electionTimeout, ${least} ms`,
   intervalsReversed: (min, max) => `minNotificationInterval (${min}) is larger than maxNotificationInterval (${max})`,
 
-  // Servers.
+  // Errors about unknown steps, rounds and servers, and in the list of servers.
   noStep: (step, total) => `no step ${step}; ${total === 0 ? "the scenario has no steps" : `the last one is ${total}`}`,
   noRound: (round, last) => `no round ${round}; ${last === 0 ? "no vote was cast" : `the last one is ${last}`}`,
   noServer: (sid, known) =>
@@ -138,7 +138,7 @@ export const en: ErrorMessages = {
     `${zxid} is committed, but only on ${have} of ${total} participants; a quorum is ${need}`,
   committedAhead: (zxid, leader) => `${zxid} is committed, but leader ${leader} does not have it`,
 
-  // Kafka's partitions.
+  // Errors in Kafka's partitions.
   partitionTaken: (name, index) => `the name ${name} is taken by partitions[${index}]`,
   notReplica: (sid, replicas) =>
     `server ${sid} has no replica of this partition; replicas are on ${sidsText(replicas)}`,
@@ -146,10 +146,10 @@ export const en: ErrorMessages = {
   tooFewBrokers: (factor, brokers) =>
     `a replication factor of ${factor} needs that many servers, but the cluster has ${brokers}`,
 
-  // Elasticsearch's master.
+  // Errors in Elasticsearch's initial master.
   tooFewEligible: (need, have) => `an initial master needs ${need} master-eligible nodes, but the cluster has ${have}`,
 
-  // zoo.cfg.
+  // Errors in a zoo.cfg file.
   notInZooCfg: "is not a zoo.cfg setting; use a flag or a scenario file instead",
   commentBehind: "a comment after a value becomes part of the value; move it to its own line",
   noServerLine: "no server.N line; a standalone server holds no election",
@@ -162,7 +162,7 @@ export const en: ErrorMessages = {
   inOtherGroup: (sid, group) => `server ${sid} is already in group ${group}`,
   weightAgain: (sid) => `server ${sid} already has a weight`,
 
-  // Steps and the initial leader.
+  // Errors in the steps and the initial leader.
   listedTwice: (sid) => `server ${sid} is in this list twice`,
   startUnclear: (found) =>
     `${formatPart(found)} is ambiguous; write start: [1, 2] to start servers together, or one start step per server to start them in turn`,
@@ -205,7 +205,7 @@ export const en: ErrorMessages = {
   waitTraceTooLong: (step, ms, maxLines) =>
     `step ${step} lasts ${ms} ms, so the trace would exceed its limit of ${maxLines} lines for waits; shorten its \`wait\` or \`for\``,
 
-  // Arguments.
+  // Errors in command-line arguments.
   noServers: "no servers given; pass --servers, a file, or the name of a built-in scenario",
   flagTwice: (first, second) => `is given twice, ${first} and ${second}; expected it once`,
   valueCount: (values, servers, sids) =>
@@ -278,7 +278,7 @@ export const en: ErrorMessages = {
     `too many arguments for ${command}; expected ${plural(expected, "argument")} but got ${found}`,
   wrongUsage: (text) => text,
 
-  // The status command.
+  // Errors of the `status` command.
   noAddress: "no server address was given; for example, run zk-elect status zk1:2181,zk2:2181,zk3:2181",
   tooManyAddresses: (found, max) => `${found} addresses were given; expected at most ${max}`,
   notWithWatch: (option) => `--watch cannot be combined with ${option}; it prints text or JSON to standard output`,
@@ -286,7 +286,7 @@ export const en: ErrorMessages = {
   keyWithoutCert: "--key needs --cert",
   unusableKey: (code) => `cannot use --cert with this key (${code}); expected a matching key without a passphrase`,
 
-  // Traces.
+  // Errors in a trace file.
   headless: (header) =>
     `the trace is missing its header line, ${header}; keep the first and last lines when you filter a trace`,
   otherDocument: (type) => `is JSON of type ${type}, not a trace; zk-elect simulate --json writes one`,

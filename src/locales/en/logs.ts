@@ -2,7 +2,7 @@ import type { LogWarning } from "../../logs/model/record.ts";
 import { formatZoneDifference } from "../shared/numbers.ts";
 import { anyServer, plural, pluralForm, servers } from "./grammar.ts";
 
-/** A server's action in a replay, ready to print: a vote, a decision, or no action. */
+/** What a server did in a replayed election, formatted for printing: it voted, it decided, or it did nothing. */
 export type FormattedAction =
   | { readonly kind: "vote"; readonly vote: string; readonly election: number }
   | { readonly kind: "decide"; readonly state: string; readonly leader: number | null }
@@ -10,7 +10,7 @@ export type FormattedAction =
 
 const repeatCount = (count: number) => (count > 1 ? ` (${count} times in this log)` : "");
 
-/** Warning kinds that are printed as "note", because they describe how a log was read and not a defect in it. */
+/** The warning kinds that are printed as "note". They describe how a log was read, and do not indicate a defect. */
 export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Set([
   "guessed",
   "no-time",
@@ -68,7 +68,7 @@ export const en = {
   /** Reports servers that appear to have weight 0: their votes are better, but no other server adopts them. */
   weightless: (sids: readonly number[]) =>
     `note: no other server votes for ${anyServer(sids)}, although that vote was better. This indicates weight 0 in a zoo.cfg with groups; pass that file with --config so that quorums are counted correctly`,
-  /** Counts the additional files that have the same warning as the files already named. */
+  /** Says how many more files have the same warning, such as "3 more files: …". */
   moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
   configured: (file: string) => `note: members read from ${file}`,
   /** Reports conflicting configurations. `folder` is undefined if the files were named individually. */

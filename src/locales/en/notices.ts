@@ -1,6 +1,6 @@
 import { anyServer, list, pluralForm, servers } from "./grammar.ts";
 
-/** A zxid `epoch:counter` whose epoch is the sid of its server. */
+/** A zxid such as "2:8" that was given for server 2. The user may have meant `sid:zxid` instead of `epoch:counter`. */
 interface ZxidPair {
   readonly text: string;
   readonly sid: string;
@@ -74,7 +74,7 @@ export const en = {
   /** Warns about a decimal zxid that looks like the hexadecimal suffix of a ZooKeeper data file name. */
   bareHex: (zxid: string) =>
     `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in log file names, write 0x${zxid}`,
-  /** Warns that `--fail` comes after an implicit first election. */
+  /** Warns that a scenario without an initial leader holds a first election before `--fail` takes effect. */
   failWithoutLeader: (sids: readonly number[]) =>
     `note: before --fail, all servers elect a leader, which makes their zxids equal; to skip that election, use --down ${sids.join(",")} instead, or add --leader SID`,
   /** Warns that a single `start` step starts all its servers at the same time. */
@@ -95,7 +95,7 @@ export const en = {
   /** Reports members that have no container in the file and are assumed to run elsewhere. */
   elsewhere: (sids: readonly number[], others: readonly number[]) =>
     `note: the file has no container for ${anyServer(sids)}, so ${pluralForm(sids, "it is", "they are")} assumed to run elsewhere; if not, use --start ${others.join("+")}`,
-  /** Warns that every `epoch:counter` zxid looks like `sid:zxid`, which the user may have meant. */
+  /** Warns that zxids such as "1:8,2:8" were read as `epoch:counter`, although the user may have meant `sid:zxid`. */
   sidsAsEpochs: ({ text, sid, counter }: ZxidPair, counters: readonly string[]) =>
     `note: ${text} is read as write ${counter} of epoch ${sid}; if it means S${sid} with zxid ${counter}, use --zxid ${counters.join(",")}`,
   /** Warns that lines were removed from a trace, for example by grep. */

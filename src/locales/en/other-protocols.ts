@@ -21,20 +21,20 @@ export const en = {
     const too = others.length === 0 ? "" : `; ${takes(others, office)}${leader === null ? "" : ", too"}`;
     return `In the end ${one}${too}: ${states.map(({ state, sids }) => `${state} ${serverList(sids)}`).join("; ")}.`;
   },
-  /** The answer for a truncated trace. */
+  /** States which servers are leaders at the point where a truncated trace ends. */
   atCut: (office: string, leading: readonly number[]) => {
     const [one, ...more] = leading;
     const who = one === undefined ? `there is no ${office}` : `S${one} is the ${office}`;
     return `At the point where the trace is cut off, ${more.length > 0 ? takes(leading, office) : who}.`;
   },
-  /** The note next to the heading of the step in which a trace is truncated. */
+  /** A note for the heading of the last step in a truncated trace. */
   upToCut: (at: string | undefined) => (at === undefined ? "until the trace ends" : `${at}, until the trace ends`),
   /** Heading of the notes on how current releases differ and on what the simulation omits. */
   today: "In today's releases",
   /** Cites the trace lines that prove a sentence. */
   lines: (lines: readonly string[]) =>
     `line${lines.length === 1 && !lines[0]?.includes("-") ? "" : "s"} ${list(lines)}`,
-  /** Cites a long list of trace lines by giving only their number, the first and the last. */
+  /** Abbreviates a long list of trace line numbers, such as "12 lines from 5 to 40". */
   manyLines: (count: number, first: number, last: number) => `${count} lines from ${first} to ${last}`,
 };
 
@@ -64,7 +64,10 @@ export const protocolBoard = {
   several: (office: string, sids: readonly number[]) =>
     `there are ${spellOutCount(sids.length)} ${office}s at once, ${shortServers(sids)}`,
 
-  /** Reports several simultaneous leaders. `ms` is undefined if this lasts to the end. */
+  /**
+   * Reports that several servers were leaders at once. `ms` is the duration, or undefined if the overlap lasts until
+   * the run ends.
+   */
   overlap: (office: string, sids: readonly number[], ms: number | undefined) =>
     `${capitalize(spellOutCount(sids.length))} ${office}s at once, ${shortServers(sids)}: ${ms === undefined ? "to the end" : `for ${formatThousands(ms)} ms`}.`,
   /** Reports the time without a leader. `times` holds the duration of each period, in ms. */

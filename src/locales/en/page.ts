@@ -6,7 +6,7 @@ export const en = {
   /** The heading of a scenario without a title, until its result is known. */
   untitled: "Leader election",
 
-  // Moving through the scenes.
+  // Labels of the buttons that move through the animation.
   back: "Back",
   next: "Next",
   play: "Play",
@@ -16,7 +16,7 @@ export const en = {
   contents: "Choose a step, or start with the first.",
   keys: "← → or PageUp, PageDown: previous or next; Home, End: first or last; Space: play; p: quiz me",
 
-  // The drawing.
+  // Labels in the drawing of the cluster.
   cluster: "Cluster",
   board: "Board: the state of each server, step by step",
   /** A server's last write. It must fit on the rim of the server's circle. */
@@ -40,7 +40,7 @@ export const en = {
   known: "Votes known to this server:",
   source: "In FastLeaderElection.lookForLeader:",
 
-  // The quiz.
+  // Labels of the quiz.
   ask: "Quiz me",
   /** `{name}` is the server, `{own}` its current vote and `{vote}` the vote that it receives. */
   askVote: "{name} votes {own} and receives {vote}. What is its vote now?",
@@ -48,7 +48,7 @@ export const en = {
   right: "Right.",
   wrong: "Wrong.",
 
-  // Changes. `{name}` is the selected server.
+  // Labels of the controls that change the scenario. `{name}` is the selected server.
   tryIt: "Click a server to change what happens to it at this point.",
   start: "Start {name}",
   fail: "Fail {name}",
@@ -68,7 +68,7 @@ export const en = {
   badZxid: "This scenario cannot start with that zxid. Enter a zxid such as 9 or 1:9.",
   skippedChanges: "This link contains changes that cannot be applied, so they were skipped.",
 
-  // Sharing.
+  // Labels of the controls that share or export a run.
   share: "Share",
   link: "Link to this moment",
   command: "Command for the same run",
@@ -80,7 +80,7 @@ export const en = {
   savePng: "Save as PNG",
   close: "Close",
 
-  // Lessons.
+  // Labels of the controls that select an example or a lesson.
   scenario: "Example or lesson",
   examples: "Examples",
   lessons: "Lessons",

@@ -26,7 +26,8 @@ import { formatLinks } from "./links.ts";
 export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
 
 /**
- * Servers grouped by the state that they enter. `leader` is set if the message must name the leader that they follow.
+ * Servers grouped by the state that they change to. `leader` is set if the message should say which leader the group
+ * follows.
  */
 export type StateTransitions = readonly {
   readonly state: ServerState;
@@ -49,7 +50,7 @@ function votedText(voted: Support, { need }: Support): string {
   return `${who} ${pluralForm(voted.have, "votes", "vote")} for it${voted.have > need ? `, ${need} were enough` : ""}`;
 }
 
-/** Returns the phrase for each point at which the servers can crash during the previous step. */
+/** Returns phrases that say when the servers crashed, one for each possible crash point within the previous step. */
 function crashPointMessages(sids: readonly number[]): CrashPointMessages {
   const have = ` as soon as ${pluralForm(sids, "it has", "they have")}`;
   return {
@@ -140,7 +141,7 @@ export const en = {
     of === 1 ? capitalize(stepText(action)) : `Step ${number} of ${of}: ${stepText(action)}`,
   later: (ms: number) => `After ${ms} ms`,
   at: (ms: number) => `at ${ms} ms`,
-  /** Names an election epoch. `also` is an alternative name to show at the first mention, and is otherwise empty. */
+  /** Formats "election epoch 2". If `also` is not empty, it is added in brackets as another name for the term. */
   election: (epoch: number, also = "") => `election epoch ${epoch}${also && ` (${also})`}`,
   looking: "LOOKING",
   /**
@@ -181,7 +182,10 @@ export const en = {
   agrees: "agrees",
   /** Marks an agreeing vote that arrived after its receiver already had a quorum. */
   agreesLate: "agrees late",
-  /** Marks a vote whose sender has found a leader since sending it. `said` is the result of the comparison. */
+  /**
+   * Marks a vote as outdated: its sender has found a leader since sending it. `said` describes how the vote compared
+   * with the receiver's.
+   */
   old: (said: string) => `old, ${said}`,
   oldVotes: '"old" marks a vote sent before its sender found a leader',
   weightless: "loses, weight 0",
@@ -222,7 +226,8 @@ export const en = {
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
     `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader}, which is ${state === "DOWN" ? "down" : state}.`,
   /**
-   * Summarizes a won election. `voted` is the final support. `support` is what the leader had counted when it decided.
+   * Summarizes an election that has a winner. `voted` counts all votes for the leader. `support` counts only those that
+   * the leader had received when it decided.
    */
   leads: (
     leader: number,

@@ -3,10 +3,10 @@ import type { CaptionClaim } from "../../statements/caption-statement.ts";
 
 type Claim<Kind> = CaptionClaim & { readonly kind: Kind };
 
-/** A subject and its verb: "S1 votes", "S1 and S2 vote". */
+/** Builds a clause with the right verb form: "S1 votes", "S1 and S2 vote". */
 const act = (sids: readonly number[], one: string, many: string) => `${servers(sids)} ${pluralForm(sids, one, many)}`;
 
-/** The captions of the page. Each has at most 25 words. */
+/** The captions of the animation on the HTML page. Each has at most 25 words. */
 export const en = {
   initial({ leader, behind, ahead, isSame }: Claim<"initial">, zxid: string): string {
     if (isSame) return `S${leader} leads, and all servers have the same data.`;
@@ -45,7 +45,10 @@ export const en = {
   notCompared: "not compared",
   duration,
   voteNotation: (withEpoch: boolean) => `A vote is (sid, zxid${withEpoch ? ", epoch" : ""}) of the proposed leader.`,
-  /** @param hasEpochStart whether a vote has a zxid with counter 0 */
+  /**
+   * Explains the zxid notation. `hasEpochStart` is true if a vote has a zxid with counter 0, which needs an extra
+   * sentence.
+   */
   zxidNotation: (hasEpochStart: boolean) =>
     `A zxid is epoch:counter.${hasEpochStart ? " Counter 0 marks the start of an epoch; it is not a write." : ""}`,
   /** Replaces the title of a scenario that the user has changed. */

@@ -24,7 +24,9 @@ function describeFaults({ faults: { loss, timeout, crash } }: CheckBounds): stri
 
 /** English messages of `zk-elect check`. */
 export const en = {
-  /** @param step undefined if the scenario has only one step */
+  /**
+   * The heading that names the checked election and its voters. `step` is undefined if the scenario has only one step.
+   */
   election: (voters: readonly number[], step: number | undefined) =>
     `Election${step === undefined ? "" : ` in step ${step}`}${voters.length === 0 ? "" : ` among ${servers(voters)}`}:`,
   winners: (sids: readonly number[], complete: boolean): string => {

@@ -18,18 +18,18 @@ import type { Criterion, Field, Loss, ReportedFact } from "../../facts/explanati
 import { zab } from "./explain-phases.ts";
 
 /**
- * A formatted vote with the comparison that it won or lost. `sign` is a text such as "zxid 8 > 7", or empty if the
- * numbers are unknown.
+ * A formatted vote and the result of comparing it with another vote. `sign` is the deciding comparison, such as "zxid 8
+ * > 7", or empty if the numbers are unknown.
  */
 export interface ComparedVote {
   readonly vote: string;
   readonly by: Rule | undefined;
   readonly sign: string;
-  /** The vote that it lost to, if that is not the vote that the sentence is about. */
+  /** The vote that beat this one. Set only if the sentence does not already name that vote. */
   readonly to?: string | undefined;
 }
 
-/** The numbers that a sentence about the winner needs. */
+/** The vote counts that are needed to describe the winner of an election. */
 export interface WinnerNumbers {
   readonly leader: number;
   /** The support that the leader had counted when it decided. */
@@ -48,12 +48,15 @@ export interface LossNumbers {
   readonly loss: Loss;
   /** The two deciding numbers, such as "7 < 8". The losing server's number comes first. */
   readonly sign: string;
-  /** A field in which the server was higher, but which is compared after the field that decided. */
+  /**
+   * A field in which the losing server had the higher value. It did not help, because an earlier field decided the
+   * comparison.
+   */
   readonly ahead: "zxid" | "sid" | undefined;
   readonly votes: Support | undefined;
   /** For a server that was down during the election: whether it has restarted since, or was never started. */
   readonly since: "restarted" | "unstarted" | undefined;
-  /** Whether the server's vote is the better of the two that `sign` compares. */
+  /** True if the losing server had the better vote in the comparison that `sign` shows. */
   readonly better: boolean;
 }
 
@@ -198,7 +201,7 @@ function lateText({ began = 0, decided, latency }: Loss): string {
     : `this server went LOOKING only at ${began} ms, and the leader decided at ${decided} ms, before the vote arrived`;
 }
 
-/** Describes a decision in logs whose supporters are not a quorum of the known members. */
+/** Describes servers in real logs that decided on a leader with fewer votes than a quorum of the known members. */
 function countedShort(sids: readonly number[], vote: string, support: Support, supporters: readonly number[]): string {
   const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${vote}`;
   if (supporters.length === 0) return `${decides}; the trace does not show whose votes made a quorum.`;
@@ -235,7 +238,10 @@ export const en = {
   },
   leadsAgain: (leader: number, reporters: readonly number[]) =>
     `S${leader} leads: it restarted, and ${servers(reporters)} still ${pluralForm(reporters, "follows", "follow")} it.`,
-  /** @param ofLog whether the trace is from logs, which do not show what happened before them */
+  /**
+   * States that the initial leader still leads. `ofLog` is true for real logs, which do not show how that leader was
+   * elected.
+   */
   inOffice: (leader: number, ofLog: boolean) =>
     ofLog
       ? `S${leader} was already LEADING when this trace begins, and no server is elected in it.`
@@ -250,10 +256,10 @@ export const en = {
     support.unit === "votes"
       ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
       : `There is no leader: the running servers (${servers(up)}) make up ${formatSupport(support)}, and ${support.need} are needed${groupsText(groups)}.`,
-  /** @param tied all votes that have this much support, as far as they are known */
+  /** States that no vote has reached a quorum. `tied` lists the known votes that each have the given support. */
   nobodyShort: (tied: readonly string[], support: Support) =>
     `There is no leader: ${list(tied)} ${pluralForm(tied, "has", "each have")} ${votes(support)}, and ${support.need} are needed.`,
-  /** The answer for logs that do not show the size of the ensemble. */
+  /** States that there is no leader, for logs that do not show the size of the ensemble. */
   nobodyKnown: (votesFor: readonly string[], support: Support) =>
     `There is no leader: ${list(votesFor)} ${pluralForm(votesFor, "has", "each have")} ${votes(support)}; the logs do not show how many are needed.`,
   nobodyYet: (vote: string, support: Support) =>
@@ -274,12 +280,12 @@ export const en = {
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid. A server in this state exits immediately.`,
   crashedLater: (sids: readonly number[], afterMs: Span) =>
     `${servers(sids)} ${pluralForm(sids, "fails", "fail")} ${span(afterMs)} ms after the decision.`,
-  /** Summarizes the parts of a log that repeat the previous part. */
+  /** Replaces sections of a log that only repeat the section before them. */
   repeated: (times: number, until: string) =>
     times === 1 ? `This repeats once, at ${until}.` : `This repeats ${times} times, until ${until}.`,
   /**
-   * Used if the heading already gives the reason. `epoch` is a text such as "election epoch 2", with its other names on
-   * first mention.
+   * States that servers become LOOKING, without the reason, which the heading already gives. `epoch` is formatted text
+   * such as "election epoch 2".
    */
   goesLooking: (sids: readonly number[], epoch: string) =>
     `${servers(sids)} ${pluralForm(sids, "goes", "go")} LOOKING: ${epoch}.`,
@@ -299,7 +305,7 @@ export const en = {
   },
   stillLooking: (sids: readonly number[], vote: string | undefined, epoch: number) =>
     `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, voting for ${vote}`}.`,
-  /** @param paused the number of paused servers, which are not included in `up` */
+  /** States the quorum size and how many servers are up. `up` does not include the `paused` servers. */
   needed: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) => {
     if (guessed) return explainUnknownQuorum(total, guessed);
     if (unit === "groups")
@@ -411,10 +417,10 @@ export const en = {
       return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} ${vote}: ${formatSupport(support)}, a quorum.`;
     return `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${vote}, from ${servers(supporters)}. That is a quorum.`;
   },
-  /** Lists all voters, if there are more than any one server has counted. */
+  /** Lists all servers that cast a vote. Used if no single server counted all of them. */
   voted: (voters: readonly number[], vote: string, voted: Support) =>
     `${servers(voters)} vote ${vote}: ${formatSupport(voted)}${voted.guessed ? "" : `; ${voted.need} were enough`}.`,
-  /** States at which votes each server stopped counting because it had a quorum. */
+  /** States whose votes each server had counted when it reached a quorum and stopped counting. */
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
     const [first, ...rest] = counts.map(({ sids, supporters }) => ({ sids, at: servers(supporters) }));
     if (!first) return "";
@@ -423,12 +429,15 @@ export const en = {
   },
   countedEach: (sids: readonly number[], vote: string, least: Support) =>
     `${servers(sids)} each count at least ${votes(least)} for ${vote}. That is a quorum.`,
-  /** A note that follows the votes that an observer has counted. */
+  /** A note that is printed after the votes that an observer has received. */
   toldObserver:
     "A server answers an observer with its stored vote (currentVote). This can differ from the vote that it proposes while it is LOOKING.",
-  /** Prefixes a text with its election epoch, for a part that has several elections. */
+  /** Adds "Election epoch N:" before a sentence. Used in sections that cover several elections. */
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
-  /** @param isNamed true if other servers waited for a different time, so the sentence must name these */
+  /**
+   * States that servers wait for a better vote and none arrives. `isNamed` lists the servers by name, which is needed
+   * if other servers waited for a different time.
+   */
   waitsOut: (sids: readonly number[], ms: Span, isNamed: boolean) =>
     `${isNamed ? `${servers(sids)} ${pluralForm(sids, "waits", "wait")}` : pluralForm(sids, "It waits", "Each waits")} ${span(ms)} ms in case a better vote is still on its way; none arrives.`,
   joins: (sids: readonly number[], leader: number, reporters: readonly number[], isQuorum: boolean) => {

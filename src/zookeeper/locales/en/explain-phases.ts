@@ -33,17 +33,21 @@ const was = ({ count }: ZxidListText) => pluralForm(count, "was", "were");
 export interface SyncDescription {
   readonly sids: readonly number[];
   readonly leader: number;
-  /** The learners' last zxid before synchronization, and `to` afterwards. Undefined if the logs do not show it. */
+  /** The learners' last zxid before synchronization. Undefined if the logs do not show it. */
   readonly from: string | undefined;
   readonly to: string | undefined;
   readonly discarded: ZxidListText | undefined;
-  /** The transactions that TRUNC leaves in the learners' data trees, or that SNAP copies from such a tree. */
+  /**
+   * Transactions that TRUNC removed from a log but left in the data tree. For SNAP, the snapshot contains such
+   * transactions.
+   */
   readonly inTree: ZxidListText | undefined;
   readonly received: ZxidListText | undefined;
 }
 
 /**
- * The servers that had some transactions (`sids`), those that elected the leader (`voters`), and those in both groups.
+ * The servers that decide whether some transactions survive an election. `sids` had the transactions, `voters` elected
+ * the leader, and `both` are in both lists.
  */
 export interface Electors {
   readonly leader: number;
@@ -54,7 +58,7 @@ export interface Electors {
 
 /** The full explanation's messages about the phases after an election, in English. */
 export const zab = {
-  /** Used only if the highest accepted epoch is higher than the epoch in the winning vote. */
+  /** Explains the new epoch when a server had already accepted a higher epoch than the one in the winning vote. */
   epochSkipped: (epoch: number, highest: readonly number[], highestEpoch: number) =>
     `The new epoch is ${epoch}: ${servers(highest)} had already accepted epoch ${highestEpoch}, and no epoch is proposed twice.`,
   epochRaised: (epoch: number, responders: readonly number[], highestEpoch: number) =>
@@ -132,12 +136,18 @@ export const zab = {
   },
   survived: (txns: ZxidListText, { leader, sids, voters, both }: Electors) =>
     `${Transactions(txns)} ${was(txns)} not committed, but ${servers(sids)} had ${it(txns)}. Among the servers that elected S${leader} (${servers(voters)}), ${servers(both)} had ${it(txns)}. The highest zxid wins, so S${leader} has ${it(txns)} too, and commits ${it(txns)} when it starts to serve.`,
-  /** @param doubt whether the transactions may have been committed before the first event */
+  /**
+   * Explains why the new leader lacks some transactions. `doubt` is true if they may have been committed before the
+   * trace begins.
+   */
   lost: (txns: ZxidListText, { leader, sids, voters, both }: Electors, doubt: boolean) =>
     both.length === 0
       ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}, not on any server that elected S${leader} (${servers(voters)}). ${doubt ? `${pluralForm(txns.count, "It", "They")} may still have been committed before the trace begins.` : `${pluralForm(txns.count, "It was", "They were")} not committed, so no committed transaction is lost.`}`
       : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}, but the votes of ${servers(both)} still lost, because the epoch is compared before the zxid. S${leader} begins without ${it(txns)}.`,
-  /** @param wiped the servers that had the transactions on a disk that was replaced by an empty one */
+  /**
+   * Reports committed transactions that are lost because the disks of the servers in `wiped` were replaced by empty
+   * ones.
+   */
   committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
     `${Transactions(txns)} ${was(txns)} committed, and ${pluralForm(txns.count, "is", "are")} lost: the disks of ${servers(wiped)}, which had ${it(txns)}, were replaced by empty ones, and S${leader} begins without ${it(txns)}. Committed transactions are safe only as long as a majority keeps its disks.`,
   kept: (zxid: string, { leader, sids, voters, both }: Electors) =>
@@ -157,7 +167,7 @@ export const zab = {
       dropped: readonly number[],
       left: readonly number[],
       inTree: readonly number[],
-      /** Whether the transactions may have been committed before the first event. */
+      /** True if the transactions may have been committed before the trace begins. */
       doubt: boolean,
     ) => {
       const is = txns.count === 1 ? "is" : "are";

@@ -21,15 +21,15 @@ import type { StepClaim, VoteRule } from "../../statements/step-statement.ts";
 
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 
-/** A subject and its verb: "S1 votes", "S1 and S2 vote". */
+/** Builds a clause with the right verb form: "S1 votes", "S1 and S2 vote". */
 const act = (sids: readonly number[], one: string, many: string) =>
   `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
 
-/** "3 of 5 votes", "2 of 3 groups", or "3 votes" if the number of servers is unknown. */
+/** Formats a vote count: "3 of 5 votes", "2 of 3 groups", or "3 votes" if the number of servers is unknown. */
 const votesOf = (support: Support) =>
   `${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
 
-/** Why servers become LOOKING, as a sentence. */
+/** Returns a sentence that says why servers become LOOKING. */
 function describeLooking({ sids, from, reason, leader }: Claim<"looking">): string {
   const whom = leader === undefined ? pluralForm(sids, "its leader", "their leader") : `S${leader}`;
   const become = `${pluralForm(sids, "becomes", "become")} LOOKING`;
@@ -61,7 +61,7 @@ function describeLooking({ sids, from, reason, leader }: Claim<"looking">): stri
   }
 }
 
-/** @param numbers the two numbers that decided, such as `7 < 8` */
+/** Explains why servers did not win. `numbers` is the deciding comparison, such as "7 < 8". */
 function describeLoss(
   { criterion, sids, ahead, better, latency, isEarly, side }: LossStatement,
   numbers: string | undefined,
@@ -128,7 +128,7 @@ function describeLoss(
 export const en = {
   ...frame,
 
-  // The answer.
+  // Messages for the opening answer, which says who leads and why.
   leads: ({ leader, voters, support, hasQuorum, isContested }: Claim<"leads">) => {
     const who = shortServers(voters);
     const count = support.guessed ? "" : ` (${formatSupport(support)})`;
@@ -183,15 +183,15 @@ export const en = {
     state === "DOWN" ? `${act(sids, "stops", "stop")}.` : `${act(sids, "is", "are")} ${state}.`,
   diagnose: "Run zk-elect diagnose to see what else the logs contain.",
 
-  // What happened.
+  // Messages for the section "What happened".
   stepLabel: (step: number) => `step ${step}`,
   duration,
-  /** @param canSelect whether the trace has steps that `--step` can select */
+  /** Says how many events are not shown. `canSelect` is true if the trace has steps that `--step` can select. */
   leftOut: (items: number, canSelect: boolean) =>
     `The remaining ${plural(items, "item is", "items are")} not shown. ${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
   shortened: "Earlier steps are shortened. Use --step N to see their votes.",
   step: (text: string) => `${capitalize(text)}.`,
-  /** @param write the value of a `write` step */
+  /** Describes a step in which clients write. `write` is the value of the step's `write` field. */
   writes: (write: unknown, leader: number | undefined) => {
     const { count, reach } = parseWriteStep(write);
     const [writes, them] = [plural(count, "write"), pluralForm(count, "it", "them")];
@@ -204,8 +204,10 @@ export const en = {
   looking: describeLooking,
   silent: (sids: readonly number[]) => `${act(sids, "is", "are")} frozen or cut off.`,
   /**
-   * @param sids the servers that vote, or undefined if the previous sentence names exactly these
-   * @param votes empty if there are too many to list
+   * States that each server first votes for itself.
+   *
+   * @param sids the voting servers, or undefined if the previous sentence has just named them
+   * @param votes the formatted votes, or empty if there are too many to list
    */
   firstVotes: (sids: readonly number[] | undefined, count: number, votes: readonly string[]) => {
     const named = sids && act(sids, "votes for itself", "vote for themselves");
@@ -215,7 +217,7 @@ export const en = {
     if (guessed) return explainUnknownQuorum(total, guessed);
     return total === 1 && unit === "votes" ? "Its own vote is a quorum." : `A quorum is ${need} of ${total} ${unit}.`;
   },
-  /** @param numbers the two numbers that decided, such as `8 > 7` */
+  /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
   voteChanged: (
     { sids, was, rule, newerElection }: Claim<"vote-changed">,
     vote: string,
@@ -260,12 +262,15 @@ export const en = {
   serves: ({ leader }: Claim<"serves">) => `S${leader} has synchronized a quorum and serves clients.`,
   noServiceBefore: (ms: number) => `No leader served for the first ${duration(ms)}.`,
   outage: (outage: Outage, timeout: SyncTimeout | undefined) => `${capitalize(service.outage(outage, timeout))}.`,
-  /** A paused leader continued before any server looked for another. */
+  /** Describes an outage without an election: the paused leader resumed before its followers timed out. */
   resumedInTime: (outage: Outage, { syncLimit, tickTime }: SyncTimeout) =>
     `${capitalize(service.noService([outage]))}. Followers start an election only after ${formatThousands(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
   twoLeaders: ({ sids, ms, isOver }: Claim<"two-leaders">) =>
     `${shortServers(sids)} are now ${sids.length === 2 ? "both" : "all"} LEADING${isOver ? `, for ${duration(ms)}` : ""}.`,
-  /** @param isLog real servers may be misconfigured, which simulated ones cannot be */
+  /**
+   * Explains why two LEADING servers cannot both commit. For real logs (`isLog`), adds that this requires a correct
+   * configuration.
+   */
   whyTwoLeaders: (isLog: boolean): string =>
     isLog
       ? "If all servers have the same member list and unique ids, only one leader can have a quorum of followers and commit writes. Run zk-elect diagnose to check."
@@ -282,10 +287,10 @@ export const en = {
   takesOver: (leader: number) => `S${leader} takes over as the leader, without an election.`,
   repeats: (ms: number) => `Without intervention, this repeats forever, every ${duration(ms)}.`,
 
-  // Why not the others.
+  // Messages that explain why the other servers did not win.
   loss: describeLoss,
 
-  // What the trace does not show.
+  // Messages for the section "What the trace does not show".
   unknownUntil: (sids: readonly number[], at: string | undefined) =>
     `The state of ${shortServers(sids)} is unknown${at === undefined ? "" : ` before ${at}`}.`,
 };

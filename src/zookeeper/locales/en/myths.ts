@@ -6,7 +6,7 @@ interface MythText {
   readonly truth: string;
 }
 
-/** The misconceptions that `zk-elect rules --myths` adds to those on the rules page, in English. */
+/** The English texts of the extra misconceptions that only `zk-elect rules --myths` lists. */
 export const en = {
   title: "Common misconceptions",
   note: "each with a command that demonstrates it",

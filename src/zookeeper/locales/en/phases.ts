@@ -21,22 +21,22 @@ export const en = {
     drops: "drops",
     gets: "gets",
     has: "has",
-    /** The heading used when "had" and "has" share one column. */
+    /** The heading of a column that shows a server's last zxid both before and after synchronization. */
     hadAndHas: "had, has",
     /** The column that shows whether the server acknowledged NEWLEADER. */
     acknowledges: "ACK",
     zxids: "zxids",
     proposedBy: "proposed by",
     loggedBy: "logged by",
-    /** The time since the first line of the section. Shown only for logs. */
+    /** The heading of the column with the time since the phase began. Shown only for real logs. */
     after: "after",
   },
   ms: (ms: number) => `${ms} ms`,
   leads: (sid: number) => `S${sid} leads`,
 
   /**
-   * @param highest the quorum's highest acceptedEpoch; undefined if the scenario has an initial leader but gives no
-   * epoch
+   * Explains how the new epoch was chosen. `highest` is the quorum's highest acceptedEpoch, or undefined if the
+   * scenario has an initial leader but gives no epoch.
    */
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
@@ -60,8 +60,7 @@ export const en = {
 
   snapshot: "a snapshot",
   /**
-   * This and the following messages give the reason for a learner's sync mode. A count is undefined if the trace lacks
-   * it.
+   * The reasons why a learner gets DIFF, TRUNC or SNAP. A `count` argument is undefined if the trace does not show it.
    */
   same: "up to date",
   behind: (lacks: number | undefined) => (lacks === undefined ? "lacks transactions" : `lacks ${transactions(lacks)}`),
@@ -72,19 +71,25 @@ export const en = {
   otherEpoch: (count: number | undefined) =>
     `${writes(count)} the leader lacks; the leader has written in a later epoch`,
   tooFar: "too far behind the leader's recent transactions",
-  /** @param zxid the leader's last zxid */
+  /** The reason for SNAP when the leader has no recent transactions to send. `zxid` is the leader's last zxid. */
   keepsNone: (zxid: string) => `the leader (zxid ${zxid}) has no recent transactions to send`,
   unknown: "history unknown",
   mode: (mode: string, why: string) => `${mode}, ${why}`,
 
-  /** @param support undefined if the leader is already serving */
+  /**
+   * States that servers acknowledge NEWLEADER. `support` counts the acknowledgements, and is undefined if the leader is
+   * already serving.
+   */
   acknowledged: (sids: readonly number[], epoch: number, support: Support | undefined, isQuorum: boolean) => {
     const many = sids.length > 1;
     const says = `${servers(sids)} ${many ? "write" : "writes"} currentEpoch ${epoch} and ${many ? "acknowledge" : "acknowledges"} NEWLEADER`;
     if (!support) return `${says}.`;
     return `${says}: ${formatSupport(support)}, ${isQuorum ? "a quorum" : needed(support)}.`;
   },
-  /** @param same whether the previous sentence is about the same servers, so that a pronoun can be used */
+  /**
+   * States that servers begin to serve clients. `same` is true if the previous sentence named them, so that "It" or
+   * "They" is enough.
+   */
   serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
     const who = !same ? servers(sids) : sids.length > 1 ? "They" : "It";
     return `${who} ${sids.length > 1 ? "serve" : "serves"}${epoch === undefined ? "" : ` in epoch ${epoch}`}.`;

@@ -29,7 +29,7 @@ function heardTexts(heard: readonly HeardText[]): string {
 
 /** The quiz messages, in English. */
 export const en = {
-  /** @param total the total number of questions; undefined if the quiz is endless or is printed as a sheet */
+  /** Formats "Question 2 of 5". `total` is undefined if the quiz is endless or is printed as a worksheet. */
   progress: (number: number, total: number | undefined, right: number | undefined) =>
     `Question ${number}${total === undefined ? "" : ` of ${total}`}${right === undefined ? "" : `, ${right} right so far`}`,
 
@@ -38,7 +38,10 @@ export const en = {
     const already = hasQuorum ? ", which has a majority, and is waiting for a better vote" : "";
     return `S${sid} votes ${holds}${where}${already}. Then it receives ${heardTexts(heard)}. What is its vote now?`;
   },
-  /** @param votes the initial votes, if the board has no room for them; otherwise empty */
+  /**
+   * Asks who leads in the end. `votes` lists the initial votes if the board has no room to show them, and is otherwise
+   * empty.
+   */
   leader: (leads: number | undefined, votes: readonly string[]) => {
     const now = leads === undefined ? "" : `S${leads} leads now. `;
     return `${now}${votes.length === 0 ? "" : `The votes are ${list(votes)}. `}Who leads in the end?`;

@@ -1,6 +1,9 @@
 import type { TermId } from "../../teaching/content/terms.ts";
 
-/** The glossary text for one term: its definition (`what`), and what it is often mistaken for (`not`). */
+/**
+ * The glossary text for one term: its definition (`what`), and a sentence that corrects a common misunderstanding
+ * (`not`).
+ */
 interface TermText {
   /** The heading of the entry. Defaults to the term's name on the rules page, or else to its id. */
   readonly label?: string;

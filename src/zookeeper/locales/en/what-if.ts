@@ -6,7 +6,7 @@ import type { NoChange } from "../../what-if/facts.ts";
 export interface ChangeText {
   /** The changed property. `stays` means that the server stays up instead of being down for a while. */
   readonly field: "zxid" | "epoch" | "electionEpoch" | "weight" | "group" | "role" | "up" | "stays" | "down" | "start";
-  /** The sid of the changed server; undefined if that is the server that the sentence is already about. */
+  /** The sid of the changed server. Undefined if the sentence is already about that server and can say "it". */
   readonly other: number | undefined;
   readonly value: string;
   /** The original value; null if there was none. */
@@ -20,7 +20,7 @@ export type ActionText =
   /** The server joined a newer election and cast this vote in it. */
   | { readonly kind: "election"; readonly epoch: number; readonly vote: string }
   | { readonly kind: "decides" | "joins" | "keeps"; readonly leader: number }
-  /** The server was down, or it did not vote or decide although it did in the other run. */
+  /** The server was down, or it lacks a vote (`silent`) or a decision (`undecided`) that it made in the other run. */
   | { readonly kind: "down" | "silent" | "undecided" };
 
 /** The point in a run at which two runs first differ. Fields that are not needed to identify it are undefined. */
@@ -53,7 +53,10 @@ function changeText({ field, other, value, was }: ChangeText): string {
   }
 }
 
-/** Describes a condition in which a change is reduced to the value `instead`, or left out if `instead` is null. */
+/**
+ * Returns an "if" clause that describes a smaller change, such as "if it is not up". `instead` is the smaller value, or
+ * null if the change is not made at all.
+ */
 function lesserText({ field, other, was }: ChangeText, instead: string | null): string {
   const who = other === undefined ? "it" : `S${other}`;
   switch (field) {
@@ -142,7 +145,7 @@ export const en = {
     if (before === null) return `With ${changes}, S${after} leads; originally, nobody does.`;
     return `With ${changes}, ${leads(after)}${after === null ? `; originally, S${before} does` : ` instead of S${before}`}.`;
   },
-  /** Messages for the other differences between two runs that have the same leader. */
+  /** Messages for two runs that have the same leader but differ in other ways. */
   differences: {
     all: (texts: readonly string[]) => `What changes: ${texts.join("; ")}.`,
     votes: (is: string, was: string) => `votes ${is}, not ${was}`,

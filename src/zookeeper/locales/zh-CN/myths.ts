@@ -1,6 +1,6 @@
 import type { MythMessages } from "../en/myths.ts";
 
-/** The misconceptions that `zk-elect rules --myths` adds to those on the rules page, in simplified Chinese. */
+/** The simplified Chinese texts of the extra misconceptions that only `zk-elect rules --myths` lists. */
 export const zhCN: MythMessages = {
   title: "常见误解",
   note: "每条都附有可以验证的命令",

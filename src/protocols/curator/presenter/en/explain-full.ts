@@ -3,7 +3,7 @@ import type { FactMessages } from "../../../api/presenter.ts";
 import { en as sessions } from "../../../znodes/presenter/en/explain-full.ts";
 import type { CuratorFact } from "../../explain/facts.ts";
 
-/** An event that concerns a queue znode or its server, as shown in the table. */
+/** One row of the event table: something that happened to a server or to its znode in the queue. */
 export type CuratorTraceEvent =
   | { readonly kind: "crash" | "woken" | "leads" | "suspended" | "closed" | "expired" | "deleted" | "created" }
   | { readonly kind: "watches"; readonly sid: number };

@@ -23,7 +23,8 @@ export interface KafkaTableMessages {
   more(count: number): string;
   readonly counts: readonly [broker: string, before: string, now: string];
   /**
-   * Reports the watches that fired. `ofController`: the `held` watches include the controller's one on /brokers/ids.
+   * Reports how many watches on /controller were triggered. `ofController` is true if `held` includes the controller's
+   * watch on /brokers/ids.
    */
   watches(deleted: number, created: number, held: number, ofController: boolean): string;
   ended(sid: number, ms: number, controller: boolean): string;

@@ -11,7 +11,7 @@ export type Row =
   /** The session of server `of` expired, which deleted `znodes` znodes. */
   | { readonly kind: "expires"; readonly of: number; readonly znodes: number };
 
-/** The messages of the znode-race full explanation and tables, which every language must provide. */
+/** The messages that every language must provide for `explain --full` and the tables of the znode-race protocol. */
 export interface RaceFullMessages {
   readonly facts: FactMessages<RaceFact>;
   readonly decides: string;
@@ -30,7 +30,7 @@ export interface RaceFullMessages {
 
 const watches = (n: number) => (n === 1 ? "1 watch" : `${n} watches`);
 
-/** The English messages of the znode-race full explanation and tables. */
+/** The English messages for `explain --full` and the tables of the znode-race protocol. */
 export const en: RaceFullMessages = {
   facts: {
     ...sessions,

@@ -11,13 +11,13 @@ import type { RaceFact } from "../../explain/facts.ts";
  */
 export type LossReason = Absence | "late" | "before" | "taken";
 
-/** The messages of the znode-race short explanation, which every language must provide. */
+/** The messages that every language must provide for the short explanation of the znode-race protocol. */
 export interface RaceShortMessages {
   readonly facts: ShortFactMessages<RaceFact>;
   readonly why: (why: LossReason) => string;
 }
 
-/** The English messages of the znode-race short explanation. */
+/** The English messages for the short explanation of the znode-race protocol. */
 export const en: RaceShortMessages = {
   facts: {
     ...sessions.facts,

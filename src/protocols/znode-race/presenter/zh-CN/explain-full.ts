@@ -2,7 +2,7 @@ import { servers, serversInOrder } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-full.ts";
 import type { RaceFullMessages } from "../en/explain-full.ts";
 
-/** The simplified Chinese messages of the znode-race full explanation and tables. */
+/** The simplified Chinese messages for `explain --full` and the tables of the znode-race protocol. */
 export const zhCN: RaceFullMessages = {
   facts: {
     ...sessions,

@@ -3,7 +3,7 @@ import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import { zhCN as sessions } from "../../../znodes/presenter/zh-CN/explain-short.ts";
 import type { RaceShortMessages } from "../en/explain-short.ts";
 
-/** The simplified Chinese messages of the znode-race short explanation. */
+/** The simplified Chinese messages for the short explanation of the znode-race protocol. */
 export const zhCN: RaceShortMessages = {
   facts: {
     ...sessions.facts,

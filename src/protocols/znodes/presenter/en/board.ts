@@ -26,7 +26,7 @@ export const en = {
   line: (sids: readonly number[], longest: number) =>
     sids.length === 0 ? "no znode" : `${orderedLabel(sids.slice(0, longest))}${sids.length > longest ? " …" : ""}`,
 
-  // Row labels.
+  // Labels for the rows of the board.
   ends: (sid: number, why: "request" | "session-expired" | "session-closed") =>
     why === "session-expired" ? `S${sid}'s session ends` : `S${sid}'s znode deleted`,
   race: (sids: readonly number[]) => `${sids.length} race for it`,
@@ -35,5 +35,5 @@ export const en = {
   oldMessages: (sid: number) => `S${sid}'s old messages`,
 };
 
-/** The shared znode board messages that every language must provide. */
+/** The board messages that every language must provide for the protocols that elect with znodes. */
 export type ZnodeBoardMessages = typeof en;

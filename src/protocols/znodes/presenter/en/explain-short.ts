@@ -7,7 +7,7 @@ import type { ShortFactMessages } from "../../../api/presenter.ts";
 import type { SessionFact } from "../../explain/facts.ts";
 import type { Absence } from "../../explain/why-server-is-absent.ts";
 
-/** The short-explanation messages about sessions, which every language must provide. */
+/** The messages about ZooKeeper sessions that every language must provide for short explanations. */
 export interface SessionShortMessages {
   readonly facts: ShortFactMessages<SessionFact>;
   /** Describes a step as a sentence. `command` is the clause that describes a protocol-specific command. */
@@ -16,7 +16,7 @@ export interface SessionShortMessages {
   readonly away: (standing: Absence) => string;
 }
 
-/** Describes a step's network partition in the board's wording. Returns undefined for any other step. */
+/** Describes a step that partitions the network, using the board's messages. Returns undefined for any other step. */
 export function describePartition({ partition }: StepAction, words: BoardMessages): string | undefined {
   return Array.isArray(partition) ? words.sides(partition.map(parseSidList)) : undefined;
 }
