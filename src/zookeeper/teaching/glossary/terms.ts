@@ -11,7 +11,7 @@ export interface Entry {
    * The election rule that involves this term. Present only if the term has its own definition in addition to the rule.
    */
   readonly rule?: { readonly term: string; readonly text: string };
-  /** A sentence that corrects a common misunderstanding of the term. */
+  /** A common misunderstanding of the term. It is printed after the label "is not". */
   readonly not?: string;
   readonly names: readonly string[];
   readonly java: readonly string[];
