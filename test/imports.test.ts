@@ -7,7 +7,7 @@ import { dirname, join, normalize } from "node:path";
 import { expect, test } from "vitest";
 
 /** Every other folder may import these. */
-const ground = ["errors", "text", "parsers/plain-data.ts", "zxid.ts"];
+const ground = ["errors", "text", "parsers/object-guards.ts", "zxid.ts"];
 
 /** `*` stands for a protocol: the same one within `protocols/`, and any one elsewhere. */
 const table: Record<string, string> = {
@@ -15,7 +15,7 @@ const table: Record<string, string> = {
   errors: "text",
   text: "",
   parsers: "yaml",
-  "parsers/plain-data.ts": "",
+  "parsers/object-guards.ts": "",
   archives: "",
   deployment: "parsers",
   trace: "valibot @valibot/to-json-schema",
@@ -229,7 +229,7 @@ test("the table forbids what it does not name", () => {
   expect(mayImport(rules, "protocols/raft/explain/facts.ts")).toBe(false);
   expect(mayImport(rules, "protocols/elasticsearch/rules/state.ts")).toBe(false);
   expect(mayImport(rules, "valibot")).toBe(false);
-  expect(mayImport(rules, "protocols/raft/rules/step.ts")).toBe(true);
+  expect(mayImport(rules, "protocols/raft/rules/handle-input.ts")).toBe(true);
   expect(mayImport("zxid.ts", "errors/error-codes.ts")).toBe(false);
   expect(mayImport("elsewhere/new.ts", "zxid.ts")).toBe(false);
   expect(mayImport("trace/read/read-trace.ts", "elsewhere/new.ts")).toBe(false);

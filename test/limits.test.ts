@@ -23,15 +23,15 @@ import { maxName, maxPartitions } from "../src/protocols/kafka-controller/format
 import { maxTimeout } from "../src/protocols/raft/formats/scenario-extension.ts";
 import { maxLength as maxServerList } from "../src/scenario/importers/list/server-list.ts";
 import { maxLength as maxVoteList } from "../src/scenario/importers/list/vote-list.ts";
-import { maxFacts } from "../src/scenario/importers/prose/facts-to-flags.ts";
 import { maxProseLength } from "../src/scenario/importers/prose/split-sentences.ts";
+import { maxFacts } from "../src/scenario/importers/prose/statements-to-flags.ts";
 import * as scenario from "../src/scenario/model/limits.ts";
 import { maxLength } from "../src/scenario/model/limits.ts";
 import { maxReportedErrors } from "../src/scenario/normalize/normalize.ts";
 import { maxInputs, maxKeptWaitLines } from "../src/simulation/actors/actor-simulation.ts";
 import { maxDepth } from "../src/text/json-depth.ts";
 import { maxSearchBytes, maxVoters } from "../src/zookeeper/check/check-election.ts";
-import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/processes.ts";
+import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/election-runner.ts";
 import { maxRuns as maxTrials } from "../src/zookeeper/what-if/trial-runs.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
 

@@ -14,7 +14,7 @@ import type { RaftFact } from "../protocols/raft/explain/facts.ts";
 import type { RaceFact } from "../protocols/znode-race/explain/facts.ts";
 import type { ComparisonDocument } from "../render/compare/json.ts";
 import type { ElectionsDocument } from "../render/logs/election-list.ts";
-import type { CheckDocument } from "../zookeeper/check/report.ts";
+import type { CheckDocument } from "../zookeeper/check/result-types.ts";
 import type { ExplanationDocument } from "../zookeeper/service/explanation-json.ts";
 import type { ReplayDocument } from "../zookeeper/views/common/replay-report.ts";
 import type { ScenariosDocument } from "./protocols/scenarios-document.ts";

@@ -1,6 +1,6 @@
 /** Works out how the containers of a Compose project reach each other. */
 
-import { fieldsOf } from "../parsers/plain-data.ts";
+import { fieldsOf } from "../parsers/object-guards.ts";
 import type { ComposeProject, ComposeService } from "./compose-project.ts";
 import type { Variable } from "./variables.ts";
 

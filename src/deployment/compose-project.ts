@@ -3,7 +3,7 @@
  * env files.
  */
 
-import { fieldsOf } from "../parsers/plain-data.ts";
+import { fieldsOf } from "../parsers/object-guards.ts";
 import { readYaml } from "../parsers/yaml.ts";
 import { positionAt, splitLines } from "../text/lines.ts";
 import { type EnvFiles, parseEnvFile, stripDotSlash } from "./env-files.ts";

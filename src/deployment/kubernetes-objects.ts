@@ -1,6 +1,6 @@
 /** Parses Kubernetes manifests into objects, and finds the containers that they start. */
 
-import { fieldsOf } from "../parsers/plain-data.ts";
+import { fieldsOf } from "../parsers/object-guards.ts";
 import { readYaml } from "../parsers/yaml.ts";
 import { splitLines } from "../text/lines.ts";
 import type { Unevaluated } from "./image-entrypoints.ts";

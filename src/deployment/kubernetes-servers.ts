@@ -2,7 +2,7 @@
  * Finds ZooKeeper servers in Kubernetes manifests. It covers servers that get their id from an environment variable.
  */
 
-import { fieldsOf } from "../parsers/plain-data.ts";
+import { fieldsOf } from "../parsers/object-guards.ts";
 import type { ComposeServer } from "./compose.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables } from "./image-entrypoints.ts";
 import { parseImageVersion, variablesOfImage } from "./images.ts";

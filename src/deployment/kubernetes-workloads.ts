@@ -1,6 +1,6 @@
 /** Reads the StatefulSets and Services that give ZooKeeper servers their names and settings. */
 
-import { fieldsOf } from "../parsers/plain-data.ts";
+import { fieldsOf } from "../parsers/object-guards.ts";
 import type { Property } from "../parsers/properties.ts";
 import { splitLines } from "../text/lines.ts";
 import {

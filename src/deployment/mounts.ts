@@ -1,6 +1,6 @@
 /** Detects volumes that affect the configuration or the id of a server. */
 
-import { fieldsOf } from "../parsers/plain-data.ts";
+import { fieldsOf } from "../parsers/object-guards.ts";
 
 /**
  * Returns whether any volume may contain ZooKeeper's configuration. This includes a volume that the image itself fills

@@ -1,6 +1,6 @@
 /** Parses the port mappings of Compose and `docker run`. */
 
-import { fieldsOf } from "../parsers/plain-data.ts";
+import { fieldsOf } from "../parsers/object-guards.ts";
 
 /** Maximum number of ports that are read from one range. */
 const maxPorts = 10_000;

@@ -5,8 +5,8 @@
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import type { ResultEvent } from "../trace/format/events.ts";
 import { Simulation } from "../zookeeper/simulation/simulation.ts";
+import { findSettledLeader, type Partition } from "./detect-settled-ensemble.ts";
 import type { LabProblem } from "./lab-error.ts";
-import { findSettledLeader, type Partition } from "./settled.ts";
 
 /** Returns the simulation's state after each step. */
 export function simulateEachStep(cluster: Cluster): ResultEvent[] {

@@ -9,8 +9,8 @@ import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import { sidsOf } from "../trace/cluster/sids.ts";
 import { counterOf, epochOf, makeZxid } from "../zxid.ts";
 import type { Disk } from "./data-files.ts";
+import { canReach, formsQuorum } from "./detect-settled-ensemble.ts";
 import type { LabProblem } from "./lab-error.ts";
-import { canReach, formsQuorum } from "./settled.ts";
 
 /** The maximum number of writes in one step, or before the first step. More writes could take longer than syncLimit. */
 export const maxWrites = 2000;

@@ -1,5 +1,5 @@
 /** The few ZooKeeper packets that the lab writes or reads. */
-import { concat, int32, int64, viewOf, withLength } from "./jute.ts";
+import { concat, int32, int64, viewOf, withLength } from "./jute-encoding.ts";
 
 /** ZooDefs.OpCode.setData. */
 export const setDataType = 5;

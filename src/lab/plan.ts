@@ -8,7 +8,7 @@ import type { Disk } from "./data-files.ts";
 import { checkLabRun, simulateEachStep } from "./dry-run.ts";
 import { checkInitialLeader, type Prelude, planPrelude } from "./initial-leader.ts";
 import { LabError } from "./lab-error.ts";
-import { findUnsupported } from "./unsupported.ts";
+import { findUnsupported } from "./unsupported-scenarios.ts";
 
 export interface Plan {
   readonly members: readonly Member[];

@@ -6,7 +6,7 @@
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Language } from "../locales/languages.ts";
-import { isMapping } from "../parsers/plain-data.ts";
+import { isMapping } from "../parsers/object-guards.ts";
 
 /** Options for text output. */
 export interface TextOptions {

@@ -1,4 +1,4 @@
-import { plainStyle } from "../app/run/plain-style.ts";
+import { plainStyle } from "../app/run/colourless-style.ts";
 import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
 import { languages, parseLanguageName } from "../locales/languages.ts";

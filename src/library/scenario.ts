@@ -2,11 +2,11 @@
 import { applyProtocolOptions, normalize, unknownScenarioErrorCode } from "../app/protocols/scenarios.ts";
 import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
-import { isMapping } from "../parsers/plain-data.ts";
+import { isMapping } from "../parsers/object-guards.ts";
 import { canonicalize } from "../scenario/importers/aliases/canonicalize.ts";
 import { builtinDescription } from "../scenario/importers/builtin-scenarios.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
-import type { Description } from "../scenario/model/description.ts";
+import type { Description } from "../scenario/model/unvalidated-scenario.ts";
 import { serializeCluster } from "../scenario/normalize/serialize.ts";
 import { isValueTooDeep, maxDepth } from "../text/json-depth.ts";
 import { normalizeSettings, type Settings } from "./options.ts";

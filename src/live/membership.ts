@@ -1,5 +1,5 @@
 /** The members of an ensemble, as a server reports them in its response to `conf` or `/commands/voting_view`. */
-import { isMapping } from "../parsers/plain-data.ts";
+import { isMapping } from "../parsers/object-guards.ts";
 import type { Server, Timing } from "../scenario/model/cluster.ts";
 
 export type Member = Pick<Server, "sid" | "role" | "group" | "weight">;

@@ -3,7 +3,7 @@ import { parseServerAddress } from "../deployment/server-address.ts";
 import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
 import { type Property, readProperties } from "../parsers/properties.ts";
-import { defaultClientPort, parseHostPort, type Target } from "./targets.ts";
+import { defaultClientPort, parseHostPort, type Target } from "./parse-addresses.ts";
 
 const wildcard = /^(?:0\.0\.0\.0|\[[0:]+\])$/;
 const loopback = /^(?:localhost|127\.[\d.]+|\[::1\])$/i;

@@ -1,6 +1,6 @@
 /** The page header: the title, the selectors for the scenario, the step and the language, and the share button. */
 import type { PageData, PageMessages } from "../render/animation/page-data.ts";
-import type { StepEntry } from "./contents.tsx";
+import type { StepEntry } from "./table-of-contents.tsx";
 
 interface Props {
   readonly data: PageData;

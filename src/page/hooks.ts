@@ -1,6 +1,6 @@
 /** Preact hooks for the browser's history and the keyboard. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type Address, formatAddress, parseAddress } from "./address.ts";
+import { type Address, formatAddress, parseAddress } from "./url-state.ts";
 
 /** Updates some fields of the page state in the URL. With `push`, the browser's Back button undoes the update. */
 export type Navigate = (fields: Address, mode?: "push") => void;

@@ -1,6 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { PageData } from "../render/animation/page-data.ts";
-import { chooseLanguage, formatAddress } from "./address.ts";
 import {
   addChange,
   type Change,
@@ -9,13 +8,14 @@ import {
   formatChanges,
   parseChanges,
 } from "./changes/change.ts";
-import { Contents, listSteps } from "./contents.tsx";
 import type { Engine, Run } from "./engine.ts";
 import { Header } from "./header.tsx";
 import { prefersReducedMotion, useAddress } from "./hooks.ts";
 import { LessonText, Questions } from "./lesson.tsx";
+import { Stage } from "./scene-view.tsx";
 import { ShareDialog } from "./share-dialog.tsx";
-import { Stage } from "./stage.tsx";
+import { Contents, listSteps } from "./table-of-contents.tsx";
+import { chooseLanguage, formatAddress } from "./url-state.ts";
 
 /**
  * If an animation has more scenario steps than this, the page opens with a table of contents, unless the URL names a

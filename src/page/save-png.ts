@@ -1,5 +1,5 @@
 import { colours, darkRules } from "../render/picture/colours.ts";
-import { saveAs, toSafeFileName } from "./save.ts";
+import { saveAs, toSafeFileName } from "./download-file.ts";
 
 /** The space around the pictures and the height of the caption, in px. */
 const margin = 16;

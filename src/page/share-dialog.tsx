@@ -1,8 +1,8 @@
 /** The dialog with everything that reproduces the run: its link, its command and scenario file, and downloads. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { PageMessages } from "../render/animation/page-data.ts";
+import { saveText, toSafeFileName } from "./download-file.ts";
 import type { Run } from "./engine.ts";
-import { saveText, toSafeFileName } from "./save.ts";
 import { savePng } from "./save-png.ts";
 
 interface Props {

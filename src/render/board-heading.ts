@@ -1,6 +1,6 @@
 import type { BoardMessages } from "../locales/en/board.ts";
 import type { Header } from "../trace/format/events.ts";
-import type { Block } from "./blocks.ts";
+import type { Block } from "./output-blocks.ts";
 
 interface Heading {
   /** The first part of the headline above an election table: the scenario's title, or what happened. */

@@ -1,6 +1,6 @@
 import { expectedLeader } from "../trace/cluster/expected-leader.ts";
 import type { WholeTrace } from "../trace/view/trace-view.ts";
-import type { Block } from "./blocks.ts";
+import type { Block } from "./output-blocks.ts";
 
 /** Returns a line that names the expected leader if the scenario's expectation failed, and nothing otherwise. */
 export function buildFailedExpectationBlocks(

@@ -1,5 +1,5 @@
-import type { Block, Cell, Table } from "./blocks.ts";
 import { boardToMarkdown } from "./board-markdown.ts";
+import type { Block, Cell, Table } from "./output-blocks.ts";
 
 /** Renders blocks as GitHub-flavoured Markdown. */
 export function blocksToMarkdown(blocks: readonly Block[]): string {

@@ -1,6 +1,6 @@
-import type { Block } from "./blocks.ts";
 import { blocksToText } from "./blocks-to-text.ts";
 import { blocksToMarkdown } from "./markdown.ts";
+import type { Block } from "./output-blocks.ts";
 import type { Style } from "./style.ts";
 
 /**

@@ -31,7 +31,7 @@ test.each([
   ["src/scenario/importers/importers.ts", ["importers"]],
   ["node_modules/yaml/", ["importers"]],
   ["virtual:page", ["page-files"]],
-  ["src/protocols/raft/rules/step.ts", ["protocols"]],
+  ["src/protocols/raft/rules/handle-input.ts", ["protocols"]],
   ["src/locales/zh-CN/help.ts", ["zh-CN", "zh-TW"]],
   ["src/zookeeper/locales/zh-CN/explain-short.ts", ["zh-CN", "zh-TW"]],
   ["src/protocols/raft/presenter/zh-CN/", ["zh-CN", "zh-TW"]],

@@ -8,7 +8,7 @@ import { type ComparedProtocol, loadComparedProtocols } from "../../src/app/run/
 import { InputError } from "../../src/errors/input-error.ts";
 import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
-import type { Description } from "../../src/scenario/model/description.ts";
+import type { Description } from "../../src/scenario/model/unvalidated-scenario.ts";
 import { property, runs } from "../property-runs.ts";
 
 const scenarios = builtinScenarios().map(({ name }) => name);

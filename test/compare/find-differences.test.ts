@@ -4,7 +4,7 @@ import { findDifferences } from "../../src/compare/find-differences.ts";
 import type { Row } from "../../src/compare/protocol-results.ts";
 import { compareMessagesOf } from "../../src/locales/index.ts";
 import { languages } from "../../src/locales/languages.ts";
-import { formatDifference } from "../../src/render/compare/blocks.ts";
+import { formatDifference } from "../../src/render/compare/comparison-report.ts";
 import { row } from "./rows.ts";
 
 const cluster = {

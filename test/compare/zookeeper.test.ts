@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { builtin, normalize } from "../../src/app/protocols/scenarios.ts";
-import { RunMeter } from "../../src/compare/run-meter.ts";
-import { readDescription } from "../../src/scenario/importers/read-description.ts";
+import { RunMeter } from "../../src/compare/measure-run.ts";
+import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseTargets } from "../../src/live/targets.ts";
+import { parseTargets } from "../../src/live/parse-addresses.ts";
 import { readZooCfgTargets } from "../../src/live/zoo-cfg-targets.ts";
 import { problems, run } from "../cli/fake-io.ts";
 import { fakeNetwork, healthy, srvrOnly, status } from "./recorded-servers.ts";

@@ -1,7 +1,7 @@
 /** A minimal ZooKeeper client. It saves starting a JVM for zkCli.sh. */
 import { connect, type Socket } from "node:net";
 import { loopback } from "../../src/lab/config-files.ts";
-import { concat, int32, int64, withLength } from "../../src/lab/jute.ts";
+import { concat, int32, int64, withLength } from "../../src/lab/jute-encoding.ts";
 import { buildConnectRequest } from "../../src/lab/packets.ts";
 
 /** ZooDefs.OpCode. */

@@ -4,7 +4,7 @@ import { builtin, normalize } from "../../src/app/protocols/scenarios.ts";
 import { applyFlags, type ScenarioFlags, type StepFlag } from "../../src/scenario/flags/apply-flags.ts";
 import { flagsFromCluster } from "../../src/scenario/flags/cluster-to-flags.ts";
 import { builtinDescription } from "../../src/scenario/importers/builtin-scenarios.ts";
-import { readDescription } from "../../src/scenario/importers/read-description.ts";
+import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { failure } from "./helpers.ts";
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import * as program from "../../src/app/protocols/scenarios.ts";
 import { applySettings, findProtocolSettings } from "../../src/scenario/flags/set-option.ts";
-import { readDescription } from "../../src/scenario/importers/read-description.ts";
+import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { ProtocolExtensions } from "../../src/scenario/model/protocol-extension.ts";
 import { normalize } from "../../src/scenario/normalize/normalize.ts";
 import { resolveProtocolOptions } from "../../src/scenario/normalize/protocol-options.ts";

@@ -9,7 +9,7 @@ import {
 } from "../../diagnose/input/separate-ensembles.ts";
 import type { Assumed, Diagnosis } from "../../diagnose/model/diagnosis.ts";
 import type { Finding } from "../../diagnose/model/finding.ts";
-import { findClosestGroup } from "../../diagnose/parse/ensemble-names.ts";
+import { findClosestGroup } from "../../diagnose/parse/group-files-by-name.ts";
 import { combineEnsembles } from "../../diagnose/report/combine-ensembles.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";

@@ -1,4 +1,4 @@
-import type { Description } from "../../scenario/model/description.ts";
+import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import { findIgnoredFields, findProtocolSettings } from "../protocols/scenarios.ts";
 import type { Notice } from "./use-case-context.ts";
 /**

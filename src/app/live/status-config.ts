@@ -3,7 +3,7 @@
  * a file.
  */
 import type { Membership } from "../../live/membership.ts";
-import type { Target } from "../../live/targets.ts";
+import type { Target } from "../../live/parse-addresses.ts";
 import { hasTiming, readZooCfgTargets } from "../../live/zoo-cfg-targets.ts";
 import { readZooCfg } from "../../scenario/importers/config/zoo-cfg.ts";
 import type { Io } from "../files/io.ts";

@@ -3,7 +3,7 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Membership } from "../../live/membership.ts";
 import type { ClientOptions, Network, Send } from "../../live/network.ts";
-import { parseTargets, type Target } from "../../live/targets.ts";
+import { parseTargets, type Target } from "../../live/parse-addresses.ts";
 import type { Io } from "../files/io.ts";
 import { readInputText } from "../input/load-scenario.ts";
 

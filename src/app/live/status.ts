@@ -1,5 +1,5 @@
 /** Implements `zk-elect status`: queries the servers of an ensemble once, or repeatedly with `--watch`. */
-import { assessEnsemble } from "../../live/assess.ts";
+import { assessEnsemble } from "../../live/assess-health.ts";
 import { ChangeTracker } from "../../live/change-tracker.ts";
 import { buildEnsembleView, type EnsembleView } from "../../live/ensemble-view.ts";
 import { queryDetails, queryStates } from "../../live/query-servers.ts";

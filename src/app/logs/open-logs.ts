@@ -3,7 +3,7 @@
 import { groupRecordsByEnsemble } from "../../diagnose/facts/ensemble-groups.ts";
 import type { EnsembleRecords } from "../../diagnose/input/configs-by-ensemble.ts";
 import { unknownSid } from "../../diagnose/model/server-id.ts";
-import { findClosestGroup, groupsToArguments } from "../../diagnose/parse/ensemble-names.ts";
+import { findClosestGroup, groupsToArguments } from "../../diagnose/parse/group-files-by-name.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { areNamesZeroBased } from "../../logs/identity/id-from-name.ts";
 import { type ConfiguredMember, inferEnsemble } from "../../logs/membership/ensemble.ts";

@@ -12,6 +12,6 @@ export async function loadProtocol(name: string = zookeeper.name): Promise<Proto
   const registered = Object.hasOwn(protocols, name) ? protocols[name] : undefined;
   if (!registered)
     throw new RangeError(`no protocol ${name}; known: ${[zookeeper.name, ...Object.keys(protocols)].join(", ")}`);
-  const { createActorService } = await import("../../protocols/actors/actor-service.ts");
+  const { createActorService } = await import("../../protocols/actors/create-protocol-service.ts");
   return createActorService(registered.part, await registered.load());
 }

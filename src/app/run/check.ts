@@ -4,13 +4,13 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote-value.ts";
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import type { Style } from "../../render/style.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { defaultNetwork } from "../../scenario/model/defaults.ts";
 import { type CheckResult, type CheckSettings, checkElection } from "../../zookeeper/check/check-election.ts";
-import { type CheckDocument, faultKinds, propertyNames, waitRules } from "../../zookeeper/check/report.ts";
+import { type CheckDocument, faultKinds, propertyNames, waitRules } from "../../zookeeper/check/result-types.ts";
 import { checkMessagesOf } from "../../zookeeper/locales/messages.ts";
 import { describeCoverage, renderCheckReport } from "../../zookeeper/views/check-report.ts";
 

@@ -1,9 +1,9 @@
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { addFileToError } from "../../errors/trace-error.ts";
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
-import { readDescription } from "../../scenario/importers/read-description.ts";
+import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import { isHeader, isResult } from "../../trace/format/protocol-events.ts";

@@ -4,14 +4,14 @@
  */
 
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/blocks.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import type { Style } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { lessonMessagesOf } from "../../zookeeper/locales/messages.ts";
 import { getLesson, type LessonId, type LessonQuiz, lessonIds } from "../../zookeeper/teaching/content/lessons.ts";
-import { buildMythQuestion } from "../../zookeeper/teaching/quiz/myth.ts";
+import { buildMythQuestion } from "../../zookeeper/teaching/quiz/misconception-question.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import { builtin, normalize } from "../protocols/scenarios.ts";
 import { createQuiz, type QuizQuestion } from "./quiz.ts";

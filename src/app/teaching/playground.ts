@@ -4,11 +4,11 @@
  */
 import { type Language, languages } from "../../locales/languages.ts";
 import type { PageLesson, PageQuestion } from "../../render/animation/page-data.ts";
-import type { Block } from "../../render/blocks.ts";
 import { dropShortOnlyRows } from "../../render/board/columns.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
+import { plainStyle } from "../run/colourless-style.ts";
 import { loadPageRenderer } from "../run/html-page.ts";
-import { plainStyle } from "../run/plain-style.ts";
 import { buildLesson, type Lesson, lessonIds, loadLessonMessages } from "./lessons.ts";
 import type { QuizQuestion } from "./quiz.ts";
 import { QuizFormatter } from "./quiz-format.ts";

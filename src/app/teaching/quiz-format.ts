@@ -1,7 +1,7 @@
 /** Formats a quiz for interactive use, as a worksheet, or as JSON. */
 import { boardMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/blocks.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { quizMessagesOf } from "../../zookeeper/locales/messages.ts";
 import {

@@ -1,6 +1,6 @@
 import { omitTypeAndVersion } from "../../errors/quote-value.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/blocks.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import type { Style } from "../../render/style.ts";
 import { mythMessagesOf, rulesMessagesOf, sourceTourMessagesOf } from "../../zookeeper/locales/messages.ts";

@@ -1,8 +1,8 @@
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { collectTrace } from "../../app/run/collect-trace.ts";
+import { plainStyle } from "../../app/run/colourless-style.ts";
 import type { ExplainOptions } from "../../app/run/explain.ts";
 import { type ExplainResult, explain, type Source } from "../../app/run/explain.ts";
-import { plainStyle } from "../../app/run/plain-style.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { languages } from "../../locales/languages.ts";
 import type { CommandContext } from "../terminal/command-context.ts";

@@ -11,14 +11,14 @@ import { QuizFormatter, toQuestionDocuments } from "../../app/teaching/quiz-form
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/blocks.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import type { CommandContext } from "../terminal/command-context.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
-import { askQuestions, type PromptSession, printBlocks } from "../terminal/prompt.ts";
+import { Screen } from "../terminal/paged-screen.ts";
+import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
 import { exitCode } from "../terminal/report-error.ts";
-import { Screen } from "../terminal/screen.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";
 

@@ -9,7 +9,7 @@ import { QuizFormatter } from "../../app/teaching/quiz-format.ts";
 import { createWhatIfQuestion, tryChange, type WhatIfQuestion } from "../../app/teaching/what-if-question.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
-import type { Block } from "../../render/blocks.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { flagsToArgv } from "../../scenario/flags/to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
@@ -17,9 +17,9 @@ import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import type { CommandContext } from "../terminal/command-context.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/log-notices.ts";
-import { askQuestions, type PromptSession, printBlocks } from "../terminal/prompt.ts";
+import { Screen } from "../terminal/paged-screen.ts";
+import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
 import { exitCode, reportError } from "../terminal/report-error.ts";
-import { Screen } from "../terminal/screen.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";
 

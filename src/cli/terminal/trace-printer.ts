@@ -1,6 +1,6 @@
+import { plainStyle } from "../../app/run/colourless-style.ts";
 import { createTables, type ProtocolService } from "../../app/run/explain.ts";
 import { loadPageRenderer } from "../../app/run/html-page.ts";
-import { plainStyle } from "../../app/run/plain-style.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { PageData } from "../../render/animation/page-data.ts";
 import { isPicture } from "../../render/picture/picture.ts";

@@ -9,8 +9,8 @@ import type { ServerLog, Unreachable } from "../evidence/server-log/server-log.t
 import { findingsOf } from "../facts/analysis-cache.ts";
 import { findChangedAddress, lastListenLine } from "../facts/changed-addresses.ts";
 import { type Facts, findingFromLogs, graceMs } from "../facts/facts.ts";
-import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";
 import { currentResponses, determineLeadership, lastLogs } from "../facts/leadership.ts";
+import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/servers-and-ports-by-host.ts";
 import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/finding-helpers.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";

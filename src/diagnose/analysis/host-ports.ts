@@ -10,7 +10,7 @@ import {
   peerPorts,
   serversOnHost,
   unidentifiedHosts,
-} from "../facts/hosts.ts";
+} from "../facts/servers-and-ports-by-host.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { loopbackListener } from "../parse/local-addresses.ts";

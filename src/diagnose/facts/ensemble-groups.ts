@@ -3,7 +3,7 @@ import type { LogRecord } from "../../logs/model/record.ts";
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
 import { ServerLog } from "../evidence/server-log/server-log.ts";
-import { splitFileName } from "../parse/ensemble-names.ts";
+import { splitFileName } from "../parse/group-files-by-name.ts";
 import { findDuplicateLogs, findDuplicateServerLogs } from "./duplicate-logs.ts";
 import { rolledLogStem } from "./rolled-logs.ts";
 

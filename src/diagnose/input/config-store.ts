@@ -4,9 +4,9 @@ import type { ComposeServer } from "../../deployment/compose.ts";
 import { selectCertainSettings, type Unevaluated } from "../../deployment/image-entrypoints.ts";
 import type { KubernetesWorkloads } from "../../deployment/kubernetes-workloads.ts";
 import { splitLines } from "../../text/lines.ts";
+import { type NamedText, SourceText } from "../evidence/config/config-source-lines.ts";
 import { type Container, containerOf } from "../evidence/config/container-setup.ts";
 import { type MyidFile, readMyidFile } from "../evidence/config/myid.ts";
-import { type NamedText, SourceText } from "../evidence/config/source-text.ts";
 import {
   type ConfigFile,
   membersOf,

@@ -10,7 +10,7 @@ import { findCheckableManifests } from "../analysis/pod-names.ts";
 import type { ClientLog } from "../evidence/clients/client-log.ts";
 import { type ExpiredSession, readExpiredSessions } from "../evidence/clients/expired-sessions.ts";
 import { selectActiveConfigs } from "../evidence/config/zoo-cfg.ts";
-import type { Document } from "../evidence/document/document.ts";
+import type { Document } from "../evidence/document/pasted-text.ts";
 import { mergeObservations, type Observations, sourceFilesOf } from "../evidence/readers.ts";
 import { FailureCounts } from "../evidence/server-log/failure-counts.ts";
 import { summarizeTail, type TailBuffer } from "../evidence/server-log/last-lines-summary.ts";

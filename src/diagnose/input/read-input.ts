@@ -7,14 +7,13 @@ import { readManifest } from "../../deployment/kubernetes-servers.ts";
 import { type KubernetesWorkloads, readWorkloads } from "../../deployment/kubernetes-workloads.ts";
 import { stripMarkupFromText } from "../../logs/repair/strip-markup.ts";
 import { isServerLog } from "../evidence/clients/client-log.ts";
+import type { NamedText } from "../evidence/config/config-source-lines.ts";
 import { isMyidFile } from "../evidence/config/myid.ts";
-import type { NamedText } from "../evidence/config/source-text.ts";
 import { findUnrenderedPlaceholder, type UnrenderedPlaceholder } from "../evidence/config/unrendered-templates.ts";
 import { isConfigName, looksLikeConfig } from "../evidence/config/zoo-cfg.ts";
 import { type DataFile, parseDataFileName } from "../evidence/data-dir/data-files.ts";
+import { findEmptyTransactionLogs } from "../evidence/data-dir/empty-transaction-logs.ts";
 import { isEpochFile } from "../evidence/data-dir/epoch-files.ts";
-import { findEmptyTransactionLogs } from "../evidence/data-dir/ls-listing.ts";
-import { Document } from "../evidence/document/document.ts";
 import {
   type EmbeddedFile,
   findEmbeddedFiles,
@@ -22,6 +21,7 @@ import {
   hasSurroundingText,
   looksPasted,
 } from "../evidence/document/embedded-files.ts";
+import { Document } from "../evidence/document/pasted-text.ts";
 import { isPlainManifest } from "../evidence/kubernetes/manifests.ts";
 import { type Observations, readObservations } from "../evidence/readers.ts";
 import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/four-letter-words.ts";

@@ -2,7 +2,7 @@
 
 import { type ConfigFile, myidBelongsToConfig } from "../evidence/config/zoo-cfg.ts";
 import type { TailBuffer } from "../evidence/server-log/last-lines-summary.ts";
-import { findClosestGroup } from "../parse/ensemble-names.ts";
+import { findClosestGroup } from "../parse/group-files-by-name.ts";
 import { ConfigStore } from "./config-store.ts";
 import { groupConfigsByEnsemble, listedHosts } from "./group-configs.ts";
 

@@ -2,7 +2,7 @@
 
 import { sortUnique } from "../../trace/cluster/sids.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
-import { groupsToArguments } from "../parse/ensemble-names.ts";
+import { groupsToArguments } from "../parse/group-files-by-name.ts";
 
 /**
  * A placeholder without a leader, for a diagnosis that covers several ensembles. The real leaders are in the diagnoses

@@ -1,4 +1,4 @@
-import type { Block } from "../../render/blocks.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import { sanitize } from "../../text/sanitize.ts";
 import { replaceIdsWithNames } from "../facts/server-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";

@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import { delimiter, join } from "node:path";
 import { jvmOptions, loopback, type Ports } from "../config-files.ts";
 import { buildDataFiles, type Disk, parseLastLoggedZxid } from "../data-files.ts";
-import { type PeerStatus, parsePeerStatus } from "../settled.ts";
+import { type PeerStatus, parsePeerStatus } from "../detect-settled-ensemble.ts";
 import { sendFourLetterWord } from "./client.ts";
 import type { Installation } from "./installation.ts";
 

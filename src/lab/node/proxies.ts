@@ -1,7 +1,7 @@
 /** TCP proxies between the servers. They stand in for a firewall, which would need root. */
 import { connect, createServer, type Server, type Socket } from "node:net";
 import { loopback, type Ports } from "../config-files.ts";
-import { concat } from "../jute.ts";
+import { concat } from "../jute-encoding.ts";
 import { type Channel, parseSender, replaceSenderAddress } from "../packets.ts";
 import { listen } from "./ports.ts";
 

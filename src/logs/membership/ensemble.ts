@@ -3,9 +3,9 @@ import { sidsOf, sortUnique } from "../../trace/cluster/sids.ts";
 import type { LogRecord } from "../model/record.ts";
 import { sortByTime } from "../timeline/sort-by-time.ts";
 import { buildMemberHistory, isReconfigured, type MemberHistory, type Membership } from "./history.ts";
+import { findZeroWeightServers } from "./infer-zero-weight-servers.ts";
 import { type Member, Members } from "./members.ts";
 import { findDepartures } from "./removed-servers.ts";
-import { findZeroWeightServers } from "./zero-weight.ts";
 
 export interface Ensemble {
   /** Every server that was a member of the ensemble at any time. */

@@ -4,10 +4,10 @@ import { sanitizeLine } from "../layout/layouts.ts";
 import { isMessagePrefix, isTruncatedEntry } from "../messages/truncated-messages.ts";
 import type { Line } from "../model/parsed-line.ts";
 import type { Entry, LogRecord, LogWarning, Pattern } from "../model/record.ts";
+import { toSearchableUtf8 } from "../repair/convert-to-utf8.ts";
 import { repairLog } from "../repair/repair-log.ts";
 import { isGeneratedHeadingName } from "../repair/server-headings.ts";
 import { stripMarkup } from "../repair/strip-markup.ts";
-import { toSearchableUtf8 } from "../repair/to-utf8.ts";
 import type { KeywordIndex } from "../scan/keyword-index.ts";
 import { chunkBytes, type FoundLine, LineScanner, maxLookaheadLines } from "../scan/line-scanner.ts";
 import type { Timestamp } from "../time/timestamp.ts";
@@ -15,7 +15,7 @@ import { daysFromCivil, type Zone } from "../time/zone.ts";
 import { addJoinProgress } from "./learner-connection-progress.ts";
 import type { LineCache } from "./line-cache.ts";
 import { isStackTraceLine, type LineReader, type ParsedLine } from "./line-parser.ts";
-import { type LineParser, lineParserFor } from "./parser-tables.ts";
+import { type LineParser, lineParserFor } from "./shared-line-parser.ts";
 import { WarningCollector } from "./warnings.ts";
 
 /**

@@ -10,15 +10,15 @@ import { type ExportedRecords, isJsonDocument, parseJsonDocument, readWholeText 
 import { isYamlExport, parseYamlExport } from "../exports/yaml.ts";
 import { shortenLongRuns } from "../model/shorten-repeated-characters.ts";
 import { findTimestamps } from "../time/timestamp.ts";
-import { hasBrokenLines, type LineInterpreter, rejoinBrokenLines } from "./broken-lines.ts";
 import { detectDuplication, removeDuplicatedLines } from "./duplicated-lines.ts";
 import { hasFoldedHeaders, unfoldHeaders } from "./email-wrapped-lines.ts";
 import { isGrepExcerpt, normalizeGrepPrefixes } from "./grep-context.ts";
 import { isJavaUtilLogging, joinTwoLineEntries } from "./java-util-logging.ts";
+import { hasBrokenLines, type LineInterpreter, rejoinBrokenLines } from "./rejoin-wrapped-messages.ts";
 import { hasServerHeadings, normalizeServerHeadings } from "./server-headings.ts";
 import { findTruncatedDates, restoreTruncatedDates } from "./truncated-dates.ts";
 import { hasSplitHeaders, joinSplitHeaders } from "./two-line-entries.ts";
-import { detectWrapWidth, unwrapLines } from "./word-wrapped.ts";
+import { detectWrapWidth, unwrapLines } from "./word-wrapped-lines.ts";
 
 /** How many lines at the start of a log are examined to decide which repairs it needs. */
 const maxLines = 400;

@@ -10,8 +10,8 @@ import type { CutLink } from "../../render/board/board.ts";
 import { isLinked } from "../../render/board/network.ts";
 import { paintAttributes } from "../../render/picture/colours.ts";
 import { crossPath, zigzagPath } from "../../render/picture/network.ts";
-import { arrowheadPath, FlightLegend, Flights, linePath } from "./flights.tsx";
 import { along, type ClusterLayout, layOutCluster, lineBetween } from "./layout.ts";
+import { arrowheadPath, FlightLegend, Flights, linePath } from "./moving-messages.tsx";
 import { ServerNode } from "./server-node.tsx";
 import { useSize } from "./use-size.ts";
 

@@ -1,7 +1,7 @@
 import { addFileToError, TraceError } from "../../errors/trace-error.ts";
 import { explanationMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/blocks.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import { buildFullExplanationBlocks, type FullExplanationText } from "../../render/protocol/full-explanation.ts";
 import { buildShortExplanationBlocks, type ShortExplanationText } from "../../render/protocol/short-explanation.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
@@ -19,10 +19,10 @@ import {
   type ProtocolTrace,
 } from "../../trace/format/protocol-events.ts";
 import { viewOf } from "../../trace/view/trace-view.ts";
-import { checkStep } from "../api/check-step.ts";
 import type { Fact, FactMessages, ProtocolExplanation, ShortFactMessages, Statement } from "../api/presenter.ts";
 import type { ProtocolModule } from "../api/protocol-module.ts";
 import type { ExplainOptions, ExplainResult, ProtocolService, Source } from "../api/protocol-service.ts";
+import { checkStep } from "../api/validate-step-option.ts";
 import { renderExplanationJson } from "./explanation-json.ts";
 
 /**

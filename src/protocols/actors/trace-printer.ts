@@ -1,7 +1,7 @@
 import { boardMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
 import { languages } from "../../locales/languages.ts";
 import type { Animation } from "../../render/animation/animation.ts";
-import { animateBoard } from "../../render/animation/from-board.ts";
+import { animateBoard } from "../../render/animation/board-to-animation.ts";
 import { titleOf } from "../../render/headings.ts";
 import { blocksToMermaid, type DiagramMessage } from "../../render/mermaid.ts";
 import { isPicture, printBoard } from "../../render/picture/picture.ts";
@@ -20,9 +20,9 @@ import {
   type ProtocolTrace,
 } from "../../trace/format/protocol-events.ts";
 import { lineOf, type Segment, viewOf } from "../../trace/view/trace-view.ts";
-import { checkStep } from "../api/check-step.ts";
 import type { ProtocolModule } from "../api/protocol-module.ts";
 import type { TableOptions, TracePrinter } from "../api/protocol-service.ts";
+import { checkStep } from "../api/validate-step-option.ts";
 
 /**
  * Creates a printer that collects the lines of a trace and then renders it in the requested format: an election table,

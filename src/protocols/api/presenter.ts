@@ -2,8 +2,8 @@
 import type { Summary } from "../../compare/summary.ts";
 import { protocolMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../../render/blocks.ts";
 import type { ArrowLabel } from "../../render/mermaid.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import type { Symbols } from "../../render/style.ts";
 import type { MessageEvent, OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import type { LineSchema } from "../../trace/format/schema.ts";

@@ -1,5 +1,5 @@
-import type { Block } from "../../render/blocks.ts";
 import type { BoardCell } from "../../render/board/board.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events.ts";
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";

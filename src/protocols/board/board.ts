@@ -10,22 +10,22 @@
  */
 
 import { boardMessagesOf, protocolBoardMessagesOf } from "../../locales/index.ts";
-import type { Block } from "../../render/blocks.ts";
 import type { BoardRow } from "../../render/board/board.ts";
 import { maxSlideRows } from "../../render/board/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../render/board/network.ts";
 import { buildBoardHeading } from "../../render/board-heading.ts";
 import { buildFailedExpectationBlocks } from "../../render/failed-expectation.ts";
 import { titleOf } from "../../render/headings.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import { sanitize } from "../../text/sanitize.ts";
 import { sidsOf } from "../../trace/cluster/sids.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import { viewOf } from "../../trace/view/trace-view.ts";
 import type { BoardOptions } from "../api/presenter.ts";
 import type { BoardExtension } from "./board-extension.ts";
-import { type BoardContext, buildChapter, type Chapter, cellsAt } from "./chapters.ts";
 import { collapseChapters, maxScreenRows } from "./collapse-rows.ts";
 import { describeLeaderlessTime, describeLeaderOverlaps, describeOutcome, describeSubject } from "./outcome.ts";
+import { type BoardContext, buildChapter, type Chapter, cellsAt } from "./step-rows.ts";
 
 /**
  * Renders a trace as an election table, with the headline above it and the notes below it. The caller must have checked

@@ -3,7 +3,7 @@ import type { BoardRow } from "../../render/board/board.ts";
 import { foldChapters } from "../../render/board/collapse-rows.ts";
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import { lineOf } from "../../trace/view/trace-view.ts";
-import type { Chapter } from "./chapters.ts";
+import type { Chapter } from "./step-rows.ts";
 
 /** Maximum number of rows of the election table that fit on a screen together with the text above and below it. */
 export const maxScreenRows = 20;

@@ -3,7 +3,7 @@
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { Span } from "../../trace/view/leaderships.ts";
-import type { BoardContext, Chapter } from "./chapters.ts";
+import type { BoardContext, Chapter } from "./step-rows.ts";
 
 /** Describes who leads at the end, as a clause without a capital letter or full stop. */
 export function describeOutcome<E extends OwnEvent>(

@@ -4,9 +4,9 @@ import type { TableMessages } from "../../locales/index.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import { sanitize } from "../../text/sanitize.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import type { Cell } from "../blocks.ts";
 import { formatCsvLine } from "../csv.ts";
 import { blocksToMarkdown } from "../markdown.ts";
+import type { Cell } from "../output-blocks.ts";
 import { widthOf, wrapCell } from "../text-width.ts";
 
 /** Fixed column widths for a list of elections that is printed row by row, before the later rows are known. */

@@ -1,7 +1,8 @@
 /** The output formats that render a board as a picture. */
-import type { Block } from "../blocks.ts";
+
 import { blocksToText } from "../blocks-to-text.ts";
 import { blocksToMarkdown } from "../markdown.ts";
+import type { Block } from "../output-blocks.ts";
 import type { Style } from "../style.ts";
 import { buildSlide, slideToSvg } from "./slide.ts";
 

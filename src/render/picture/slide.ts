@@ -2,10 +2,10 @@
 
 import { boardMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Block } from "../blocks.ts";
 import type { Board, BoardRow, CutLink } from "../board/board.ts";
 import { labelWithCount } from "../board/board.ts";
 import { dropShortOnlyRows, mergeEqualColumns } from "../board/columns.ts";
+import type { Block } from "../output-blocks.ts";
 import { drawElectionArrows, drawVoteArrows } from "./arrows.ts";
 import { drawCell, drawLifelines, drawRowLabel, shapeOf } from "./cells.ts";
 import { darkStyle, paintAttributes } from "./colours.ts";

@@ -3,12 +3,12 @@
 import type { Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
-import type { Description, PodOrder } from "../model/description.ts";
+import { mergeNotices, renamedServerNotices } from "../model/import-notice.ts";
 import { maxServers } from "../model/limits.ts";
-import { mergeNotices, renamedServerNotices } from "../model/notice.ts";
 import { findLetteredServers } from "../model/server-names.ts";
+import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
 import { startStepsFor } from "../values/pod-start-order.ts";
 import { convertZxidPairs } from "../values/zxid-pairs.ts";
 import {

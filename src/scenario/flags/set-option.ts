@@ -4,11 +4,11 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatPath, type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import { parseShallowJson } from "../../text/json-depth.ts";
-import type { Description } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 import { findEquivalentRelease } from "../model/release.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
 
 interface Setting {
   readonly path: Path;

@@ -6,10 +6,10 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { htmlTablesToText } from "../../parsers/html-table.ts";
-import { joinQuotedLines } from "../../parsers/quoted-cells.ts";
+import { joinQuotedLines } from "../../parsers/multiline-csv-cells.ts";
 import { positionAt } from "../../text/lines.ts";
-import type { Description } from "../model/description.ts";
 import { maxLength } from "../model/limits.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
 import { canonicalize } from "./aliases/canonicalize.ts";
 import { cleanText } from "./clean-text.ts";
 import { readContainers } from "./config/containers.ts";

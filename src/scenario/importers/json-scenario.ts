@@ -6,7 +6,7 @@ import { quote } from "../../errors/quote-value.ts";
 import { JsonSyntaxError, type ParsedJson, readJson } from "../../parsers/json.ts";
 import { positionAt } from "../../text/lines.ts";
 import { maxZxid } from "../../zxid.ts";
-import type { Description } from "../model/description.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
 import { inexactZxidErrorCode } from "../schema/zxid-errors.ts";
 
 /** The fields that hold zxids, or lists of them. */

@@ -1,10 +1,10 @@
 /** Handles servers whose zxid is given as unknown (`-`). They are assumed to be fully up to date. */
 
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import { hexZxid, parseZxid } from "../../zxid.ts";
 import type { Cluster } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
-import type { ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import type { ServerData } from "../schema/cluster-schema.ts";
 
 /** Replaces each unknown zxid with the highest zxid of the other servers. */

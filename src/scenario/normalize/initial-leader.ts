@@ -5,7 +5,7 @@ import type { Path } from "../../errors/field-path.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Server, Step } from "../model/cluster.ts";
-import type { ValidationIssue } from "../model/description.ts";
+import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import { checkNamed, type ServerCondition } from "./step-preconditions.ts";
 
 type Report = (finding: ValidationIssue) => void;

@@ -2,14 +2,14 @@
 
 import type { Path } from "../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import { stripColours } from "../../text/sanitize.ts";
 import { readZxid } from "../../zxid.ts";
 import type { Cluster, LocalizedText } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
-import { type Description, describeLocation, type ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
-import { checkShape } from "../schema/check-shape.ts";
+import { type Description, describeLocation, type ValidationIssue } from "../model/unvalidated-scenario.ts";
+import { checkShape } from "../schema/validate-against-schema.ts";
 import { rewriteFlagErrors } from "./flag-errors.ts";
 import {
   checkDownServers,

@@ -1,7 +1,7 @@
 /** The schema of a network link in a scenario. */
 import * as v from "valibot";
 import { describeValue } from "../../errors/quote-value.ts";
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import { maxLinks } from "../model/limits.ts";
 import { either, listSchema, objectSchema, optional, reject, required, sid } from "./valibot-helpers.ts";
 

@@ -6,7 +6,7 @@ import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
 import { describeValue } from "../../errors/quote-value.ts";
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import { maxMs, maxSid } from "../model/limits.ts";
 
 type Schema = v.GenericSchema;
@@ -54,7 +54,7 @@ export function objectSchema<Entries extends v.ObjectEntries>(
   required: Partial<Record<keyof Entries, MessagePart>> = {},
 ) {
   // This schema rejects the value of each unknown field. Valibot's strictObject is not used for that, because it
-  // reports only the first unknown field. The message is just the list of valid names, from which `check-shape.ts`
+  // reports only the first unknown field. The message is just the list of valid names, from which `validate-against-schema.ts`
   // builds the real error.
   const known = v.never(
     Object.keys(entries)

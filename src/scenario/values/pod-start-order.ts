@@ -1,8 +1,8 @@
 /** Derives the servers' start order from the way Kubernetes starts their pods. */
 
-import { fieldsOf } from "../../parsers/plain-data.ts";
-import type { Description, PodOrder } from "../model/description.ts";
+import { fieldsOf } from "../../parsers/object-guards.ts";
 import { maxServers } from "../model/limits.ts";
+import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
 
 /**
  * Matches the commands of a Kubernetes probe that succeed only once the ensemble has a leader, such as `zkServer.sh

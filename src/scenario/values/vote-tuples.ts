@@ -6,9 +6,9 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Cell, Row } from "../../parsers/table-rows.ts";
-import type { Description } from "../model/description.ts";
-import { mergeNotices } from "../model/notice.ts";
+import { mergeNotices } from "../model/import-notice.ts";
 import { sidFromName } from "../model/server-names.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
 import { type Column, matchColumnName } from "./field-names.ts";
 
 /** Pattern for one number in a vote: hexadecimal, decimal, or epoch:counter. */

@@ -1,6 +1,6 @@
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import type { Cluster } from "../model/cluster.ts";
-import type { Description } from "../model/description.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
  * Detects a likely misuse of `--fail`: the servers have different zxids, and no `--leader` is given. The servers then

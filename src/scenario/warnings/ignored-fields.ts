@@ -1,4 +1,4 @@
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
 
 /**

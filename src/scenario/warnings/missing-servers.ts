@@ -3,7 +3,7 @@
  * size depends on them.
  */
 import type { Cluster } from "../model/cluster.ts";
-import type { Description } from "../model/description.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
 
 /** The sids in a table, and the likely size (`of`) of the whole ensemble. */
 export interface MissingServers {

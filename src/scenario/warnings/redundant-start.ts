@@ -3,9 +3,9 @@
  * the servers one by one.
  */
 
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import type { Cluster } from "../model/cluster.ts";
-import type { Description } from "../model/description.ts";
+import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**
  * Returns the sids if the scenario's first step starts all servers together. The user may have meant to start them one

@@ -1,5 +1,5 @@
 /** Detects zxids such as `3:9` that were probably meant as sid:zxid rather than epoch:counter. */
-import { isMapping } from "../../parsers/plain-data.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 
 /** Data for the warning that zxids such as `1:8, 2:9, 3:9` were probably meant as sid:zxid, not epoch:counter. */
 export interface SidsAsEpochs {

@@ -12,7 +12,13 @@ import { buildCounterexample, type Counterexample } from "./counterexample.ts";
 import { ElectionModel } from "./election-model.ts";
 import { findElectionStart } from "./election-start.ts";
 import { violationLabel, winnerLabel } from "./properties.ts";
-import { type CheckBounds, type CheckDocument, type PropertyName, propertyNames, type WaitRule } from "./report.ts";
+import {
+  type CheckBounds,
+  type CheckDocument,
+  type PropertyName,
+  propertyNames,
+  type WaitRule,
+} from "./result-types.ts";
 
 /** The options of `zk-elect check`. Each field has the name of its command-line flag. */
 export interface CheckSettings {

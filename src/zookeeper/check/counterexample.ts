@@ -5,8 +5,8 @@ import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.
 import type { ElectionModel } from "./election-model.ts";
 import type { ElectionStart } from "./election-start.ts";
 import { runWithManualElection } from "./manual-election.ts";
-import type { CheckViolation, PropertyName } from "./report.ts";
-import { serverKey } from "./server-table.ts";
+import type { CheckViolation, PropertyName } from "./result-types.ts";
+import { serverKey } from "./server-state-cache.ts";
 
 /**
  * A run that violates a checked property, with its trace. The trace continues after the violation, until the cluster is

@@ -1,8 +1,8 @@
 import { IdTable, type Model } from "../../explorer/model.ts";
 import type { ElectionStart } from "./election-start.ts";
 import { createLabeller } from "./properties.ts";
-import type { CheckAction, CheckBounds, FaultKind } from "./report.ts";
-import { down, noMessage, type ServerEntry, ServerTable, type Transition } from "./server-table.ts";
+import type { CheckAction, CheckBounds, FaultKind } from "./result-types.ts";
+import { down, noMessage, type ServerEntry, ServerTable, type Transition } from "./server-state-cache.ts";
 
 /**
  * The messages in flight on one connection, oldest first. `rest` is the id of the queue that remains after the oldest

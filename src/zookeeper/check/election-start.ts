@@ -10,7 +10,7 @@ import type { ServerState } from "../election/server-state.ts";
 import { simulate } from "../simulation/simulate.ts";
 import { loadDatabase } from "../zab/history.ts";
 import { type ElectionPosition, runWithManualElection } from "./manual-election.ts";
-import type { ServerData } from "./server-table.ts";
+import type { ServerData } from "./server-state-cache.ts";
 
 export interface ElectionStart {
   readonly position: ElectionPosition;

@@ -6,7 +6,7 @@ import type { ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import type { Notification } from "../election/notification.ts";
 import type { Node } from "../simulation/simulated-server.ts";
 import { Simulation, type SimulationParts } from "../simulation/simulation.ts";
-import type { CheckAction } from "./report.ts";
+import type { CheckAction } from "./result-types.ts";
 
 /**
  * The point at which an election begins: `step` is the scenario step's index, and `events` counts the trace events so

@@ -1,6 +1,6 @@
 import type { ElectionStart } from "./election-start.ts";
-import { type PropertyName, propertyNames } from "./report.ts";
-import type { ServerData, ServerEntry } from "./server-table.ts";
+import { type PropertyName, propertyNames } from "./result-types.ts";
+import type { ServerData, ServerEntry } from "./server-state-cache.ts";
 
 /** Returns the bit that is set in a state's labels if the state violates this property. */
 export function violationLabel(property: PropertyName): number {

@@ -5,12 +5,12 @@ import type { LogRecord } from "../../logs/model/record.ts";
 import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import type { TraceEvent, TraceServer } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";
+import { ElectionSummarizer } from "./election-summary.ts";
 import type { Snapshot } from "./ensemble-snapshot.ts";
 import { Replay } from "./replay.ts";
 import { type AnnotatedRecord, Segmenter, type SegmentSink } from "./segments/segments.ts";
 import type { Divergence } from "./server/divergence.ts";
 import type { ElectionTimeouts } from "./server/replay-context.ts";
-import { ElectionSummarizer } from "./summary.ts";
 
 /**
  * Receives the events replayed from real logs. The logs are split into consecutive segments of at most one election

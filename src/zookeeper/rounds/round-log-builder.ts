@@ -11,9 +11,9 @@ import type {
   TraceEvent,
 } from "../../trace/format/events.ts";
 import { condenseThreshold } from "../../trace/view/large-cluster-threshold.ts";
+import { groupIntoRounds } from "./group-into-rounds.ts";
 import { HistoryTracker } from "./history-tracker.ts";
 import { type RoundLog, type Section, simultaneousCrashMs } from "./round-log-types.ts";
-import { groupIntoRounds } from "./rounds.ts";
 import { type OnDiscard, ServerProgress } from "./server-progress.ts";
 import type { Batch } from "./transaction-batch.ts";
 

@@ -14,7 +14,7 @@ import { type Conclusion, ConclusionTracker } from "../explain/election-result-t
 import { BriefExplainer, Explainer } from "../explain/explainer.ts";
 import type { Explanation } from "../facts/explanation.ts";
 import { simulate } from "../simulation/simulate.ts";
-import type { ExplainedRun } from "../what-if/facts.ts";
+import type { ExplainedRun } from "../what-if/result-types.ts";
 
 /** Builds the full explanation of a scenario, which it simulates, or of an existing trace. */
 export async function buildExplanation(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {

@@ -1,4 +1,4 @@
-import type { ProtocolMeasurements } from "../../compare/run-meter.ts";
+import type { ProtocolMeasurements } from "../../compare/measure-run.ts";
 import type { Summary } from "../../compare/summary.ts";
 import { initialServerStates } from "../../trace/cluster/initial-states.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";

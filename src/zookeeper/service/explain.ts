@@ -1,6 +1,6 @@
 import { boardMessagesOf } from "../../locales/index.ts";
-import { checkStep } from "../../protocols/api/check-step.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
+import { checkStep } from "../../protocols/api/validate-step-option.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { symbolsFor } from "../../render/style.ts";
 import { roundOf } from "../explain/filter-explanation.ts";

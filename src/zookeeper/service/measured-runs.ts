@@ -1,4 +1,4 @@
-import { RunMeter } from "../../compare/run-meter.ts";
+import { RunMeter } from "../../compare/measure-run.ts";
 import type { MeasuredRuns } from "../../protocols/api/protocol-service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { withSeed } from "../../scenario/normalize/network.ts";

@@ -1,6 +1,6 @@
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-service.ts";
 import type { Style } from "../../render/style.ts";
-import { createBoardPrinter, createDiagramPrinter } from "./board.ts";
+import { createBoardPrinter, createDiagramPrinter } from "./board-printer.ts";
 
 /**
  * Creates the printer that the options ask for: the default table (the board), the Mermaid diagram, the HTML page's
@@ -8,11 +8,11 @@ import { createBoardPrinter, createDiagramPrinter } from "./board.ts";
  */
 export async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
   const { format } = options;
-  if (format === "animation") return (await import("./animation.ts")).createAnimationPrinter();
+  if (format === "animation") return (await import("./animation-printer.ts")).createAnimationPrinter();
   if (format === "mermaid") return createDiagramPrinter(options, style);
   if (format !== "csv" && (format === "svg" || !showsMessages(options)))
     return createBoardPrinter(options, format, style);
-  return (await import("./rounds.ts")).createRoundsPrinter(options, style);
+  return (await import("./rounds-printer.ts")).createRoundsPrinter(options, style);
 }
 
 /** Checks whether any option asks for the round-by-round vote tables instead of the default table. */

@@ -1,7 +1,7 @@
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-service.ts";
-import type { Block } from "../../render/blocks.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import { renderBlocks } from "../../render/render-blocks.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { formatWhatIfCommand } from "../../text/shell-quote.ts";

@@ -1,7 +1,7 @@
 import type { Cluster, Server } from "../../scenario/model/cluster.ts";
 import { counterOf, epochOf, makeZxid } from "../../zxid.ts";
 import { type History, loadDatabase } from "../zab/history.ts";
-import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/log.ts";
+import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/transaction-log.ts";
 
 /**
  * Builds each server's initial transactions and epochs, keyed by sid. By default, all servers share one transaction

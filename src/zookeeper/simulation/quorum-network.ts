@@ -3,8 +3,8 @@ import { type Channel, type ChannelConditionsLookup, Channels } from "../../simu
 import { Timeline } from "../../simulation/event-queue.ts";
 import { createSeededRandom } from "../../simulation/random.ts";
 import { epochOf } from "../../zxid.ts";
-import { lastZxidOf } from "../zab/log.ts";
 import type { Packet } from "../zab/packets.ts";
+import { lastZxidOf } from "../zab/transaction-log.ts";
 import type { Node } from "./simulated-server.ts";
 
 /** One direction of the connection between a leader and a learner. Packets arrive in order. */

@@ -9,12 +9,12 @@ import type { Notification } from "../election/notification.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
 import { initialServer } from "../election/server-state.ts";
 import { type History, loadDatabase } from "../zab/history.ts";
-import { lastZxidOf } from "../zab/log.ts";
-import { Ensemble } from "./ensemble.ts";
+import { lastZxidOf } from "../zab/transaction-log.ts";
+import { type Clock, Processes } from "./election-runner.ts";
 import { buildInitialHistories, emptyHistory } from "./initial-transaction-logs.ts";
+import { Ensemble } from "./leader-connections.ts";
 import { LivelockDetector } from "./livelock-detector.ts";
 import { Network } from "./network.ts";
-import { type Clock, Processes } from "./processes.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 import { TraceReporter } from "./trace-reporter.ts";
 

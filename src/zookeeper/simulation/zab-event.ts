@@ -1,6 +1,6 @@
 import type { TraceEvent, ZxidRange } from "../../trace/format/events.ts";
-import type { TransactionLog } from "../zab/log.ts";
 import type { ZabEffect } from "../zab/packets.ts";
+import type { TransactionLog } from "../zab/transaction-log.ts";
 import type { Node } from "./simulated-server.ts";
 
 /**

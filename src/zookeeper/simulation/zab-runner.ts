@@ -16,7 +16,7 @@ import {
   stepLearner,
 } from "../zab/learner.ts";
 import type { Packet, ZabEffect } from "../zab/packets.ts";
-import type { Clock } from "./processes.ts";
+import type { Clock } from "./election-runner.ts";
 import type { Link, QuorumNetwork } from "./quorum-network.ts";
 import type { Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";

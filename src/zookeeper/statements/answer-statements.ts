@@ -6,7 +6,7 @@ import type { ServerState, Vote } from "../../trace/format/events.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
 import type { Answer, Proven } from "../facts/explanation.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import { describeOverlap } from "./step-narrator.ts";
+import { describeOverlap } from "./build-what-happened-list.ts";
 import type { TwoLeadersClaim } from "./step-statement.ts";
 
 export type AnswerClaim =

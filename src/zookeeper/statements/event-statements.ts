@@ -1,6 +1,6 @@
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import { narrateSteps } from "./step-narrator.ts";
+import { narrateSteps } from "./build-what-happened-list.ts";
 import type { StepStatement } from "./step-statement.ts";
 
 /** Returns the items of the short explanation's "What happened" list, in order, without endless repetitions. */

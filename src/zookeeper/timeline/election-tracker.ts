@@ -10,7 +10,7 @@ import type {
   VoteEvent,
 } from "../../trace/format/events.ts";
 import { NetworkSplit } from "../../trace/trackers/network-split.ts";
-import { hasGuessedState, wasAlreadyRunning } from "./unknown-stretches.ts";
+import { hasGuessedState, wasAlreadyRunning } from "./unknown-state-ranges.ts";
 import { type EventAtLine, VoteTracker } from "./vote-tracker.ts";
 
 /** A won election: each server's state when the leader decided, and the votes that came too late. */

@@ -20,7 +20,7 @@ import { findFinalLeader, mayHaveQuorum } from "./final-leader.ts";
 import { findLeaderTerms, type LeaderTerm } from "./leader-terms.ts";
 import { type ServerActivity, ServerHistories, votersOf } from "./server-histories.ts";
 import { isElectionUnfinished } from "./unfinished-election.ts";
-import { findUnknownStretches, type UnknownStretch } from "./unknown-stretches.ts";
+import { findUnknownStretches, type UnknownStretch } from "./unknown-state-ranges.ts";
 
 /**
  * What a server is doing, or `unknown` if the logs do not show it. A server in an unknown state may be running, or even

@@ -1,8 +1,8 @@
 /** The text output of `zk-elect check`. */
 
 import { boardMessagesOf } from "../../locales/index.ts";
-import type { Block } from "../../render/blocks.ts";
 import type { BoardRow } from "../../render/board/board.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
 import { widthOf } from "../../render/text-width.ts";
 import { isBetterVote } from "../../trace/cluster/vote-order.ts";
@@ -10,7 +10,7 @@ import type { TraceEvent } from "../../trace/format/events.ts";
 import { TraceView } from "../../trace/view/trace-view.ts";
 import type { CheckResult } from "../check/check-election.ts";
 import type { Counterexample } from "../check/counterexample.ts";
-import type { PropertyName } from "../check/report.ts";
+import type { PropertyName } from "../check/result-types.ts";
 import { checkMessagesOf } from "../locales/messages.ts";
 import { renderElectionBoard } from "./board/index.ts";
 

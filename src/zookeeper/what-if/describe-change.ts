@@ -1,6 +1,6 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChange } from "../../scenario/model/what-if-change.ts";
-import type { ChangeFact, StartOrder } from "./facts.ts";
+import type { ChangeFact, StartOrder } from "./result-types.ts";
 
 /** Describes a `--what-if` change for output: adds its command-line text and the scenario's original value. */
 export function toChangeFact(change: Change, cluster: Cluster): ChangeFact {

@@ -1,7 +1,7 @@
 import type { ResultEvent } from "../../trace/format/events.ts";
 import { finalLeaderOf } from "../explain/first-divergence.ts";
 import type { Explanation } from "../facts/explanation.ts";
-import type { ExplainedRun, SmallestChange, WhatIf, WhyNot } from "./facts.ts";
+import type { ExplainedRun, SmallestChange, WhatIf, WhyNot } from "./result-types.ts";
 
 /** The outcome of one run of the scenario. */
 interface Outcome

@@ -1,8 +1,8 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Change } from "../../scenario/model/what-if-change.ts";
 import { startOrder } from "./describe-change.ts";
-import type { ExplainedRun, StartOrder } from "./facts.ts";
 import { moveInStartOrder } from "./propose-changes.ts";
+import type { ExplainedRun, StartOrder } from "./result-types.ts";
 import type { Trials } from "./trial-runs.ts";
 
 /**

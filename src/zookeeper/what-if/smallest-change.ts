@@ -2,9 +2,9 @@ import { type Change, formatChanges, targetOf } from "../../scenario/model/what-
 import { finalLeaderOf } from "../explain/first-divergence.ts";
 import type { Explanation, Loss } from "../facts/explanation.ts";
 import { toChangeFact } from "./describe-change.ts";
-import type { NoChange, SmallestChange } from "./facts.ts";
 import { minimizeChanges } from "./minimize-changes.ts";
 import { proposeFixes } from "./propose-changes.ts";
+import type { NoChange, SmallestChange } from "./result-types.ts";
 import { type RerunnableScenario, Trials } from "./trial-runs.ts";
 
 /**

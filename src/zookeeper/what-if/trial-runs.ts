@@ -2,7 +2,7 @@ import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChanges } from "../../scenario/model/what-if-change.ts";
 import { finalLeaderOf } from "../explain/first-divergence.ts";
-import type { ExplainedRun } from "./facts.ts";
+import type { ExplainedRun } from "./result-types.ts";
 
 /**
  * Functions that change and run a scenario. The caller supplies them, so this folder does not depend on the simulator.

@@ -2,7 +2,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChanges } from "../../scenario/model/what-if-change.ts";
 import { findFirstDivergence } from "../explain/first-divergence.ts";
 import { toChangeFact } from "./describe-change.ts";
-import type { WhatIf } from "./facts.ts";
+import type { WhatIf } from "./result-types.ts";
 import type { Runner } from "./trial-runs.ts";
 
 /**

@@ -1,5 +1,5 @@
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../facts/explanation.ts";
-import type { WhyNot } from "./facts.ts";
+import type { WhyNot } from "./result-types.ts";
 import { findSmallestChange } from "./smallest-change.ts";
 import type { RerunnableScenario } from "./trial-runs.ts";
 

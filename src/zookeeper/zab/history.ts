@@ -7,7 +7,7 @@ import {
   mergeLogs,
   type TransactionLog,
   takeNewest,
-} from "./log.ts";
+} from "./transaction-log.ts";
 
 /** One server's copy of the transaction history, on disk and in memory. Immutable. */
 export interface History {

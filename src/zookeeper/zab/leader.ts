@@ -4,9 +4,9 @@ import { handleProposalAck, lastQuorumAckedZxid, propose } from "./broadcast.ts"
 import type { History } from "./history.ts";
 import type { LeaderInput, LeaderState, LearnerView, LeaderResult as Result } from "./leader-state.ts";
 import { learnerViewOf, withLearnerView } from "./leader-state.ts";
-import { emptyLog, logAfter, logUpTo } from "./log.ts";
 import type { Packet, ZabEffect } from "./packets.ts";
 import { planSync } from "./sync.ts";
+import { emptyLog, logAfter, logUpTo } from "./transaction-log.ts";
 
 /** Starts leading: takes a snapshot and waits for a quorum to connect (Leader.lead). */
 export function startLeading(sid: number, verifier: QuorumVerifier, history: History, commitLogCount: number): Result {

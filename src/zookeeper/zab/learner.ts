@@ -8,6 +8,7 @@ import {
   type Snapshot,
   truncateHistory,
 } from "./history.ts";
+import type { Packet, StepResult, SyncMilestone, ZabEffect } from "./packets.ts";
 import {
   appendToLog,
   emptyLog,
@@ -18,8 +19,7 @@ import {
   subtractLog,
   type TransactionLog,
   transactionCountOf,
-} from "./log.ts";
-import type { Packet, StepResult, SyncMilestone, ZabEffect } from "./packets.ts";
+} from "./transaction-log.ts";
 
 /** The state of a follower or an observer after the election. Immutable. */
 export interface LearnerState {

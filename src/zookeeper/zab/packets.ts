@@ -1,5 +1,5 @@
 import type { History, Snapshot } from "./history.ts";
-import type { TransactionLog } from "./log.ts";
+import type { TransactionLog } from "./transaction-log.ts";
 
 /**
  * Why the leader chose a synchronization mode. DIFF: `same`, `behind` or `new-epoch`. TRUNC: `ahead` or `diverged`.

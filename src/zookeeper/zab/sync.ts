@@ -1,7 +1,15 @@
 import { counterOf, epochOf } from "../../zxid.ts";
 import type { History } from "./history.ts";
-import { appendToLog, containsZxid, emptyLog, lastZxidOf, logAfter, logUpTo, type TransactionLog } from "./log.ts";
 import type { SyncReason } from "./packets.ts";
+import {
+  appendToLog,
+  containsZxid,
+  emptyLog,
+  lastZxidOf,
+  logAfter,
+  logUpTo,
+  type TransactionLog,
+} from "./transaction-log.ts";
 
 /** How a leader brings a learner up to date. */
 export interface SyncPlan {

@@ -1,7 +1,7 @@
 /** Myid files of several hosts, as one command shows them. */
 
 import { expect, test } from "vitest";
-import { Document } from "../../../src/diagnose/evidence/document/document.ts";
+import { Document } from "../../../src/diagnose/evidence/document/pasted-text.ts";
 import { readPrintedMyids } from "../../../src/diagnose/evidence/document/printed-myids.ts";
 import { run } from "../../cli/fake-io.ts";
 

@@ -3,7 +3,7 @@ import { TailBuffer } from "../../../src/diagnose/evidence/server-log/last-lines
 import { decodeAllText, readFileHead } from "../../../src/diagnose/input/file-head.ts";
 import { stripTrailingComment } from "../../../src/diagnose/parse/java-properties-quirks.ts";
 import { maxRun, shortenLongRuns } from "../../../src/logs/model/shorten-repeated-characters.ts";
-import { toSearchableUtf8 } from "../../../src/logs/repair/to-utf8.ts";
+import { toSearchableUtf8 } from "../../../src/logs/repair/convert-to-utf8.ts";
 import { LineScanner } from "../../../src/logs/scan/line-scanner.ts";
 
 async function* chunksOf(text: string) {

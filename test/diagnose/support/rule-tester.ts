@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { isMyidFile } from "../../../src/diagnose/evidence/config/myid.ts";
 import { isConfigName, looksLikeConfig } from "../../../src/diagnose/evidence/config/zoo-cfg.ts";
 import { isEpochFile } from "../../../src/diagnose/evidence/data-dir/epoch-files.ts";
-import { Document } from "../../../src/diagnose/evidence/document/document.ts";
+import { Document } from "../../../src/diagnose/evidence/document/pasted-text.ts";
 import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
 import { Collector } from "../../../src/diagnose/input/evidence-collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";

@@ -1,5 +1,5 @@
-import type { Block } from "../../../src/render/blocks.ts";
 import type { Board } from "../../../src/render/board/board.ts";
+import type { Block } from "../../../src/render/output-blocks.ts";
 import type { ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 
 /** A server's state at the end of a run, as the last row of the election table must show it. */

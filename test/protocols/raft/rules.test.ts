@@ -4,10 +4,10 @@
  */
 import { describe, expect, test } from "vitest";
 import type { RaftEvent } from "../../../src/protocols/raft/rules/events.ts";
+import { step } from "../../../src/protocols/raft/rules/handle-input.ts";
 import { createInitialServers } from "../../../src/protocols/raft/rules/initial-state.ts";
 import type { RaftMessage } from "../../../src/protocols/raft/rules/messages.ts";
 import { crash, type RaftOptions, type Server } from "../../../src/protocols/raft/rules/server.ts";
-import { step } from "../../../src/protocols/raft/rules/step.ts";
 import type { Effect, Ensemble, Input } from "../../../src/simulation/actors/protocol.ts";
 
 const options: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { readDescription } from "../../../src/scenario/importers/read-description.ts";
+import { readDescription } from "../../../src/scenario/importers/read-scenario-text.ts";
 import { run } from "../../cli/fake-io.ts";
 import { problemsOf, read } from "../helpers.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { applyChanges, normalize } from "../../../src/app/protocols/scenarios.ts";
 import { applyFlags, type ScenarioFlags } from "../../../src/scenario/flags/apply-flags.ts";
-import { readDescription } from "../../../src/scenario/importers/read-description.ts";
+import { readDescription } from "../../../src/scenario/importers/read-scenario-text.ts";
 import { parseChanges } from "../../../src/scenario/what-if/parse-changes.ts";
 import { failure, problemsOf, read } from "../helpers.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { readDescription } from "../../../src/scenario/importers/read-description.ts";
+import { readDescription } from "../../../src/scenario/importers/read-scenario-text.ts";
 import { normalize } from "../../../src/scenario/normalize/normalize.ts";
 import { resolveProtocolOptions } from "../../../src/scenario/normalize/protocol-options.ts";
 import { createInitialState } from "../../../src/simulation/actors/initial-state.ts";

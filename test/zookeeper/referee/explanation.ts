@@ -12,7 +12,7 @@ import { describeWhatHappened } from "../../../src/zookeeper/statements/event-st
 import { describeLosses } from "../../../src/zookeeper/statements/loss-statements.ts";
 import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
 import { planScenes } from "../../../src/zookeeper/views/animation/election-animation.ts";
-import { buildChapters } from "../../../src/zookeeper/views/board/row-types.ts";
+import { buildChapters } from "../../../src/zookeeper/views/board/build-rows.ts";
 import { renderShortExplanation } from "../../../src/zookeeper/views/explain-short/index.ts";
 import { checkAnswer, checkLosses, checkText } from "./check-answer.ts";
 import { checkSteps } from "./check-steps.ts";

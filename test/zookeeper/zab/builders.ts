@@ -4,8 +4,8 @@ import { type History, loadDatabase } from "../../../src/zookeeper/zab/history.t
 import { stepLeader } from "../../../src/zookeeper/zab/leader.ts";
 import type { LeaderInput, LeaderState } from "../../../src/zookeeper/zab/leader-state.ts";
 import { type LearnerState, stepLearner } from "../../../src/zookeeper/zab/learner.ts";
-import { appendToLog, emptyLog, type TransactionLog } from "../../../src/zookeeper/zab/log.ts";
 import type { Packet, ZabEffect } from "../../../src/zookeeper/zab/packets.ts";
+import { appendToLog, emptyLog, type TransactionLog } from "../../../src/zookeeper/zab/transaction-log.ts";
 import { range, z, zxidText } from "../../trace/zab-events.ts";
 
 /** Parses a transaction log written as zxid ranges, such as `"1:1-1:8 2:1"`. */

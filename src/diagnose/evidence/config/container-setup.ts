@@ -4,8 +4,8 @@ import type { ComposeServer, Scaled } from "../../../deployment/compose.ts";
 import type { BadVariable, Unevaluated } from "../../../deployment/image-entrypoints.ts";
 import type { Setup } from "../../../deployment/images.ts";
 import type { Evidence } from "../../model/finding.ts";
+import type { SourceText } from "./config-source-lines.ts";
 import type { MyidFile } from "./myid.ts";
-import type { SourceText } from "./source-text.ts";
 
 export interface Container {
   readonly name: string;

@@ -2,7 +2,7 @@
 
 import { type ImageVariables, variablesOfImage } from "../../../deployment/images.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 
 export interface LoadedConfigPath {
   readonly path: string;

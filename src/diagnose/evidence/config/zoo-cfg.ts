@@ -9,10 +9,10 @@ import { splitLines } from "../../../text/lines.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Member } from "../../model/member.ts";
 import { invisibleCharacters, stripTrailingComment } from "../../parse/java-properties-quirks.ts";
-import type { LineContext } from "../document/document.ts";
+import type { LineContext } from "../document/pasted-text.ts";
+import { SourceText } from "./config-source-lines.ts";
 import { findCrlfLine, restoreLineEndings } from "./crlf.ts";
 import type { MyidFile } from "./myid.ts";
-import { SourceText } from "./source-text.ts";
 
 /** A `server.N` line. */
 export interface ConfigServer extends ServerAddress {

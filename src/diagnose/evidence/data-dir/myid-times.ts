@@ -1,7 +1,7 @@
 /** Reads the modification times of myid files. */
 
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 
 /** Returns the lines of `ls -l` and `stat` output that show when a myid file was modified. */
 export function readMyidTimes(document: Document): Evidence[] {

@@ -2,7 +2,7 @@
 
 import { splitLines } from "../../../text/lines.ts";
 import { containsFullPrompt } from "../../../text/shell-prompt.ts";
-import { buildLineContexts, codeFencePattern, type Document, type LineContext, showsFile } from "./document.ts";
+import { buildLineContexts, codeFencePattern, type Document, type LineContext, showsFile } from "./pasted-text.ts";
 import { readPrintedMyids } from "./printed-myids.ts";
 
 export interface EmbeddedFile {

@@ -1,8 +1,8 @@
 /** Finds the contents of myid files in terminal output, such as that of `cat myid` on one or several hosts. */
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
-import { commandTarget } from "./command-target.ts";
-import type { Document } from "./document.ts";
+import { commandTarget } from "./host-from-command.ts";
+import type { Document } from "./pasted-text.ts";
 import { parseShellLoop, type ShellLoop } from "./shell-loops.ts";
 
 export interface PrintedMyid {

@@ -2,7 +2,7 @@
 
 import { expandLoopItems } from "../../../parsers/shell.ts";
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
-import { commandTarget } from "./command-target.ts";
+import { commandTarget } from "./host-from-command.ts";
 
 const loop = /\bfor (\w+) in ([^;]+?) *; *do\b(.*)$/;
 

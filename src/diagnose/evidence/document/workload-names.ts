@@ -1,6 +1,6 @@
 /** Finds the container or pod that a line of docker or kubectl output is about. */
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
-import { commandTarget } from "./command-target.ts";
+import { commandTarget } from "./host-from-command.ts";
 
 export interface WorkloadName {
   readonly name: string;

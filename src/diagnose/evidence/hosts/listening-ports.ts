@@ -2,7 +2,7 @@
 
 import type { Evidence } from "../../model/finding.ts";
 import { parsePort } from "../../parse/socket-address.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 
 interface Listener {
   readonly address: string;

@@ -2,7 +2,7 @@
 
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { PodEnsemble } from "../../model/findings/processes.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 import { workloadOf } from "../document/workload-names.ts";
 import { parsePodRow } from "./pod-rows.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 import { areDeploymentsZeroBased } from "../document/workload-names.ts";
 import { parsePodRow } from "./pod-rows.ts";
 

@@ -5,7 +5,7 @@
 
 import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 
 export interface EnvScriptError {
   readonly path: string;

@@ -1,5 +1,5 @@
 /** Detects containers in which Java cannot find ZooKeeper, because the start script was written for another image. */
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 
 export interface ImageMismatch {
   readonly file: string;

@@ -2,7 +2,7 @@
 
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 import { readProcessList } from "./process-list.ts";
 
 export interface ManualKill {

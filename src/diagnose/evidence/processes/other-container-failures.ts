@@ -6,7 +6,7 @@
 import { exitErrorPatterns } from "../../../logs/messages/exit-errors.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { isServerLog } from "../clients/client-log.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 
 export interface NeighbourFailure {
   /** The name of the container in the line prefix, such as "kafka_1". */

@@ -2,7 +2,7 @@
 
 import { failurePatterns } from "../../../logs/messages/index.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 
 export interface StackTrace {
   /** The innermost exception of the chain, which is the cause. */

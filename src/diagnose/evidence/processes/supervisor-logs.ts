@@ -3,7 +3,7 @@
 import { findTimestamps } from "../../../logs/time/timestamp.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Supervisor } from "../../model/findings/processes.ts";
-import type { Document, LineContext } from "../document/document.ts";
+import type { Document, LineContext } from "../document/pasted-text.ts";
 
 type Event = "stops" | "serves" | "down" | "list" | "other";
 

@@ -6,7 +6,7 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type ExitCode, exitCodes, type Killer } from "../../model/findings/processes.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 import {
   areDeploymentsZeroBased,
   isZooKeeperWorkload,

@@ -1,6 +1,6 @@
 /** Finds status commands that got no reply, in a terminal session where other servers did reply. */
 import { parsePromptCommand } from "../../../text/shell-prompt.ts";
-import { type CommandTarget, commandPort, commandTarget } from "../document/command-target.ts";
+import { type CommandTarget, commandPort, commandTarget } from "../document/host-from-command.ts";
 import { parseShellLoop } from "../document/shell-loops.ts";
 
 export interface MissingResponse extends CommandTarget {

@@ -1,7 +1,7 @@
 /** Reads running servers from `kubectl get pods`, `docker ps` and `systemctl status`. */
 
 import { sidFromName } from "../../../logs/identity/id-from-name.ts";
-import type { Document } from "../document/document.ts";
+import type { Document } from "../document/pasted-text.ts";
 import { areDeploymentsZeroBased } from "../document/workload-names.ts";
 import { type PodRow, parsePodRow } from "../kubernetes/pod-rows.ts";
 import { parseRunningContainer } from "../processes/process-list.ts";

@@ -1,5 +1,5 @@
 import type { Rule } from "../../engine/rule.ts";
-import { Document } from "../../evidence/document/document.ts";
+import { Document } from "../../evidence/document/pasted-text.ts";
 import { bypassesSidecar, readSidecars } from "../../evidence/kubernetes/sidecars.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";

@@ -4,7 +4,7 @@ import { findHostAddressBindings } from "../../analysis/container-addresses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import { peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
+import { peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/servers-and-ports-by-host.ts";
 import { type FindingOf, peersOf } from "../../model/finding-helpers.ts";
 import { isRemoteHost } from "../../parse/local-addresses.ts";
 import { ipOf } from "../../parse/socket-address.ts";

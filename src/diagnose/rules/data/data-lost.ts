@@ -6,7 +6,7 @@ import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
 import { ensembleKeyOf } from "../../facts/ensemble-groups.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
-import { differInEnsemble } from "../../parse/ensemble-names.ts";
+import { differInEnsemble } from "../../parse/group-files-by-name.ts";
 
 export const dataLostRule: Rule<"data-lost"> = {
   kind: "data-lost",

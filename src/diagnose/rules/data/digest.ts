@@ -1,6 +1,6 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { isSameServer } from "../../analysis/cause-conditions.ts";
+import { isSameServer } from "../../analysis/cause-effect-predicates.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";

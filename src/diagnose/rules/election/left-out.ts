@@ -1,4 +1,4 @@
-import { isLeftOut } from "../../analysis/cause-conditions.ts";
+import { isLeftOut } from "../../analysis/cause-effect-predicates.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";

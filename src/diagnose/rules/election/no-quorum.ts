@@ -2,9 +2,9 @@ import {
   isBlockedByRefusedReconfig,
   isReportedWithElection,
   listenAtOtherAddress,
-} from "../../analysis/cause-conditions.ts";
+} from "../../analysis/cause-effect-predicates.ts";
+import { hasLostVoteThread } from "../../analysis/causes-shared-by-rules.ts";
 import { firewallHints } from "../../analysis/failed-connections.ts";
-import { hasLostVoteThread } from "../../analysis/shared-causes.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";

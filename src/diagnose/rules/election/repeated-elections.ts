@@ -1,7 +1,7 @@
 import type { ElectionSummary } from "../../../logs/model/election-summary.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { sharesServer } from "../../analysis/shared-causes.ts";
+import { sharesServer } from "../../analysis/causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { isLoss, isReelection } from "../../facts/reelections.ts";

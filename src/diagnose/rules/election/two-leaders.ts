@@ -1,5 +1,5 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
-import { hasSecondMemberList } from "../../analysis/cause-conditions.ts";
+import { hasSecondMemberList } from "../../analysis/cause-effect-predicates.ts";
 import {
   findingFromResponses,
   respondingSids,

@@ -1,4 +1,4 @@
-import { hasOtherAddress } from "../../analysis/cause-conditions.ts";
+import { hasOtherAddress } from "../../analysis/cause-effect-predicates.ts";
 import { classifyPacketLengths } from "../../analysis/handshakes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";

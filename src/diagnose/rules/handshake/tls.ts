@@ -1,8 +1,8 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
+import { sharesServer } from "../../analysis/causes-shared-by-rules.ts";
 import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../../analysis/certificates.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
-import { sharesServer } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";

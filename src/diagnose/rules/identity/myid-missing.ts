@@ -1,4 +1,4 @@
-import { isSameServer } from "../../analysis/cause-conditions.ts";
+import { isSameServer } from "../../analysis/cause-effect-predicates.ts";
 import { checkMyids } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";

@@ -1,6 +1,6 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { hasSecondMemberList, listenAtOtherAddress } from "../../analysis/cause-conditions.ts";
+import { hasSecondMemberList, listenAtOtherAddress } from "../../analysis/cause-effect-predicates.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import {

@@ -1,6 +1,6 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { hasOtherAddress } from "../../analysis/cause-conditions.ts";
+import { hasOtherAddress } from "../../analysis/cause-effect-predicates.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import { lookingDurationMs } from "../../evidence/server-log/looking-period.ts";

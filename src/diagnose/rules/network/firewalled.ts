@@ -4,8 +4,14 @@ import type { Rule } from "../../engine/rule.ts";
 import type { Firewall } from "../../evidence/hosts/firewalls.ts";
 import type { Unreachable } from "../../evidence/server-log/server-log.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import { isHostServing, isOneHost, peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import { closingResponses } from "../../facts/leadership.ts";
+import {
+  isHostServing,
+  isOneHost,
+  peerPorts,
+  serversOnHost,
+  unidentifiedHosts,
+} from "../../facts/servers-and-ports-by-host.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, peersOf } from "../../model/finding-helpers.ts";
 

@@ -6,8 +6,8 @@ import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/looki
 import type { ServerLog, Unreachable } from "../../evidence/server-log/server-log.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";
 import { type Facts, findingFromFiles, findingFromLogs, graceMs, hasNoServerEvidence } from "../../facts/facts.ts";
-import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
+import { isHostServing, serversOnHost } from "../../facts/servers-and-ports-by-host.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 import { isKnownSid, unknownSid } from "../../model/server-id.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";

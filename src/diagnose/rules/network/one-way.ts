@@ -3,8 +3,8 @@ import {
   isReportedWithElection,
   isSilentAcrossPartition,
   listenAtOtherAddress,
-} from "../../analysis/cause-conditions.ts";
-import { hasLostVoteThread, sharesServer } from "../../analysis/shared-causes.ts";
+} from "../../analysis/cause-effect-predicates.ts";
+import { hasLostVoteThread, sharesServer } from "../../analysis/causes-shared-by-rules.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";

@@ -1,7 +1,7 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
+import { isHostServing, serversOnHost } from "../../facts/servers-and-ports-by-host.ts";
 import { type FindingOf, peersOf } from "../../model/finding-helpers.ts";
 import { resolvedIpv4Address } from "../../parse/socket-address.ts";
 

@@ -1,5 +1,5 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { hasOtherAddress, isNotCalledBack, listenAtOtherAddress } from "../../analysis/cause-conditions.ts";
+import { hasOtherAddress, isNotCalledBack, listenAtOtherAddress } from "../../analysis/cause-effect-predicates.ts";
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";

@@ -1,6 +1,6 @@
-import { isSameServer } from "../../analysis/cause-conditions.ts";
+import { isSameServer } from "../../analysis/cause-effect-predicates.ts";
+import { sharesServer } from "../../analysis/causes-shared-by-rules.ts";
 import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
-import { sharesServer } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";
 import type { Finding } from "../../model/finding.ts";

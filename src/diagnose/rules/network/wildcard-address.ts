@@ -1,6 +1,6 @@
-import { hasOtherAddress, isNotCalledBack, isSameServer } from "../../analysis/cause-conditions.ts";
+import { hasOtherAddress, isNotCalledBack, isSameServer } from "../../analysis/cause-effect-predicates.ts";
+import { hasLostVoteThread } from "../../analysis/causes-shared-by-rules.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
-import { hasLostVoteThread } from "../../analysis/shared-causes.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";

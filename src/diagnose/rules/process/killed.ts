@@ -1,6 +1,6 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { isBlockedByRefusedReconfig } from "../../analysis/cause-conditions.ts";
+import { isBlockedByRefusedReconfig } from "../../analysis/cause-effect-predicates.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { workloadOf } from "../../evidence/document/workload-names.ts";
 import type { SystemKill } from "../../evidence/processes/system-kills.ts";

@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import { isHostServing, isOneHost, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
+import { isHostServing, isOneHost, serversOnHost, unidentifiedHosts } from "../../facts/servers-and-ports-by-host.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 export const notRunningRule: Rule<"not-running"> = {

@@ -2,7 +2,7 @@ import { sortUnique } from "../../../trace/cluster/sids.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
-import { serversOnHost } from "../../facts/hosts.ts";
+import { serversOnHost } from "../../facts/servers-and-ports-by-host.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";
 
 export const pausedRule: Rule<"paused"> = {

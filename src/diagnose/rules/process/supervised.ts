@@ -1,5 +1,5 @@
 import type { Rule } from "../../engine/rule.ts";
-import type { LineContext } from "../../evidence/document/document.ts";
+import type { LineContext } from "../../evidence/document/pasted-text.ts";
 import type { SupervisorReport } from "../../evidence/processes/supervisor-logs.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding-helpers.ts";

@@ -1,6 +1,6 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { hasOtherAddress, isSilentAcrossPartition, leaderGaveUp } from "../../analysis/cause-conditions.ts";
+import { hasOtherAddress, isSilentAcrossPartition, leaderGaveUp } from "../../analysis/cause-effect-predicates.ts";
 import { commonLeaderOf } from "../../analysis/leader-losses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findOwnServerLine, isOwnWildcard } from "../../evidence/config/zoo-cfg.ts";
@@ -9,8 +9,8 @@ import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";
 import type { ZxidTracker } from "../../evidence/server-log/zxid-tracker.ts";
 import { type Facts, findingFromLogs, partitionWindowMs, singleOccurrence } from "../../facts/facts.ts";
-import { serversListedOnHost, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
+import { serversListedOnHost, serversOnHost } from "../../facts/servers-and-ports-by-host.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, includesAll, sidsAndLeader } from "../../model/finding-helpers.ts";
 import type { FollowCause } from "../../model/findings/replication.ts";

@@ -1,6 +1,6 @@
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import { leaderLossCauses } from "../../analysis/shared-causes.ts";
+import { leaderLossCauses } from "../../analysis/causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log.ts";

@@ -1,5 +1,5 @@
+import { leaderLossCauses } from "../../analysis/causes-shared-by-rules.ts";
 import { findLeaderLosses } from "../../analysis/leader-losses.ts";
-import { leaderLossCauses } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";
 import { sidsAndLeader } from "../../model/finding-helpers.ts";

@@ -1,5 +1,5 @@
 import { sortUnique } from "../../../trace/cluster/sids.ts";
-import { leaderGaveUp } from "../../analysis/cause-conditions.ts";
+import { leaderGaveUp } from "../../analysis/cause-effect-predicates.ts";
 import { quorumSize } from "../../analysis/leader-losses.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";

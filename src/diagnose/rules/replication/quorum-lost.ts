@@ -1,6 +1,6 @@
-import { isSoonAfter, occurredOnce } from "../../analysis/cause-conditions.ts";
+import { isSoonAfter, occurredOnce } from "../../analysis/cause-effect-predicates.ts";
+import { isPartOfRepeatedElections } from "../../analysis/causes-shared-by-rules.ts";
 import { findLeaderLosses } from "../../analysis/leader-losses.ts";
-import { isPartOfRepeatedElections } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";
 import { includesAll } from "../../model/finding-helpers.ts";

@@ -1,4 +1,4 @@
-import { findMisreadLines } from "../../analysis/misread-lines.ts";
+import { findMisreadLines } from "../../analysis/misparsed-config-lines.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/analysis-cache.ts";
 

@@ -1,10 +1,10 @@
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/id-from-name.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Collision } from "../../analysis/cause-conditions.ts";
+import type { Collision } from "../../analysis/cause-effect-predicates.ts";
+import { sharesServer } from "../../analysis/causes-shared-by-rules.ts";
 import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/container-addresses.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import { sharesServer } from "../../analysis/shared-causes.ts";
 import { containerSetup, findTwinsInOneLog } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-setup.ts";

@@ -1,6 +1,6 @@
 import { looksLikeEnsemble } from "../../../deployment/compose-network.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
-import { isSameServer } from "../../analysis/cause-conditions.ts";
+import { isSameServer } from "../../analysis/cause-effect-predicates.ts";
 import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConnectString } from "../../evidence/clients/connect-strings.ts";

@@ -1,4 +1,4 @@
-import { findServersReportedAbsent } from "../../analysis/absent-servers.ts";
+import { findServersReportedAbsent } from "../../analysis/servers-reported-absent.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../../facts/facts.ts";
 import { lastLogs } from "../../facts/leadership.ts";

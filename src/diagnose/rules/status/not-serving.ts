@@ -6,7 +6,7 @@ import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-log-excerpt.ts";
 import type { StatusResponse } from "../../evidence/status/status-response.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
-import { electionPorts, serversOnHost } from "../../facts/hosts.ts";
+import { electionPorts, serversOnHost } from "../../facts/servers-and-ports-by-host.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, includesAll } from "../../model/finding-helpers.ts";
 

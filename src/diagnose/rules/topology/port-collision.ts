@@ -1,5 +1,5 @@
 import { groupBy } from "../../../trace/view/group-by.ts";
-import type { Collision } from "../../analysis/cause-conditions.ts";
+import type { Collision } from "../../analysis/cause-effect-predicates.ts";
 import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";

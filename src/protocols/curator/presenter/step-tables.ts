@@ -1,5 +1,5 @@
 import type { Language } from "../../../locales/languages.ts";
-import type { Block, Cell } from "../../../render/blocks.ts";
+import type { Block, Cell } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import type { Section } from "../../api/presenter.ts";
 import {

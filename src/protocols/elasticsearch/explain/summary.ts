@@ -1,5 +1,5 @@
-import { measureTimeWithoutService } from "../../../compare/service-times.ts";
 import type { Summary } from "../../../compare/summary.ts";
+import { measureTimeWithoutService } from "../../../compare/time-without-service.ts";
 import { listZenEvents, type ZenTrace } from "./collect-facts.ts";
 import { minimumMasterNodesOf } from "./explain.ts";
 

@@ -1,6 +1,6 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell, CellLine } from "../../../render/blocks.ts";
+import type { Block, Cell, CellLine } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { Range } from "../../../trace/view/trace-view.ts";

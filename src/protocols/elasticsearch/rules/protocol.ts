@@ -1,10 +1,10 @@
 import type { Protocol } from "../../../simulation/actors/protocol.ts";
 import type { ZenEvent } from "./events.ts";
+import { step } from "./handle-input.ts";
 import type { ZenMessage } from "./messages.ts";
 import type { ZenOptions } from "./options.ts";
 import { outcome, quietMs, status } from "./outcome.ts";
 import { crash, createInitialNodes, type Node } from "./state.ts";
-import { step } from "./step.ts";
 
 /**
  * Zen discovery, the master election of Elasticsearch 5.0 to 6.8 (org.elasticsearch.discovery.zen). Comments use the

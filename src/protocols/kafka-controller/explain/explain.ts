@@ -8,11 +8,11 @@ import type { Part, ProtocolExplanation, Statement } from "../../api/presenter.t
 import { controllerPath } from "../rules/model/znodes.ts";
 import type { KafkaFact, ReplicaState } from "./facts.ts";
 import { sumOf } from "./group-partitions.ts";
+import { termFacts } from "./missing-or-stale-controller.ts";
 import { inSyncFacts, leaderSelectionFacts } from "./partition-facts.ts";
 import { raceFacts } from "./race-facts.ts";
 import { dropRepeatedRpcFacts, rpcFacts } from "./rpc-facts.ts";
 import { leaderChanges } from "./surviving-records.ts";
-import { termFacts } from "./term-facts.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 import { writeFacts } from "./write-facts.ts";
 

@@ -2,8 +2,8 @@
 
 import { boardMessagesOf } from "../../../locales/index.ts";
 import type { Language } from "../../../locales/languages.ts";
-import type { Block } from "../../../render/blocks.ts";
 import type { Board, BoardCell, BoardRow } from "../../../render/board/board.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { type Segment, viewOf } from "../../../trace/view/trace-view.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Language } from "../../../locales/languages.ts";
-import type { Block, Cell } from "../../../render/blocks.ts";
+import type { Block, Cell } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";

@@ -1,4 +1,4 @@
-import type { ServiceRequirements } from "../../../compare/service-times.ts";
+import type { ServiceRequirements } from "../../../compare/time-without-service.ts";
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { RaftTrace } from "./analyze-run.ts";
 

@@ -1,8 +1,8 @@
-import { measureTimeWithoutService } from "../../../compare/service-times.ts";
 import type { Summary } from "../../../compare/summary.ts";
+import { measureTimeWithoutService } from "../../../compare/time-without-service.ts";
 import type { RaftTrace } from "./analyze-run.ts";
 import { availabilityRequirementsOf } from "./availability.ts";
-import { writeOutcomeOf } from "./writes.ts";
+import { writeOutcomeOf } from "./uncommitted-writes.ts";
 
 /** Summarizes a trace for `compare`. */
 export function summarize(trace: RaftTrace): Summary {

@@ -1,6 +1,6 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell, CellLine, Table } from "../../../render/blocks.ts";
+import type { Block, Cell, CellLine, Table } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import type { Occurrence } from "../../../trace/view/event-position.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";

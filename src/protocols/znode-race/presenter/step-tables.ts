@@ -1,6 +1,6 @@
 import type { Language } from "../../../locales/languages.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell } from "../../../render/blocks.ts";
+import type { Block, Cell } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import type { Section } from "../../api/presenter.ts";
 import { partitionsOf, type RaceTrace, type Tally, type TracedRaceEvent, tallyOf } from "../explain/facts.ts";

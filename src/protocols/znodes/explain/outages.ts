@@ -1,4 +1,4 @@
-import { measureTimeWithoutService } from "../../../compare/service-times.ts";
+import { measureTimeWithoutService } from "../../../compare/time-without-service.ts";
 import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 
 /**

@@ -1,11 +1,11 @@
 /** Converts the accepted shorthand forms of a scenario to the form that the schema defines. */
 
 import type { Path } from "../../../errors/field-path.ts";
-import { isMapping } from "../../../parsers/plain-data.ts";
-import type { Description } from "../../model/description.ts";
+import { isMapping } from "../../../parsers/object-guards.ts";
+import { mergeNotices } from "../../model/import-notice.ts";
 import { hasTooManySteps } from "../../model/limits.ts";
-import { mergeNotices } from "../../model/notice.ts";
 import { findEquivalentRelease } from "../../model/release.ts";
+import type { Description } from "../../model/unvalidated-scenario.ts";
 import { parseCellValue } from "../../values/field-names.ts";
 import { convertUnits } from "../../values/units.ts";
 import { translateChineseFields } from "./chinese-fields.ts";

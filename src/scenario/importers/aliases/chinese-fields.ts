@@ -3,8 +3,8 @@
  * elsewhere, by `matchColumnName`.
  */
 
-import { isMapping } from "../../../parsers/plain-data.ts";
-import type { Description } from "../../model/description.ts";
+import { isMapping } from "../../../parsers/object-guards.ts";
+import type { Description } from "../../model/unvalidated-scenario.ts";
 
 type Data = Readonly<Record<string, unknown>>;
 

@@ -3,8 +3,8 @@
  * and its fields may have aliases such as `myid`.
  */
 import type { Path } from "../../../errors/field-path.ts";
-import { isMapping } from "../../../parsers/plain-data.ts";
-import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/notice.ts";
+import { isMapping } from "../../../parsers/object-guards.ts";
+import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/import-notice.ts";
 import { findLetteredServers } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
 import { ignoredColumnPattern, matchColumnName, parseCellValue } from "../../values/field-names.ts";

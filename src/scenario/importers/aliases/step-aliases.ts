@@ -1,6 +1,6 @@
 /** Converts steps that are written in the syntax of the command-line flags. */
 
-import { isMapping } from "../../../parsers/plain-data.ts";
+import { isMapping } from "../../../parsers/object-guards.ts";
 import { parseStepFlag, type StepFlag, stepFlags } from "../../flags/parse-flags.ts";
 
 /**

@@ -10,12 +10,12 @@ import {
 import { findKubernetesServers, hasKnownId } from "../../../deployment/kubernetes-servers.ts";
 import { pathToLocation } from "../../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
-import { fieldsOf } from "../../../parsers/plain-data.ts";
+import { fieldsOf } from "../../../parsers/object-guards.ts";
 import type { Property } from "../../../parsers/properties.ts";
 import { readYaml } from "../../../parsers/yaml.ts";
 import { positionAt } from "../../../text/lines.ts";
-import type { Description, PodOrder } from "../../model/description.ts";
-import { mergeNotices } from "../../model/notice.ts";
+import { mergeNotices } from "../../model/import-notice.ts";
+import type { Description, PodOrder } from "../../model/unvalidated-scenario.ts";
 import { applyPodOrder, podOrderOf } from "../../values/pod-start-order.ts";
 import {
   type ConfiguredContainer,

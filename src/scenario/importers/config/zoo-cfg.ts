@@ -9,8 +9,8 @@ import { formatPath, type Path } from "../../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../../errors/input-error.ts";
 import { escapeControlCharacters, quote, summarizeSids } from "../../../errors/quote-value.ts";
 import { type Property, readProperties } from "../../../parsers/properties.ts";
-import type { Description } from "../../model/description.ts";
 import { maxSid } from "../../model/limits.ts";
+import type { Description } from "../../model/unvalidated-scenario.ts";
 
 type ServerField = "sid" | "role" | "group" | "weight";
 type ServerData = { sid: number; role?: string; group?: number; weight?: number | string };

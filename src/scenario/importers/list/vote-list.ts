@@ -2,8 +2,8 @@
 import { InputError } from "../../../errors/input-error.ts";
 import { rowFromCells } from "../../../parsers/table-rows.ts";
 import { positionAt } from "../../../text/lines.ts";
-import type { Description } from "../../model/description.ts";
 import { findLetteredServers } from "../../model/server-names.ts";
+import type { Description } from "../../model/unvalidated-scenario.ts";
 import {
   detectTupleOrder,
   headingPattern,
@@ -14,7 +14,7 @@ import {
   votePattern,
 } from "../../values/vote-tuples.ts";
 import { tableToDescription } from "../table/rows-to-servers.ts";
-import { countWordsToDigits, hasSignificantWords } from "./significant-words.ts";
+import { countWordsToDigits, hasSignificantWords } from "./election-keywords.ts";
 
 /** Maximum length of a vote list, in characters. The examples in articles are much shorter. */
 export const maxLength = 10_000;

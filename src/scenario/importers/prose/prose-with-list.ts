@@ -4,17 +4,16 @@
 
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
-import { isMapping } from "../../../parsers/plain-data.ts";
+import { isMapping } from "../../../parsers/object-guards.ts";
 import { positionAt } from "../../../text/lines.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
 import type { StepFlag } from "../../flags/parse-flags.ts";
 import { flagsToArgv } from "../../flags/to-argv.ts";
 import { unknownZxid } from "../../model/defaults.ts";
-import type { Description } from "../../model/description.ts";
-import { findNotice, mergeNotices } from "../../model/notice.ts";
+import { findNotice, mergeNotices } from "../../model/import-notice.ts";
+import type { Description } from "../../model/unvalidated-scenario.ts";
 import { parseTupleHeading, votePattern } from "../../values/vote-tuples.ts";
-import { collectFacts, factsToFlags, type KnownServers, maxProseServers } from "./facts-to-flags.ts";
-import type { Fact } from "./sentence/facts.ts";
+import type { Fact } from "./sentence/statement-types.ts";
 import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
 import { dropOutcomes } from "./skip-stated-results.ts";
 import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./split-prose-from-list.ts";
@@ -27,6 +26,7 @@ import {
   splitAtBoundaries,
   type TextFragment,
 } from "./split-sentences.ts";
+import { collectFacts, factsToFlags, type KnownServers, maxProseServers } from "./statements-to-flags.ts";
 
 /** Matches input that is a YAML or JSON scenario rather than prose. */
 const scenarioSyntax = /^[^\S\n]*(?:- )?["']?(?:servers|steps|服务器|步骤)["']?[^\S\n]*[:=：]|^[^\S\n]*[{[]\s*["{\w]/m;

@@ -5,9 +5,8 @@ import { quote } from "../../../errors/quote-value.ts";
 import { positionAt } from "../../../text/lines.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
 import { flagsToArgv } from "../../flags/to-argv.ts";
-import type { Description } from "../../model/description.ts";
-import { mergeNotices } from "../../model/notice.ts";
-import { collectFacts, factsToFlags } from "./facts-to-flags.ts";
+import { mergeNotices } from "../../model/import-notice.ts";
+import type { Description } from "../../model/unvalidated-scenario.ts";
 import { findUnaccounted, notUnderstood } from "./sentence-errors.ts";
 import { dropOutcomes } from "./skip-stated-results.ts";
 import {
@@ -17,6 +16,7 @@ import {
   readSentence,
   splitAtBoundaries,
 } from "./split-sentences.ts";
+import { collectFacts, factsToFlags } from "./statements-to-flags.ts";
 
 /**
  * Reads a text that consists only of sentences.

@@ -2,7 +2,7 @@
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import { positionAt } from "../../../text/lines.ts";
-import type { Fact } from "./sentence/facts.ts";
+import type { Fact } from "./sentence/statement-types.ts";
 import type { Sentence, TextFragment } from "./split-sentences.ts";
 
 /**

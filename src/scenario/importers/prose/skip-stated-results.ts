@@ -3,8 +3,8 @@
  * The results that such a text states are dropped, because the simulation computes them.
  */
 
-import type { Fact } from "./sentence/facts.ts";
 import type { ParsedSentence } from "./sentence/parse-sentence.ts";
+import type { Fact } from "./sentence/statement-types.ts";
 
 interface WithParseResult {
   readonly parsed: ParsedSentence;

@@ -8,8 +8,8 @@ import { sidFromName } from "../../model/server-names.ts";
 import { parseStatusWords } from "../../model/server-states.ts";
 import { matchColumnName } from "../../values/field-names.ts";
 import { votePattern } from "../../values/vote-tuples.ts";
-import type { Fact } from "./sentence/facts.ts";
 import { parseServerReference } from "./sentence/parse-server-reference.ts";
+import type { Fact } from "./sentence/statement-types.ts";
 import { tokenize } from "./sentence/tokenize.ts";
 import {
   boundaryPatterns,

@@ -1,8 +1,8 @@
 /** Splits a text into sentences and parses each one. */
 
 import { isGeneralStatement } from "./detect-general-sentences.ts";
-import type { Fact } from "./sentence/facts.ts";
 import { type ParsedSentence, parseSentence } from "./sentence/parse-sentence.ts";
+import type { Fact } from "./sentence/statement-types.ts";
 import { tokenize } from "./sentence/tokenize.ts";
 import { toSimplifiedChinese } from "./to-simplified-chinese.ts";
 

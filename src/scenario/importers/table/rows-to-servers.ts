@@ -7,10 +7,10 @@ import type { LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import type { Cell, Row } from "../../../parsers/table-rows.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
-import type { Description } from "../../model/description.ts";
-import { renamedServerNotices, unreadFieldNotices } from "../../model/notice.ts";
+import { renamedServerNotices, unreadFieldNotices } from "../../model/import-notice.ts";
 import { findLetteredServers, type NamedServer, sidFromName } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
+import type { Description } from "../../model/unvalidated-scenario.ts";
 import {
   type Column,
   columnFields,

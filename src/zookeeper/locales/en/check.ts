@@ -1,6 +1,6 @@
 import { anyServer, list, plural, servers } from "../../../locales/en/grammar.ts";
 import { formatThousands } from "../../../locales/shared/numbers.ts";
-import type { CheckBounds, PropertyName } from "../../check/report.ts";
+import type { CheckBounds, PropertyName } from "../../check/result-types.ts";
 
 const count = (n: number, noun: string) => `${formatThousands(n)} ${noun}${n === 1 ? "" : "s"}`;
 

@@ -1,6 +1,6 @@
 import { capitalize, list, pluralForm, servers } from "../../../locales/en/grammar.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
-import type { NoChange } from "../../what-if/facts.ts";
+import type { NoChange } from "../../what-if/result-types.ts";
 
 /** One change to a scenario, with its values formatted for display. */
 export interface ChangeText {

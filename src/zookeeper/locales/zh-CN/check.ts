@@ -1,6 +1,6 @@
 import { formatThousands } from "../../../locales/shared/numbers.ts";
 import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { CheckBounds } from "../../check/report.ts";
+import type { CheckBounds } from "../../check/result-types.ts";
 import type { CheckMessages } from "../en/check.ts";
 
 function describeDelays({ wait, slow }: CheckBounds): string {

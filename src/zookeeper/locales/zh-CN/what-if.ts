@@ -1,5 +1,5 @@
 import { padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { NoChange } from "../../what-if/facts.ts";
+import type { NoChange } from "../../what-if/result-types.ts";
 import type { ActionText, ChangeText, PlaceText, WhatIfMessages } from "../en/what-if.ts";
 
 const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `S${leader} 是 Leader`);

@@ -9,7 +9,6 @@ import type { Notification } from "../../election/notification.ts";
 import { reportRules } from "../../election/release-rules.ts";
 import { newServer, proposalNotification, type ServerConfig, type ServerState } from "../../election/server-state.ts";
 import { compareVotes, sameVote } from "../../election/vote.ts";
-import { AnsweredVotes } from "./answered-votes.ts";
 import type { Act } from "./divergence.ts";
 import { ExpectedVotes } from "./expected-votes.ts";
 import { findLeaveReason } from "./leave-reason.ts";
@@ -19,6 +18,7 @@ import { PhaseReporter } from "./phase-reporter.ts";
 import type { Ballot, ReplayContext } from "./replay-context.ts";
 import { countOvertaking, endsFinalizeWait } from "./requeued-notification.ts";
 import { ServerReporter } from "./server-reporter.ts";
+import { AnsweredVotes } from "./votes-before-election.ts";
 
 type LoggedNotification = Extract<Entry, { kind: "notification" }>;
 

@@ -11,7 +11,6 @@ import { sourceTourNames } from "../content/source-tour.ts";
 import { extractCandidateNames } from "../content/terms.ts";
 import { buildRulesData, listRuleNames } from "../glossary/rules-page.ts";
 import { listGlossaryEntries, listTermNames } from "../glossary/terms.ts";
-import { type FaqEntry, faqAnswers } from "./answers.ts";
 import { findClosestFaqEntry, findFaqEntry, findQuorumFaqEntry, findSubjectTerms } from "./matching.ts";
 import { answerSystemQuestion, findOtherSystems, isAboutUncoveredSystem } from "./other-systems.ts";
 import {
@@ -22,6 +21,7 @@ import {
   markAsClosestMatch,
   prependQuorumAnswers,
 } from "./pages.ts";
+import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
 import { parseQuorumQuestion } from "./quorum-questions.ts";
 import { appendRelatedEntries } from "./related-entries.ts";
 import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";

@@ -5,7 +5,7 @@
 import { en, type FaqMessages } from "../../locales/en/faq.ts";
 import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
 import type { TermId } from "../content/terms.ts";
-import { type FaqEntry, faqAnswers } from "./answers.ts";
+import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
 import { isNumeral } from "./quorum-questions.ts";
 import type { Token } from "./tokenize.ts";
 

@@ -4,7 +4,7 @@
  */
 import type { FaqMessages } from "../../locales/en/faq.ts";
 import type { TermId } from "../content/terms.ts";
-import type { FaqEntry, QuestionId } from "./answers.ts";
+import type { FaqEntry, QuestionId } from "./question-patterns.ts";
 import { buildDictionary, type DictionaryEntry, tokenize } from "./tokenize.ts";
 
 export interface OtherSystem {

@@ -1,6 +1,6 @@
 /** The output of `zk-elect rules TERM`, as blocks for display and as data for JSON. */
 import { type Language, languages } from "../../../locales/languages.ts";
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import type { QuorumCounts } from "../../locales/en/quorum-answers.ts";
 import {
   glossaryMessagesOf,
@@ -14,7 +14,7 @@ import { listMyths, type MythEntry, renderMyths } from "../glossary/myths.ts";
 import { buildRulesData, findRulesForTerm, type RulesData, renderTermRules } from "../glossary/rules-page.ts";
 import { renderTourStop } from "../glossary/source-tour.ts";
 import { type Entry, findTermsByName, getGlossaryEntry, renderGlossaryEntry } from "../glossary/terms.ts";
-import type { FaqEntry } from "./answers.ts";
+import type { FaqEntry } from "./question-patterns.ts";
 
 export interface FaqPage {
   readonly blocks: readonly Block[];

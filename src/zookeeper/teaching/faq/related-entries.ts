@@ -1,10 +1,10 @@
 /** Lists further FAQ entries below an answer, because the best match for a question may be the wrong one. */
 import type { Language } from "../../../locales/languages.ts";
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import { rulesMessagesOf } from "../../locales/messages.ts";
-import type { FaqEntry } from "./answers.ts";
 import { rankFaqEntries } from "./matching.ts";
 import { buildPageForEntry, type FaqPage, type RelatedEntry } from "./pages.ts";
+import type { FaqEntry } from "./question-patterns.ts";
 import type { Token } from "./tokenize.ts";
 
 const maxRelated = 2;

@@ -1,5 +1,5 @@
 import { formatServerRanges } from "../../../locales/shared/lists.ts";
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import { findExecutedBranches, type JavaBranch, javaBranches } from "../../explain/java-branches.ts";
 import type { Explanation } from "../../facts/explanation.ts";
 import type { SourceTourMessages } from "../../locales/en/source-tour.ts";

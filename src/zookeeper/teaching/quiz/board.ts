@@ -1,14 +1,14 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { TraceView } from "../../../trace/view/trace-view.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
+import { buildChapters, type Frame, votesIn } from "../../views/board/build-rows.ts";
 import { splitFirstRounds } from "../../views/board/collapse-rows.ts";
 import { describeExampleVote, describeSpecialCells } from "../../views/board/header.ts";
 import { createHeaderJoiner, selectStep } from "../../views/board/index.ts";
-import { buildChapters, type Frame, votesIn } from "../../views/board/row-types.ts";
-import { buildBoard } from "../../views/board/rows.ts";
+import { buildBoard } from "../../views/board/render-rows.ts";
 import { type BoardNotation, chooseBoardNotation, needsEpochs } from "../../views/common/notation.ts";
 import type { Question } from "../questions/question.ts";
 

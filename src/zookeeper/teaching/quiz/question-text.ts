@@ -1,6 +1,6 @@
 /** Renders quiz questions in the user's language. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";

@@ -1,6 +1,6 @@
 /** Renders quiz questions and answers: one at a time, as a sheet with an answer key, or as marked answers. */
 import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import type { QuizMessages } from "../../locales/en/quiz.ts";
 import type { RenderedChoice, RenderedQuestion } from "./question-text.ts";
 

@@ -1,7 +1,7 @@
 import type { KnownVote } from "../../../render/animation/animation.ts";
 import type { Vote } from "../../../trace/format/events.ts";
+import type { Frame } from "../board/build-rows.ts";
 import { type CellState, isSameCellState } from "../board/cell-state.ts";
-import type { Frame } from "../board/row-types.ts";
 import { formatBoardVote } from "../common/notation.ts";
 import type { SceneContext } from "./scene.ts";
 

@@ -9,15 +9,15 @@ import { isBetterVote, sameVote } from "../../../trace/cluster/vote-order.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { findWait } from "../../statements/election-results.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
+import type { Frame, VoteChange } from "../board/build-rows.ts";
 import type { CellState } from "../board/cell-state.ts";
-import type { Frame, VoteChange } from "../board/row-types.ts";
 import { decidingRuleOf } from "../board/vote-change-reasons.ts";
 import { formatBoardVote, formatBoardZxid } from "../common/notation.ts";
-import { isRestartedWait } from "../common/outage-text.ts";
+import { isRestartedWait } from "../common/timeout-settings.ts";
 import { findCountedVotes } from "./counted-votes.ts";
 import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./scene.ts";
 import { sceneSourceCode } from "./scene-source-code.ts";
-import { FlightFinder } from "./vote-flights.ts";
+import { FlightFinder } from "./votes-in-flight.ts";
 
 /**
  * Returns the animation scenes for one row of the election table.

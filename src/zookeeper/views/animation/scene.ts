@@ -6,8 +6,8 @@ import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import type { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import type { AnimationMessages } from "../../locales/en/animation.ts";
 import type { CaptionStatement } from "../../statements/caption-statement.ts";
-import type { Frame } from "../board/row-types.ts";
-import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../board/rows.ts";
+import type { Frame } from "../board/build-rows.ts";
+import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../board/render-rows.ts";
 import { countVotes, type VoteCount } from "../board/vote-counts.ts";
 import { formatBoardZxid } from "../common/notation.ts";
 

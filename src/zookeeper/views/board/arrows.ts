@@ -3,7 +3,7 @@ import type { BoardMessages } from "../../../locales/en/board.ts";
 import type { AdoptedVote, ElectedBy } from "../../../render/board/board.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
-import type { Frame, VoteChange } from "./row-types.ts";
+import type { Frame, VoteChange } from "./build-rows.ts";
 import { decidingRuleOf } from "./vote-change-reasons.ts";
 
 interface Wording {

@@ -1,7 +1,7 @@
 import { foldChapters } from "../../../render/board/collapse-rows.ts";
 import { sortUnique } from "../../../trace/cluster/sids.ts";
+import { type Chapter, type Frame, splitFirstRound } from "./build-rows.ts";
 import { findElectedLeader } from "./elections.ts";
-import { type Chapter, type Frame, splitFirstRound } from "./row-types.ts";
 
 /** Maximum number of rows in the election table, so that it fits on a screen with the text above and below it. */
 export const maxScreenRows = 20;

@@ -1,11 +1,12 @@
 /** The translated messages and the zxid format needed for the text below the election table. */
 
 import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { type BoardNotation, formatBoardZxid } from "../common/notation.ts";
+import type { Chapter } from "./build-rows.ts";
 import { findPassedOverServer } from "./expected-winner.ts";
 import { describeOutcome } from "./header.ts";
 import {
@@ -15,7 +16,6 @@ import {
   findOverlaps,
   findServiceStatements,
 } from "./header-and-footer-facts.ts";
-import type { Chapter } from "./row-types.ts";
 import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
 import { describeWrites } from "./write-notes.ts";
 

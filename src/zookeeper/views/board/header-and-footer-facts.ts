@@ -7,10 +7,10 @@ import type { Outage } from "../../../trace/trackers/outages.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
+import type { Chapter } from "./build-rows.ts";
 import { findElectedLeader, isJoinOnly } from "./elections.ts";
 import { findPassedOverServer, type PassedOver } from "./expected-winner.ts";
 import type { Repetition } from "./repeated-elections.ts";
-import type { Chapter } from "./row-types.ts";
 
 interface Proof {
   /** The trace lines that prove this sentence of the output. Line 1 is the header. */

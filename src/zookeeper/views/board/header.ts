@@ -9,10 +9,10 @@ import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { hexZxid } from "../../../zxid.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/notation.ts";
+import type { Chapter, Frame } from "./build-rows.ts";
 import { findTrigger, type Trigger } from "./election-trigger.ts";
 import { findElectedLeader, isJoinOnly } from "./elections.ts";
 import { findOutcomeStatement } from "./header-and-footer-facts.ts";
-import type { Chapter, Frame } from "./row-types.ts";
 
 interface Context {
   readonly words: BoardMessages;

@@ -1,19 +1,19 @@
 import type { BoardMessages } from "../../../locales/en/board.ts";
-import type { Block } from "../../../render/blocks.ts";
 import { maxSlideRows } from "../../../render/board/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../../render/board/network.ts";
 import { buildBoardHeading } from "../../../render/board-heading.ts";
 import { buildFailedExpectationBlocks } from "../../../render/failed-expectation.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { excerptStep } from "../../../trace/view/step-excerpt.ts";
 import type { ZooKeeperView } from "../../../trace/view/zookeeper-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-writes.ts";
 import { type BoardNotation, chooseBoardNotation } from "../common/notation.ts";
+import { buildChapters, type Chapter, type Frame, votesIn } from "./build-rows.ts";
 import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse-rows.ts";
 import { describeSlideResult, renderFooter, renderVoteReasons } from "./footer.ts";
 import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
-import { buildChapters, type Chapter, type Frame, votesIn } from "./row-types.ts";
-import { buildBoard } from "./rows.ts";
+import { buildBoard } from "./render-rows.ts";
 
 export interface BoardOptions {
   readonly words: BoardMessages;

@@ -3,7 +3,7 @@ import { firstDifference, isBetterVote } from "../../../trace/cluster/vote-order
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { isEpochStart } from "../../../zxid.ts";
-import type { Chapter, VoteChange } from "./row-types.ts";
+import type { Chapter, VoteChange } from "./build-rows.ts";
 
 /**
  * What the zxids in a set of votes represent: real writes, no data at all (zxid 0), or the start of an epoch (counter

@@ -1,7 +1,7 @@
 import type { TableMessages } from "../../../locales/index.ts";
 import { formatServerRanges } from "../../../locales/shared/lists.ts";
-import type { Block } from "../../../render/blocks.ts";
 import { buildHeadingBlock } from "../../../render/headings.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";

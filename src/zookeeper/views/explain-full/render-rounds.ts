@@ -1,4 +1,4 @@
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import { maxOf } from "../../../trace/cluster/min-max.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import { sameVote } from "../../../trace/cluster/vote-order.ts";

@@ -1,4 +1,4 @@
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";

@@ -3,9 +3,9 @@
 import type { StepAction } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { StepStatement } from "../../statements/step-statement.ts";
-import { timeOfDay } from "../board/rows.ts";
+import { timeOfDay } from "../board/render-rows.ts";
 import { formatBoardVote } from "../common/notation.ts";
-import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/outage-text.ts";
+import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/timeout-settings.ts";
 import { formatFieldComparison, type SentenceContext } from "./render-context.ts";
 
 export interface StepItem {

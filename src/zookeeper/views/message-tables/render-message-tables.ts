@@ -1,7 +1,7 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import type { Block } from "../../../render/blocks.ts";
 import { groupByState } from "../../../render/group-by-state.ts";
 import { buildHeadingBlock, buildTitleBlock } from "../../../render/headings.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import { expectedLeader } from "../../../trace/cluster/expected-leader.ts";
@@ -12,8 +12,8 @@ import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from 
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
 import { phaseMessagesOf } from "../../locales/messages.ts";
+import { mergeRows } from "../../rounds/group-into-rounds.ts";
 import type { Round, RoundLog, Row, Section } from "../../rounds/round-log-types.ts";
-import { mergeRows } from "../../rounds/rounds.ts";
 import { chooseSectionNotation, describeNotation } from "../common/notation.ts";
 import { batchNotation, createZabContext } from "../phases/render-context.ts";
 import { renderPhases } from "../phases/render-phases.ts";
@@ -28,7 +28,7 @@ import {
   type RoundContext,
   type SectionContext,
 } from "../rounds/round-tables.ts";
-import { renderSectionOutcome } from "./outcome.ts";
+import { renderSectionOutcome } from "./describe-election-result.ts";
 
 /** The `--rounds`, `--server` and `--phases` options, which select what the round-by-round vote tables show. */
 export interface RoundSelection {

@@ -1,5 +1,5 @@
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell, Table } from "../../../render/blocks.ts";
+import type { Block, Cell, Table } from "../../../render/output-blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { LeaderAttempt } from "../../rounds/leadership-attempts.ts";
 import type { Section } from "../../rounds/round-log-types.ts";
@@ -9,7 +9,7 @@ import { formatRoundZxid } from "../common/notation.ts";
 import { votersAmong } from "../rounds/decisions.ts";
 import { elapsedTimeColumn } from "./discovery.ts";
 import { formatZxidRange, mergeRanges } from "./format-zxids.ts";
-import { buildMemberTable, textCell } from "./member-table.ts";
+import { buildMemberTable, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./render-context.ts";
 
 /**

@@ -1,7 +1,7 @@
-import type { Block, Cell } from "../../../render/blocks.ts";
+import type { Block, Cell } from "../../../render/output-blocks.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/leadership-attempts.ts";
 import { formatRoundZxid } from "../common/notation.ts";
-import { buildMemberTable, type Column, textCell } from "./member-table.ts";
+import { buildMemberTable, type Column, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./render-context.ts";
 
 /**

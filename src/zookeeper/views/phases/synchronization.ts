@@ -1,4 +1,4 @@
-import type { Block, Cell } from "../../../render/blocks.ts";
+import type { Block, Cell } from "../../../render/output-blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sids.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/leadership-attempts.ts";
@@ -6,7 +6,7 @@ import { toValidRanges } from "../../rounds/zxid-set.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 import { elapsedTimeColumn } from "./discovery.ts";
 import { formatRangeLines } from "./format-zxids.ts";
-import { buildMemberTable, type Column, textCell } from "./member-table.ts";
+import { buildMemberTable, type Column, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./render-context.ts";
 import { describeSyncReason } from "./sync-reason.ts";
 

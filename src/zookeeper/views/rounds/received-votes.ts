@@ -1,5 +1,5 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import type { Tone } from "../../../render/blocks.ts";
+import type { Tone } from "../../../render/output-blocks.ts";
 import { sanitize } from "../../../text/sanitize.ts";
 import type { ReceiveEvent, Rule, TallyEvent, Vote } from "../../../trace/format/events.ts";
 import type { ReceivedVote } from "../../rounds/round-log-types.ts";

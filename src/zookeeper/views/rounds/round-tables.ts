@@ -1,6 +1,6 @@
 import type { TableMessages } from "../../../locales/index.ts";
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Cell, CellLine, Table } from "../../../render/blocks.ts";
+import type { Cell, CellLine, Table } from "../../../render/output-blocks.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { TallyEvent, TraceCluster, Vote } from "../../../trace/format/events.ts";

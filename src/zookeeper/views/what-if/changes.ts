@@ -1,6 +1,6 @@
 import { epochOf } from "../../../zxid.ts";
 import type { ChangeText } from "../../locales/en/what-if.ts";
-import type { ChangeFact, StartOrder } from "../../what-if/facts.ts";
+import type { ChangeFact, StartOrder } from "../../what-if/result-types.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { serverCell } from "../../../locales/shared/lists.ts";
-import type { Block, Cell } from "../../../render/blocks.ts";
 import { groupByState } from "../../../render/group-by-state.ts";
+import type { Block, Cell } from "../../../render/output-blocks.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/view/group-by.ts";
 import { condenseThreshold } from "../../../trace/view/large-cluster-threshold.ts";
@@ -8,7 +8,7 @@ import type { FirstDivergence, ServerAction } from "../../explain/first-divergen
 import { finalLeaderOf } from "../../explain/first-divergence.ts";
 import type { Explanation } from "../../facts/explanation.ts";
 import type { ActionText, PlaceText } from "../../locales/en/what-if.ts";
-import type { ExplainedRun, WhatIf } from "../../what-if/facts.ts";
+import type { ExplainedRun, WhatIf } from "../../what-if/result-types.ts";
 import { chooseVoteNotation, formatRoundVote, type RoundNotation } from "../common/notation.ts";
 import { findWinnerSupporters } from "../explain-full/describe-result.ts";
 import { formatComparison } from "../explain-full/render-context.ts";

@@ -1,10 +1,10 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { Explanation, Loss } from "../../facts/explanation.ts";
 import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import type { ChangeText, WhatIfMessages } from "../../locales/en/what-if.ts";
-import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/facts.ts";
+import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/result-types.ts";
 import { chooseVoteNotation, formatRoundVote } from "../common/notation.ts";
 import { describeAnswer, describeLoss } from "../explain-full/describe-result.ts";
 import { describeChange, formatChangedValue } from "./changes.ts";

@@ -1,4 +1,4 @@
-import type { Block } from "../../../../render/blocks.ts";
+import type { Block } from "../../../../render/output-blocks.ts";
 import { viewOf } from "../../../../trace/view/trace-view.ts";
 import type { BoardOptions } from "../../../api/presenter.ts";
 import { renderProtocolBoard } from "../../../board/board.ts";

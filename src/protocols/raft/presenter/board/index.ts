@@ -1,4 +1,4 @@
-import type { Block } from "../../../../render/blocks.ts";
+import type { Block } from "../../../../render/output-blocks.ts";
 import type { ServerStatus } from "../../../../trace/trackers/server-status.ts";
 import { viewOf } from "../../../../trace/view/trace-view.ts";
 import { type BoardOptions, defaultLeaderTitle } from "../../../api/presenter.ts";

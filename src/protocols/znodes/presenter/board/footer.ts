@@ -1,4 +1,4 @@
-import type { Block } from "../../../../render/blocks.ts";
+import type { Block } from "../../../../render/output-blocks.ts";
 import type { Fact, ProtocolExplanation, ShortFactMessages } from "../../../api/presenter.ts";
 
 /**

@@ -1,11 +1,11 @@
 /** Parses the events in a sentence: servers that crash, restart, pause or resume. */
 
-import type { Fact, ServerEventKind } from "./facts.ts";
 import { clauseAround } from "./find-unparsed-words.ts";
 import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
-import { finishSubject, hasUnparsedSubject, isNamed } from "./subject.ts";
+import type { Fact, ServerEventKind } from "./statement-types.ts";
 import type { Token } from "./tokenize.ts";
+import { finishSubject, hasUnparsedSubject, isNamed } from "./track-sentence-subject.ts";
 
 /**
  * Handles a word for an event, such as "crashes" or "restarts", and records which servers it affects. They are the

@@ -3,13 +3,13 @@
  * question.
  */
 
-import type { Fact } from "./facts.ts";
 import { findUnparsedWords, isOpaque, type UnparsedWord } from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
 import { ParserState } from "./parser-state.ts";
-import { findReferenceAtCursor, finishSubject, readServerReference } from "./subject.ts";
+import type { Fact } from "./statement-types.ts";
 import { tokenHandlers } from "./token-handlers.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
+import { findReferenceAtCursor, finishSubject, readServerReference } from "./track-sentence-subject.ts";
 
 export interface ParsedSentence {
   readonly facts: readonly Fact[];

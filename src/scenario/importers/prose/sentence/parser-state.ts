@@ -1,7 +1,7 @@
 /** The state of the sentence parser, which all token handlers read and update. */
 
-import type { Fact, FactPosition } from "./facts.ts";
 import type { ServerReference } from "./parse-server-reference.ts";
+import type { Fact, FactPosition } from "./statement-types.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
 
 export const actionFacts: ReadonlySet<Fact["says"]> = new Set(["event", "start", "absent", "split", "heal"]);

@@ -3,7 +3,7 @@
 import { clauseAround } from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
-import { setSubjectByRole } from "./subject.ts";
+import { setSubjectByRole } from "./track-sentence-subject.ts";
 
 /** Handles the word "leader": either a statement (`S3 is the leader`) or a new subject (`the leader crashes`). */
 export function readLeader(state: ParserState): void {

@@ -2,13 +2,13 @@
 
 import { readEvent, readLoss, readStillUp } from "./events.ts";
 import { clauseAround } from "./find-unparsed-words.ts";
+import { markLastStart, readStart, readStartOrder } from "./parse-start-order.ts";
+import { readBareNumber, readFieldValue } from "./parse-zxids-and-epochs.ts";
 import type { ParserState } from "./parser-state.ts";
 import { readDisconnection, readPartition } from "./partitions.ts";
 import { readElected, readFollower, readLeader, readObserver } from "./roles.ts";
-import { markLastStart, readStart, readStartOrder } from "./starts.ts";
-import { finishSubject, hasUnknownPredicate, isSpecific, setSubjectByRole } from "./subject.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
-import { readBareNumber, readFieldValue } from "./values.ts";
+import { finishSubject, hasUnknownPredicate, isSpecific, setSubjectByRole } from "./track-sentence-subject.ts";
 
 /**
  * Matches nouns such as "servers" and "cluster". With one of these, "all" means the whole ensemble and not just the

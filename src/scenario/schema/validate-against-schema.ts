@@ -3,10 +3,10 @@ import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatPath } from "../../errors/field-path.ts";
 import { describeValue, quote } from "../../errors/quote-value.ts";
-import { isMapping } from "../../parsers/plain-data.ts";
-import type { ValidationIssue } from "../model/description.ts";
+import { isMapping } from "../../parsers/object-guards.ts";
 import { hasTooManySteps, maxSteps } from "../model/limits.ts";
 import type { ProtocolExtensions } from "../model/protocol-extension.ts";
+import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import { buildClusterSchema, type ClusterData } from "./cluster-schema.ts";
 import { errorCodeOfIssue } from "./valibot-helpers.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { chooseLanguage, formatAddress, parseAddress } from "../../src/page/address.ts";
 import { formatChanges, parseChanges } from "../../src/page/changes/change.ts";
+import { chooseLanguage, formatAddress, parseAddress } from "../../src/page/url-state.ts";
 
 test.each([
   "#show=partition",

@@ -3,8 +3,8 @@
 import { clauseAround } from "./find-unparsed-words.ts";
 import { parseServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
-import { finishSubject, hasUnparsedSubject, isSpecific } from "./subject.ts";
 import type { Token } from "./tokenize.ts";
+import { finishSubject, hasUnparsedSubject, isSpecific } from "./track-sentence-subject.ts";
 
 /** Handles a word such as "starts" or "joins". With a negation, it means that the servers never start. */
 export function readStart(state: ParserState): void {

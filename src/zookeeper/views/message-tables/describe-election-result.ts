@@ -1,5 +1,5 @@
 import type { TableMessages } from "../../../locales/index.ts";
-import type { Block } from "../../../render/blocks.ts";
+import type { Block } from "../../../render/output-blocks.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sids.ts";
 import type { DecideEvent, Header } from "../../../trace/format/events.ts";

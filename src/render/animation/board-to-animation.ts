@@ -1,10 +1,10 @@
 /** Builds the animation of a protocol other than ZooKeeper's own, with one scene per row of its board. */
 import type { Party } from "../../trace/format/protocol-events.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
-import type { Block } from "../blocks.ts";
 import { type BoardRow, labelWithCount } from "../board/board.ts";
 import { isLinked } from "../board/network.ts";
 import type { DiagramMessage } from "../mermaid.ts";
+import type { Block } from "../output-blocks.ts";
 import { buildSlide } from "../picture/slide.ts";
 import type { Animation, Flight, Scene } from "./animation.ts";
 import { splitIntoCaptions } from "./captions.ts";

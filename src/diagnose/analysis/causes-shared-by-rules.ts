@@ -4,7 +4,7 @@ import type { Cause, CauseContext } from "../engine/rule.ts";
 import { graceMs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/finding-helpers.ts";
-import { isSoonAfter, occurredOnce } from "./cause-conditions.ts";
+import { isSoonAfter, occurredOnce } from "./cause-effect-predicates.ts";
 
 /** Returns whether the finding `cause` is about at least one server of the finding `effect`. */
 export function sharesServer(effect: Finding, cause: Finding, { involves }: CauseContext): boolean {

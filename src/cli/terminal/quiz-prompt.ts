@@ -1,9 +1,9 @@
 import type { QuizQuestion } from "../../app/teaching/quiz.ts";
 import type { QuizFormatter } from "../../app/teaching/quiz-format.ts";
-import type { Block } from "../../render/blocks.ts";
 import { blocksToText } from "../../render/blocks-to-text.ts";
+import type { Block } from "../../render/output-blocks.ts";
 import type { Style } from "../../render/style.ts";
-import type { Screen } from "./screen.ts";
+import type { Screen } from "./paged-screen.ts";
 
 /** The terminal on which a quiz or lesson is running. */
 export interface PromptSession {

@@ -4,7 +4,7 @@ import { splitLines } from "../../../text/lines.ts";
 import { containsTypedCommand } from "../../../text/shell-prompt.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
-import { type CommandTarget, commandTarget } from "./command-target.ts";
+import { type CommandTarget, commandTarget } from "./host-from-command.ts";
 
 /**
  * A pasted text with its lines, and the host and file of each line. These are computed on first use and shared by all

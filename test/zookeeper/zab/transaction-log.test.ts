@@ -12,7 +12,7 @@ import {
   type TransactionLog,
   takeNewest,
   transactionCountOf,
-} from "../../../src/zookeeper/zab/log.ts";
+} from "../../../src/zookeeper/zab/transaction-log.ts";
 import { z } from "../../trace/zab-events.ts";
 import { logOf, logText } from "./builders.ts";
 

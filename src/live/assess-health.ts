@@ -3,7 +3,7 @@ import { epochOf, hexZxid, isEpochStart } from "../zxid.ts";
 import { type EnsembleView, hasUnsyncedFollowers } from "./ensemble-view.ts";
 import { assessQuorum } from "./fault-tolerance.ts";
 import { isVoter, type Member } from "./membership.ts";
-import { predictNextLeader } from "./predict.ts";
+import { predictNextLeader } from "./predict-next-leader.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 import type { StatusDocument, StatusNote } from "./status-document.ts";
 

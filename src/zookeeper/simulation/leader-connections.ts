@@ -2,11 +2,17 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { Links } from "../../simulation/links.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
-import { type ConnectionSide, isEstablished, type LeaderSide, type Leadership, newLeadership } from "./leadership.ts";
-import type { Clock } from "./processes.ts";
+import {
+  type ConnectionSide,
+  isEstablished,
+  type LeaderSide,
+  type Leadership,
+  newLeadership,
+} from "./connection-state.ts";
+import { TickLimits } from "./connection-timeouts.ts";
+import type { Clock } from "./election-runner.ts";
 import { type Link, QuorumNetwork } from "./quorum-network.ts";
 import type { Node } from "./simulated-server.ts";
-import { TickLimits } from "./tick-limits.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 import { ZabRunner } from "./zab-runner.ts";
 

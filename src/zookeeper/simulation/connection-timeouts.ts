@@ -1,5 +1,5 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { isEstablished, type LeaderSide, type Leadership } from "./leadership.ts";
+import { isEstablished, type LeaderSide, type Leadership } from "./connection-state.ts";
 import type { Node } from "./simulated-server.ts";
 
 /** How many times a follower tries to connect to its leader (Learner.LeaderConnector.connectToLeader). */

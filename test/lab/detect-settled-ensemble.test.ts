@@ -7,7 +7,7 @@ import {
   type Partition,
   type PeerStatus,
   parsePeerStatus,
-} from "../../src/lab/settled.ts";
+} from "../../src/lab/detect-settled-ensemble.ts";
 
 const members = [1, 2, 3].map((sid) => ({ sid, role: "participant" as const }));
 const leads = (sid: number, ...learners: number[]): PeerStatus => ({ sid, state: "LEADING", learners });

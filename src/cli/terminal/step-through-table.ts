@@ -1,7 +1,7 @@
 import type { Io } from "../../app/files/io.ts";
 import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
-import { Screen } from "./screen.ts";
+import { Screen } from "./paged-screen.ts";
 
 /** The parts of a rendered board. Each part ends with a newline. */
 interface BoardParts {

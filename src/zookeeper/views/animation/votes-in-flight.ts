@@ -11,8 +11,8 @@ import type { Occurrence } from "../../../trace/view/event-position.ts";
 import type { Range } from "../../../trace/view/trace-view.ts";
 import { votersOf } from "../../timeline/server-histories.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
+import type { Frame, VoteChange } from "../board/build-rows.ts";
 import { isUnresponsive } from "../board/cell-state.ts";
-import type { Frame, VoteChange } from "../board/row-types.ts";
 import { formatBoardVote } from "../common/notation.ts";
 import type { SceneContext } from "./scene.ts";
 

@@ -8,7 +8,7 @@ import type { Change } from "./changes/change.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
 import { VoteMeter } from "./cluster/vote-meter.tsx";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
-import { createSceneQuestion } from "./question.ts";
+import { createSceneQuestion } from "./scene-question.ts";
 import { ServerDetails } from "./server-details.tsx";
 
 interface Props {

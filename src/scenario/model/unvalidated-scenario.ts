@@ -3,7 +3,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import type { InputLocation, LocatedError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
-import type { ImportNotice } from "./notice.ts";
+import type { ImportNotice } from "./import-notice.ts";
 
 /** A validation error, located by its path in the scenario data. */
 export interface ValidationIssue {

@@ -3,8 +3,8 @@ import { InputError } from "../../../errors/input-error.ts";
 import { positionAt } from "../../../text/lines.ts";
 import type { ScenarioFlags, StepFlag } from "../../flags/parse-flags.ts";
 import { unknownZxid } from "../../model/defaults.ts";
-import type { Fact } from "./sentence/facts.ts";
 import type { ServerReference } from "./sentence/parse-server-reference.ts";
+import type { Fact } from "./sentence/statement-types.ts";
 import type { Sentence } from "./split-sentences.ts";
 
 /** The servers already read from a list or table that accompanies the sentences. */

@@ -1,6 +1,6 @@
 import { boardMessagesOf } from "../../locales/index.ts";
-import { checkStep } from "../../protocols/api/check-step.ts";
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-service.ts";
+import { checkStep } from "../../protocols/api/validate-step-option.ts";
 import { titleOf } from "../../render/headings.ts";
 import { isPicture, type PrintOptions, printBoard } from "../../render/picture/picture.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";

@@ -3,8 +3,8 @@
 import { clauseAround } from "./find-unparsed-words.ts";
 import { isServerNameToken, parseNumberList, parseServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
-import { isSpecific } from "./subject.ts";
 import type { Token } from "./tokenize.ts";
+import { isSpecific } from "./track-sentence-subject.ts";
 
 /** Reads the numbers after the word "zxid", "epoch" or "sid", and records which servers they belong to. */
 export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid"): void {

@@ -5,8 +5,8 @@ import { sanitize } from "../../../text/sanitize.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import { type BoardNotation, formatBoardVote, formatBoardZxid } from "../common/notation.ts";
 import { buildArrows } from "./arrows.ts";
+import type { Frame, FrameCause } from "./build-rows.ts";
 import { type CellState, isSameCellState, isUnresponsive } from "./cell-state.ts";
-import type { Frame, FrameCause } from "./row-types.ts";
 
 export interface RowContext {
   readonly words: BoardMessages;
