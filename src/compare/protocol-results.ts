@@ -75,7 +75,7 @@ export interface Bucket {
 /** Statistics over many runs, each with a different seed. */
 export interface Runs {
   readonly count: number;
-  /** Whether the runs used randomness. If not, all runs are identical, so one is enough. */
+  /** Whether the runs used randomness. Without randomness, all runs are identical, so a single run is sufficient. */
   readonly chance: boolean;
   readonly median: Numbers;
   readonly worst: Numbers;

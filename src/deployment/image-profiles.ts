@@ -48,8 +48,8 @@ export interface ImageProfile {
   /** Whether the image reads the value of a variable `NAME` from the file that `NAME_FILE` points to. */
   readonly readsValuesFromFiles?: true;
   /**
-   * Whether the container exits if the client port is missing, or if there is a server list but no server id. In images
-   * without this flag, the id defaults to 1.
+   * True if the container exits when the client port is missing, or when there is a server list but no server id. In
+   * images without this flag, the id defaults to 1.
    */
   readonly requiresIdAndPort?: true;
   /**

@@ -27,7 +27,10 @@ import type { Finding } from "./model/finding.ts";
 import { errorsInLogsWithoutElections } from "./rules/general/unknown-error.ts";
 import { rules } from "./rules/index.ts";
 
-/** Runs all rules. Returns the findings to report and their hidden symptoms, both unsorted. */
+/**
+ * Runs all rules. Returns the findings to report, and those omitted because another finding explains them. Neither list
+ * is sorted.
+ */
 export function runRules(facts: Facts): LinkedFindings {
   let findings = runChecks(facts);
   findings = mergeFindings(findings, facts);

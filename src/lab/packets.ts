@@ -1,7 +1,7 @@
 /** The few ZooKeeper packets that the lab writes or reads. */
 import { concat, int32, int64, viewOf, withLength } from "./jute-encoding.ts";
 
-/** ZooDefs.OpCode.setData. */
+/** The type code of a setData request (ZooDefs.OpCode.setData). */
 export const setDataType = 5;
 
 /** Builds the ConnectRequest that opens a new session. */

@@ -73,7 +73,7 @@ export interface Prediction {
   readonly doubts: readonly Doubt[];
 }
 
-/** A fact about the whole ensemble. */
+/** An observation about the whole ensemble, such as several servers claiming to be the leader. */
 export type StatusNote =
   /** Several addresses answer as the leader. */
   | { readonly kind: "several-leaders"; readonly addresses: readonly string[] }

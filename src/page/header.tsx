@@ -19,8 +19,8 @@ interface Props {
 }
 
 /**
- * The minimum number of scenario steps for which the header shows a step selector. With fewer steps, the slider is
- * enough.
+ * The minimum number of scenario steps for which the header shows a step selector. With fewer steps, the user navigates
+ * with the slider.
  */
 const minStepsInList = 4;
 

@@ -5,7 +5,10 @@ import { saveAs, toSafeFileName } from "./download-file.ts";
 const margin = 16;
 const captionHeight = 56;
 
-/** Downloads the current scene as a PNG at twice its size: the caption, and below it the cluster and the board. */
+/**
+ * Downloads the current scene of the animation as a PNG at twice its size. The image has the caption, and below it the
+ * cluster and the election table.
+ */
 export async function savePng(title: string, caption: string): Promise<void> {
   const theme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
   const pictures = [...document.querySelectorAll<SVGSVGElement>("svg.picture")];

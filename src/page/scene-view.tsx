@@ -1,4 +1,7 @@
-/** The view of one scene: its caption, the cluster, the board, and the controls that play and change the run. */
+/**
+ * Shows one scene of the animation: its caption, the cluster, the election table, and the controls that play and change
+ * the run.
+ */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Animation, Scene } from "../render/animation/animation.ts";
 import type { PageMessages } from "../render/animation/page-data.ts";

@@ -1,7 +1,7 @@
 import type { Board, BoardCell, BoardRow } from "./board/board.ts";
 import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns } from "./board/columns.ts";
 
-/** Maximum number of server columns before identical ones are merged. */
+/** If the election table has more server columns than this, identical columns are merged. */
 const maxColumns = 12;
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Renders an election as a Mermaid sequence diagram, which GitHub and many editors can display. Every arrow is a
- * message from the trace. The rows of the board become notes between the arrows.
+ * message from the trace. The rows of the election table become notes between the arrows.
  */
 
 import type { BoardMessages } from "../locales/en/board.ts";
@@ -46,7 +46,7 @@ const maxLanes = 9;
 const maxArrows = 16;
 
 /**
- * Renders the board in `blocks` as a sequence diagram. The text above the board becomes the first note.
+ * Renders the election table in `blocks` as a sequence diagram. The text above the table becomes the first note.
  *
  * @param messages in the order of the trace
  */
@@ -183,7 +183,7 @@ function cellsAbove(rows: readonly BoardRow[], at: number): readonly BoardCell[]
   return rows.findLast(({ cells }, index) => index < at && cells.length > 0)?.cells ?? [];
 }
 
-/** Joins items into lines of at most `width` columns, without splitting an item. */
+/** Joins items with " | " into lines of at most `width` terminal columns. An item is never split. */
 function packItems(items: readonly string[], width: number): string[] {
   const lines: string[] = [];
   for (const item of items) {

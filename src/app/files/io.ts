@@ -90,7 +90,8 @@ export interface Platform {
   /** Returns the canonical path of a file. Throws node:fs errors. */
   realPath(file: string): string;
   /**
-   * Returns whether a path is a file or a directory, or undefined if it does not exist. Throws other node:fs errors.
+   * Returns "file" or "directory" for an existing path, and undefined for a missing path. Throws any other error from
+   * node:fs.
    */
   find(file: string): "file" | "directory" | undefined;
   create(file: string): OutputFile;

@@ -44,10 +44,10 @@ export function loadLessonMessages(language: Language) {
 }
 
 /**
- * Builds a lesson with its board and questions.
+ * Builds a lesson with its election table and questions.
  *
  * @param number the lesson number, starting at 1
- * @param format the format of the board
+ * @param format the format of the election table
  */
 export async function buildLesson(number: number, format: "table" | "markdown", style: Style): Promise<Lesson> {
   const id = lessonIds[number - 1];
@@ -61,7 +61,10 @@ export async function buildLesson(number: number, format: "table" | "markdown", 
   return { number, id, title, lines, shows, board, more, questions };
 }
 
-/** Reorders a question's choices so that the right one has the given letter, if there are enough choices. */
+/**
+ * Reorders a question's choices so that the right one has the given letter. Nothing changes if no choice has that
+ * letter.
+ */
 function placeAnswer(question: QuizQuestion, letter: string | undefined): QuizQuestion {
   const { choices, answer } = question;
   const position = choices.findIndex(({ key }) => key === letter);
@@ -76,7 +79,7 @@ function placeAnswer(question: QuizQuestion, letter: string | undefined): QuizQu
   };
 }
 
-/** Returns the heading and text that precede a lesson's board. */
+/** Returns the heading and text that precede a lesson's election table. */
 export function buildLessonBlocks({ number, lines }: Lesson, language: Language): Block[] {
   return [
     { kind: "title", text: loadLessonMessages(language).headings[number - 1] ?? "" },
@@ -96,7 +99,7 @@ async function questionsFor(ask: LessonQuiz, { messages, ascii }: Style): Promis
     .questions;
 }
 
-/** Renders the board of a built-in scenario, as `simulate` prints it. */
+/** Renders the election table of a built-in scenario, as `simulate` prints it. */
 async function boardOf(name: string, format: "table" | "markdown", style: Style): Promise<string> {
   const cluster = builtin(name);
   if (!cluster) throw new Error(`no scenario ${name}`);

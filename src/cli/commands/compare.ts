@@ -22,7 +22,6 @@ import type { CommandDefinition } from "./command.ts";
 
 const formats = ["table", "markdown", "csv", "json"] as const;
 
-/** Options of `compare`. */
 interface CompareOptions extends Pick<ProtocolOptions, "set">, ScenarioOptions, TextOptions<(typeof formats)[number]> {
   /**
    * The protocols named with `--protocols`, in their standard order and without duplicates. Default: every protocol

@@ -26,7 +26,6 @@ import type { CommandDefinition } from "./command.ts";
 
 const explainFormats = ["text", "markdown", "json", "document", "html"] as const;
 
-/** Options of `explain`. */
 interface ExplainOptions extends ProtocolOptions, ScenarioOptions, TextOptions<(typeof explainFormats)[number]> {
   whyNot?: number;
   whatIf?: string;

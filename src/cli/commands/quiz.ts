@@ -31,7 +31,6 @@ const questionsPerSheet = 10;
 
 const formats = ["text", "markdown", "json"] as const;
 
-/** Options of `quiz`. */
 interface QuizOptions extends ScenarioOptions, TextOptions<(typeof formats)[number]> {
   random?: true;
   questions?: number;

@@ -26,7 +26,6 @@ import { createTracePrinter } from "../terminal/trace-printer.ts";
 import { type Output, writeOutput } from "../terminal/write-output.ts";
 import type { CommandDefinition } from "./command.ts";
 
-/** Options of `zk-elect trace`. */
 interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
   /**
    * The output format. `document` is JSON with `type` and `version` fields, and applies only to `--list` and

@@ -37,7 +37,7 @@ function collectSooner({ setFlagsFromString }: V8): void {
   setFlagsFromString("--no-allocation-site-pretenuring");
 }
 
-/** Stops V8's young generation from growing once it is large enough. */
+/** Stops V8's young generation from growing once its size has reached `maxYoungBytes`. */
 function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8): void {
   if (isCapped) return;
   const young = getHeapSpaceStatistics().find(({ space_name: name }) => name === "new_space");

@@ -3,20 +3,20 @@ import { noticeMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
 import { Screen } from "./paged-screen.ts";
 
-/** The parts of a rendered board. Each part ends with a newline. */
+/** The parts of a rendered election table. Each part ends with a newline. */
 interface BoardParts {
   /** The first sentence, which names the winner. */
   readonly headline: string;
   readonly legend: string;
   readonly columnHeadings: string;
   readonly rows: readonly string[];
-  /** The text below the board, which starts with an empty line. */
+  /** The text below the election table. This text starts with an empty line. */
   readonly footer: string;
 }
 
 /**
- * Shows a rendered board one row at a time, and the result at the end. Enter advances, a number jumps to that row, and
- * `q` quits. Text without a board is shown one screen at a time.
+ * Shows a rendered election table one row at a time, and the result at the end. Enter advances, a number jumps to that
+ * row, and `q` quits. Text without an election table is shown one screen at a time.
  */
 export async function playBoard(text: string, language: Language, io: Io): Promise<void> {
   const screen = new Screen(io, language);
@@ -52,7 +52,7 @@ function renderFrame({ legend, columnHeadings, rows }: BoardParts, shown: number
 /** Matches ANSI colour escape sequences. */
 const colourEscape = /\p{Cc}\[[\d;]*m/gu;
 
-/** Splits a rendered board into its parts. Returns undefined if the text has no board. */
+/** Splits a rendered election table into its parts. Returns undefined if the text has no such table. */
 function splitBoard(text: string): BoardParts | undefined {
   const lines = text.split(/(?<=\n)/);
   const plain = lines.map((line) => line.replace(colourEscape, "").trimEnd());

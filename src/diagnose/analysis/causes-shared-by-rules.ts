@@ -1,4 +1,4 @@
-/** Causes and conditions that several rules list under `causedBy`. */
+/** Shared entries for the `causedBy` lists of the rules. Each entry says when one finding explains another. */
 
 import type { Cause, CauseContext } from "../engine/rule.ts";
 import { graceMs } from "../facts/facts.ts";

@@ -1,5 +1,6 @@
 /**
- * Chooses which findings to report. A finding is hidden only if a reported finding causes it, directly or indirectly.
+ * Chooses which findings to report. A finding is omitted from the report only if a reported finding explains it,
+ * directly or indirectly.
  */
 
 /**

@@ -51,7 +51,7 @@ export type Tag =
   | "ensemble-wide"
   /**
    * The finding's heading names only the first affected server. The report lists the remaining servers below the
-   * heading. The tag "ensemble-wide" has this effect too.
+   * heading. The tag "ensemble-wide" gives the same layout.
    */
   | "names-first-server";
 
@@ -76,7 +76,7 @@ type PerFinding<F, T> = T | ((finding: F) => T);
 
 /** The findings that other rules have already produced. They are passed to rules that run in a later stage. */
 export interface EarlierFindings {
-  /** All findings so far, including those that are hidden as symptoms of others. */
+  /** All findings so far, including those that the report omits because another finding explains them. */
   readonly all: readonly Finding[];
   /** The findings so far that the report will show. */
   readonly reported: readonly Finding[];
@@ -84,7 +84,7 @@ export interface EarlierFindings {
   readonly absent: (finding: Finding) => readonly number[];
 }
 
-/** Extra information for the callbacks that decide whether one finding causes another. */
+/** Extra information for the callbacks that decide whether one finding explains another. */
 export interface CauseContext {
   /** All other errors and warnings, each of which may be a cause. Notes are never causes. */
   readonly others: readonly Finding[];
@@ -96,29 +96,29 @@ export interface CauseContext {
   /** Returns whether a finding is about any of these servers. */
   readonly involves: (finding: Finding, sids: readonly number[]) => boolean;
   readonly absent: (finding: Finding) => readonly number[];
-  /** Returns whether a possible cause is itself only a symptom of other findings. */
+  /** Returns true if the finding `other` is itself explained by further findings. */
   readonly isExplained: (other: Finding) => boolean;
 }
 
 export interface CauseCondition<Effect, By> {
-  /** A sentence that explains how the cause leads to the symptom. Shown in docs/findings.md. */
+  /** A sentence that says how one problem leads to the other. Shown in docs/findings.md. */
   readonly because: string;
-  /** If set, only an error can be the cause, not a warning. */
+  /** If set, only a finding with severity "error" can explain the other finding. A warning cannot. */
   readonly errorsOnly?: true;
   /**
    * Returns whether the finding `cause` explains the finding `effect`. By default, any finding of the right kind does.
    */
   readonly when?: (effect: Effect, cause: By, context: CauseContext) => boolean;
   /**
-   * Returns the affected servers, if each needs its own explanation. `effect` is then hidden only if there is a cause
-   * for every one of these servers. By default, a single cause is enough.
+   * Returns the servers that each need their own explanation. The report omits the finding `effect` only if other
+   * findings explain the problem of every returned server. Without this callback, one explaining finding is sufficient.
    */
   readonly forAll?: (effect: Effect) => readonly number[];
   /** Returns the servers whose problem `cause` explains. Used together with `forAll`. Default: `cause.sids`. */
   readonly covers?: (effect: Effect, cause: By, context: CauseContext) => readonly number[];
 }
 
-/** A possible cause of a finding: one `kind`, or `anyOf` several kinds and tags. */
+/** Describes which other findings can explain a finding: those of one `kind`, or of any kind or tag in `anyOf`. */
 export type Cause<Effect> =
   | { [K in Kind]: { readonly kind: K } & CauseCondition<Effect, FindingOf<K>> }[Kind]
   | ({ readonly kind?: undefined; readonly anyOf: readonly (Kind | Tag)[] | "all" } & CauseCondition<Effect, Finding>);
@@ -151,12 +151,16 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly needsWholeLog?: PerFinding<F, boolean>;
   /**
    * Delays a rule that needs the findings of other rules. A "dependent" rule runs after the ordinary rules. A "late"
-   * rule runs after symptoms have been hidden, so its findings cannot hide any other finding.
+   * rule runs after the findings that others explain have been removed from the report. So a late rule's findings
+   * cannot remove any other finding.
    */
   readonly stage?: "dependent" | "late";
   readonly check: (facts: Facts, earlier: EarlierFindings) => readonly F[];
 
-  /** The position of the finding in the report, from causes to symptoms. Default: "server". */
+  /**
+   * The position of the finding in the report, which lists underlying problems before their symptoms. Default:
+   * "server".
+   */
   readonly rank?: PerFinding<F, Rank>;
   /**
    * Groups rules for sorting. Within a group, findings that otherwise tie are sorted by configuration file instead of
@@ -196,17 +200,25 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
    * once.
    */
   readonly perFileFields?: readonly string[];
-  /** Returns the finding with details added from other input or other findings. It runs before symptoms are hidden. */
+  /**
+   * Returns the finding with details added from other input or other findings. This callback runs before the findings
+   * that others explain are removed from the report.
+   */
   readonly enrich?: (finding: F, facts: Facts, all: readonly Finding[]) => F;
   /** Returns true to prevent `other` from being treated as a cause of `finding`. */
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
-  /** Returns the finding with details added from the findings that were hidden as symptoms. */
+  /**
+   * Returns the finding with details added from `explained`. These are the findings that the report omits because
+   * another finding explains them.
+   */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
   /**
-   * Returns whether to drop the finding if its servers lead or follow when the logs end. By default, such a finding is
-   * kept as a note.
+   * Called for a finding whose servers all lead or follow when the logs end. Returns true to drop the finding. By
+   * default, such a finding is kept as a note.
    */
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
-  /** Returns whether to drop the finding because other findings say the same. It is called after all rules have run. */
+  /**
+   * Returns true if other findings already say the same, so this finding is dropped. Called after all rules have run.
+   */
   readonly isRedundant?: (finding: F, facts: Facts, reported: readonly Finding[]) => boolean;
 }

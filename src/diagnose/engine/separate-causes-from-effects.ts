@@ -18,7 +18,7 @@ export interface LinkedFindings {
 }
 
 /**
- * Splits findings into the causes to report and the consequences to hide.
+ * Splits findings into those to report, and those to omit because another finding explains them.
  *
  * @param leader the server that leads at the end of the logs, if any
  */

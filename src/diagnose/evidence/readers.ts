@@ -71,9 +71,9 @@ const readers = {
   neighbours: { read: readNeighbourFailures, seesLogLines: true },
   /** Four-letter words that a monitoring tool reports as not whitelisted. */
   refusedCommands: { read: readRefusedCommands },
-  /** Modification times of myid files. */
+  /** Reads the modification times of myid files. */
   myidTimes: { read: readMyidTimes },
-  /** Replica counts of StatefulSets. */
+  /** Reads the replica counts of Kubernetes StatefulSets. */
   replicas: { read: readReplicaCounts },
   /** Containers whose start script was written for another image. */
   unfitImages: { read: readImageMismatches },
@@ -83,7 +83,7 @@ const readers = {
   hastyUpdates: { read: readUnsafeRollingUpdates },
   /** Istio proxies that are injected next to the servers. */
   sidecars: { read: readSidecars },
-  /** Connect strings of clients. */
+  /** Reads the connect strings of ZooKeeper clients. */
   connectStrings: { read: readConnectStrings },
   /** Entries of /etc/hosts, except those for loopback addresses. */
   hostEntries: { read: readHostEntries },

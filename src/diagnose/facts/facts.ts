@@ -59,7 +59,7 @@ export interface Facts extends Observations {
   readonly epochs: readonly EpochFile[];
   readonly dataFiles: readonly DataFile[];
   readonly clients: readonly ClientLog[];
-  /** Sessions that servers expired. */
+  /** The client sessions that the servers ended because of a timeout. */
   readonly expired: readonly ExpiredSession[];
   /** Whether the logs have Windows line endings. */
   readonly isFromWindows: boolean;

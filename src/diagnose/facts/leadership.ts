@@ -243,8 +243,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .sort((a, b) => b.until - a.until)[0];
   // Ignore followers whose logs end before this leader's term began, with a margin for clock differences.
   const sinceMs = (leading?.service.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - slackMs;
-  // Count a server as a follower if it has synchronized. If the leader's log shows a quorum, the FOLLOWING state is
-  // enough, except after repeated failures to follow.
+  // Count a server as a follower if it has synchronized. If the leader's log shows a quorum, also count a server that
+  // only reached the FOLLOWING state, unless it repeatedly failed to follow.
   const followers = current.filter(
     ({ sid, state, service, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&

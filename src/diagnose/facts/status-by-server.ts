@@ -64,7 +64,10 @@ export function mergeHostAliases(
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
   const listed = ({ host }: StatusResponse) =>
     lines.find(({ endpoints }) => endpoints.some((one) => one.host === host))?.id;
-  /** Returns whether two hosts are the same, or undefined if that is unknown. */
+  /**
+   * Returns true if two status responses come from the same host, and false if they do not. Returns undefined if that
+   * is unknown.
+   */
   const isSame = (one: StatusResponse, other: StatusResponse): boolean | undefined => {
     const [id, otherId] = [listed(one), listed(other)];
     if (id !== undefined && otherId !== undefined) return id === otherId;
@@ -123,7 +126,10 @@ function modesOf(servers: readonly Server[]): string {
     .join();
 }
 
-/** Returns whether two status responses have zxids of the same epoch, or true if either has no zxid. */
+/**
+ * Returns true if the zxids of two status responses have the same epoch. Also returns true if either response has no
+ * zxid.
+ */
 function isSameEpoch({ zxid }: StatusResponse, other: StatusResponse): boolean {
   return zxid === null || other.zxid === null || epochOf(BigInt(zxid)) === epochOf(BigInt(other.zxid));
 }

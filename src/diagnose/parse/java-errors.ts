@@ -6,7 +6,10 @@ import type { ConnectCause } from "../model/findings/connections.ts";
 import type { DiskProblem, FollowCause } from "../model/findings/replication.ts";
 import type { DatabaseProblem } from "../model/findings/startup.ts";
 
-/** Returns why a connection could not be opened, from the exception, or from "<unresolved>" in the address. */
+/**
+ * Returns why a connection could not be opened. The reason comes from the Java exception text in `cause`, or from
+ * "<unresolved>" in the address.
+ */
 export function classifyConnectError(cause: string, address: string): ConnectCause | "unresolved" | "tls" {
   return address.includes("<unresolved>") ? "unresolved" : classifyConnectException(cause);
 }

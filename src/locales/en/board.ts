@@ -155,14 +155,14 @@ function stepText(action: StepAction, leader: number | undefined): string {
   return Array.isArray(partition) ? "the network splits" : "a step";
 }
 
-/** The board's messages in English. */
+/** The English messages of the election table. */
 export const en = {
   server: (sid: number) => `S${sid}`,
   /** The heading of a column that several servers share. */
   columns: (sids: readonly number[]) => serverLabel(sids),
   /**
-   * The text in a server's cell for each state. ZooKeeper's board shows FOLLOWING, OBSERVING and LEADING instead of the
-   * first three.
+   * The text in a server's table cell for each state. The table of a ZooKeeper election shows FOLLOWING, OBSERVING and
+   * LEADING instead of the first three texts.
    */
   holding: {
     follows: "follows",
@@ -198,7 +198,7 @@ export const en = {
     comparison: "Solid orange: the closest comparison of two votes.",
   },
 
-  // Labels for the rows of the board.
+  // Labels for the rows of the election table.
   first: "at first",
   step: stepText,
   /**
@@ -249,7 +249,7 @@ export const en = {
   sides: (sides: readonly (readonly number[])[]) =>
     `the network splits: ${sides.map((side) => serverLabel(side)).join(" | ")}`,
 
-  // Messages that are printed above the board.
+  // Messages that are printed above the election table.
   headline: (subject: string | undefined, outcome: string) =>
     subject === undefined
       ? `${capitalize(outcome)}.`
@@ -338,7 +338,7 @@ export const en = {
   network: formatNetwork,
   chosenDelays: "zk-elect check chose the delays in this run.",
 
-  // Messages that are printed below the board.
+  // Messages that are printed below the election table.
   /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
   reason: (
     rule: BetterBy | "restart",
@@ -446,7 +446,9 @@ export const en = {
   expected: (leader: number | null) =>
     leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,
   noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
-  /** The last sentence below a board that shows a single step, if the ensemble is not serving clients. */
+  /**
+   * The last sentence below an election table that shows a single step. Printed if the ensemble is not serving clients.
+   */
   noServiceNow: "Clients cannot write now.",
   noServiceAnyMore: "From then on clients cannot write.",
 };

@@ -84,7 +84,7 @@ export const en = {
     /** Heading of the histogram's bucket column. */
     histogram: "ms without a leader",
   },
-  /** The legend for columns whose names are not self-explanatory. */
+  /** Explains those columns of the protocol comparison table whose headings are not self-explanatory. */
   meaning: {
     without: "time in which no server believed it was the leader",
     service: "time after a failure in which no leader could do its work",

@@ -42,8 +42,8 @@ export const en = {
 export type ProtocolMessages = typeof en;
 
 /**
- * English board messages shared by all protocols except ZooKeeper's own. `office` is the protocol's term for the
- * elected server: leader, controller or master.
+ * English messages of the election table, shared by all protocols except ZooKeeper's own. `office` is the protocol's
+ * term for the elected server: leader, controller or master.
  */
 export const protocolBoard = {
   /** Cell text for a running server that has no leader. */

@@ -40,7 +40,7 @@ export const en = {
   known: "Votes known to this server:",
   source: "In FastLeaderElection.lookForLeader:",
 
-  // Labels of the quiz.
+  // Labels for the quiz on the HTML page.
   ask: "Quiz me",
   /** `{name}` is the server, `{own}` its current vote and `{vote}` the vote that it receives. */
   askVote: "{name} votes {own} and receives {vote}. What is its vote now?",

@@ -79,7 +79,7 @@ function passedOverText(leader: number, why: PassedOverReason): string {
   }
 }
 
-/** The board's messages in simplified Chinese. */
+/** The simplified Chinese messages of the election table. */
 export const zhCN: BoardMessages = {
   server: (sid) => `S${sid}`,
   columns: (sids) => serverLabel(sids),

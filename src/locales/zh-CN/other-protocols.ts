@@ -27,7 +27,7 @@ export const zhCN: ProtocolMessages = {
   manyLines: (count, first, last) => `第 ${first} 到 ${last} 行中的 ${count} 行`,
 };
 
-/** Simplified Chinese board messages shared by all protocols except ZooKeeper's own. */
+/** Simplified Chinese messages of the election table, shared by all protocols except ZooKeeper's own. */
 export const protocolBoard: ProtocolBoardMessages = {
   waits: "等待",
   cutOff: "被隔离",

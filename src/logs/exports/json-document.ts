@@ -116,8 +116,8 @@ function* walk(value: unknown, around: Fields, depth: number): Generator<Found> 
 }
 
 /**
- * Checks whether a JSON value may hold log records: true if it has, at any depth, an array with an object or array in
- * it.
+ * Returns true if a JSON value may hold log records. This is the case if it contains, at any depth, an array of objects
+ * or of arrays.
  */
 function containsRecords(value: unknown): boolean {
   if (Array.isArray(value)) return value.some((each) => typeof each === "object" && each !== null);

@@ -112,7 +112,7 @@ export class LineScanner {
     this.onLong = onLong;
   }
 
-  /** Copies the next chunk into the buffer, and scans it once there are enough bytes. */
+  /** Copies the next chunk into the buffer. Scans the buffer for lines whenever it holds `due` bytes. */
   push(chunk: Uint8Array): void {
     for (let at = 0; at < chunk.length; ) {
       const taken = Math.min(chunk.length - at, this.due - this.filled);

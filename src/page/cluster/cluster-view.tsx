@@ -21,7 +21,7 @@ interface Props {
   /** The scene from which the servers' states are drawn. While votes are still moving, this is the previous scene. */
   readonly shown: Scene;
   readonly messages: PageMessages;
-  /** The columns of the selected servers. */
+  /** The selected servers, given by their column indexes in the election table. */
   readonly marked: readonly number[];
   readonly canPick: (column: number) => boolean;
   readonly onPick: (column: number) => void;

@@ -5,10 +5,7 @@ import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 import type { Segment } from "../../trace/view/trace-view.ts";
 
-/**
- * The content that one protocol adds to the board, which is the election table with one column per server. All strings
- * are already in the user's language.
- */
+/** The content that one protocol adds to the election table. All strings are already in the user's language. */
 export interface BoardExtension<E extends OwnEvent> {
   /** The protocol's word for the elected server, such as "controller" or "master", without an article. */
   readonly leaderTitle: string;

@@ -1,6 +1,6 @@
 /**
- * Builds the board for every protocol except ZooKeeper's own. A board shows an election on one screen, with one column
- * per server and time running downwards.
+ * Builds the election table for every protocol except ZooKeeper's own. The table shows an election on one screen, with
+ * one column per server and time running downwards.
  *
  * This file builds the shared parts: the headline, the initial row, one row per step, rows for leader changes, notes on
  * overlapping leaders, and the closing line. It also collapses long runs and handles `--step` and `--full`.

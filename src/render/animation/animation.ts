@@ -25,7 +25,7 @@ export interface Scene {
   readonly caption: string;
   /** The state or vote of each server in this scene, with one cell per column of the election table. */
   readonly cells: readonly BoardCell[];
-  /** The number of board rows that are visible. */
+  /** The number of visible rows of the election table. */
   readonly rowCount: number;
   /** The step's label, if this scene starts a step. The page lets the user jump to such scenes. */
   readonly begins?: string;
@@ -74,7 +74,7 @@ export interface Moment {
  */
 export interface Focus {
   readonly kind: "taken" | "refused" | "counted";
-  /** The columns of the servers that handle the vote. */
+  /** The servers that handle the vote, given by their column indexes in the election table. */
   readonly columns: readonly number[];
   readonly vote: string;
 }

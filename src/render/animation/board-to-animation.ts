@@ -1,4 +1,4 @@
-/** Builds the animation of a protocol other than ZooKeeper's own, with one scene per row of its board. */
+/** Builds the animation of a protocol other than ZooKeeper's own, with one scene per row of the election table. */
 import type { Party } from "../../trace/format/protocol-events.ts";
 import { groupBy } from "../../trace/view/group-by.ts";
 import { type BoardRow, labelWithCount } from "../board/board.ts";

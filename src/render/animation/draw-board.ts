@@ -1,4 +1,4 @@
-/** Draws the election table (the "board") of the HTML page as SVG, at any width. */
+/** Draws the election table of the HTML page as SVG, at any width. */
 
 import { type BoardCell, type BoardRow, labelWithCount } from "../board/board.ts";
 import { drawElectionArrows, drawVoteArrows } from "../picture/arrows.ts";

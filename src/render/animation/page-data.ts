@@ -30,9 +30,9 @@ export interface PageLesson {
 }
 
 export interface PageQuestion {
-  /** The legend that explains how to read the board's votes. */
+  /** The legend that explains how to read the votes in the election table. */
   readonly above: readonly string[];
-  /** The part of the board that is visible when the question is asked. */
+  /** The part of the election table that is visible when the question is asked. */
   readonly board?: {
     readonly columns: readonly string[];
     readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];

@@ -1,6 +1,6 @@
 /**
  * An election as a table with one column per server and time running downwards. Each cell shows a server's state or
- * vote. Protocols build boards from traces; this folder only draws them.
+ * vote. Protocols build these tables from traces; this folder only draws them.
  */
 export interface Board {
   /** The headings of the election table's server columns. */
@@ -80,7 +80,10 @@ export interface AdoptedVote {
 
 export interface ElectedBy {
   readonly leader: number;
-  /** The columns of the servers that voted for the leader, including its own. */
+  /**
+   * The servers that voted for the leader, including the leader. Each is given by its column index in the election
+   * table.
+   */
   readonly voters: readonly number[];
   /** The vote count as text, such as `3 of 5 votes`. */
   readonly count: string;

@@ -4,8 +4,8 @@
 export const maxSlideRows = 9;
 
 /**
- * The protocol-specific functions that measure and shorten an election table. The type `C` is a "chapter", which is one
- * scenario step with its table rows.
+ * The protocol-specific functions that measure and shorten an election table. The type `C` is one scenario step with
+ * its table rows.
  */
 export interface Folding<C> {
   readonly countRows: (chapter: C) => number;
@@ -19,8 +19,8 @@ export interface Folding<C> {
 }
 
 /**
- * Shortens an election table to `maxRows` by collapsing scenario steps ("chapters") to one row each. The step with the
- * last election is kept in full. Earlier steps are collapsed first, then later ones.
+ * Shortens an election table to `maxRows` by collapsing scenario steps to one row each. Each item of `chapters` is one
+ * step. The step with the last election is kept in full. Earlier steps are collapsed first, then later ones.
  */
 export function foldChapters<C>(chapters: readonly C[], maxRows: number, folding: Folding<C>): readonly C[] {
   const { countRows, electsLeader, toOneRow, leaveOut } = folding;

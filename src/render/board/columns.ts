@@ -3,7 +3,7 @@ import type { Board, BoardCell, BoardRow, CellForm } from "./board.ts";
 /** Builds the heading of a merged column from the headings of its original columns. */
 export type HeaderJoiner = (heads: readonly string[]) => string;
 
-/** Returns a key that is equal for columns that can be merged. */
+/** Returns a key for one server's column of the election table. Columns with equal keys can be merged. */
 function columnKeyOf({ rows }: Board, column: number): string {
   return rows
     .map(({ cells }) => {

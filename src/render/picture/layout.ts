@@ -6,7 +6,7 @@ export const width = 1280;
 const minHeight = 720;
 export const margin = 48;
 export const labelWidth = 216;
-/** Width of the column with the vote counts, if the board has one. */
+/** Width of the column with the vote counts, if the election table has such a column. */
 export const countWidth = 120;
 /**
  * The vertical gap above a row, in px. It depends on the arrows in the gap: none, adopted votes, or the votes that

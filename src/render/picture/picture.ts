@@ -1,4 +1,4 @@
-/** The output formats that render a board as a picture. */
+/** The output formats that render an election table as a picture. */
 
 import { blocksToText } from "../blocks-to-text.ts";
 import { blocksToMarkdown } from "../markdown.ts";
@@ -19,7 +19,7 @@ export interface PrintOptions {
   readonly command?: string | undefined;
 }
 
-/** Renders blocks that contain a board in the requested format. */
+/** Renders output blocks that contain an election table, in the requested format. */
 export function printBoard(blocks: readonly Block[], { format, command }: PrintOptions, style: Style): string {
   if (format === "markdown") return blocksToMarkdown(blocks);
   const slide = format === "svg" ? buildSlide(blocks) : undefined;

@@ -1,4 +1,6 @@
-/** Draws a board as a slide, with one lane per server, time running downwards, and arrows for decisive votes. */
+/**
+ * Draws an election table as a slide, with one lane per server, time running downwards, and arrows for decisive votes.
+ */
 
 import { boardMessagesOf } from "../../locales/index.ts";
 import type { Language } from "../../locales/languages.ts";
@@ -19,7 +21,6 @@ import { drawCentredText, drawText, fitText } from "./text.ts";
  */
 const maxLanes = 9;
 
-/** The content of a slide. */
 export interface Slide {
   readonly title: string;
   /** The election rule, shown below the title. */
@@ -29,7 +30,10 @@ export interface Slide {
   readonly why: string;
 }
 
-/** Builds a slide from blocks, using the first line as its title. Returns undefined if there is no board. */
+/**
+ * Builds a slide from output blocks, using the first line as its title. Returns undefined if the blocks have no
+ * election table.
+ */
 export function buildSlide(blocks: readonly Block[]): Slide | undefined {
   const at = blocks.findIndex(({ kind }) => kind === "board");
   const found = blocks[at];

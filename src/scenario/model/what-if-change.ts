@@ -5,7 +5,7 @@ import type { Server } from "./cluster.ts";
 /** The integer fields of a server that `--what-if` can change. */
 export const numberFields = ["epoch", "electionEpoch", "weight", "group"] as const;
 
-/** One `--what-if` change. */
+/** One change to a scenario, requested with `--what-if`. */
 export type Change =
   /** Sets a server's zxid, as in `--what-if 4.zxid=9`. The server's epoch does not change. */
   | { readonly field: "zxid"; readonly sid: number; readonly value: bigint }

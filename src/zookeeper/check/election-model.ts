@@ -135,7 +135,7 @@ export class ElectionModel implements Model {
     return wait === "any" || this.#hasNothingInFlight(state, wait === "own" ? server : undefined);
   }
 
-  /** Returns whether no message is in flight to one server, or to any server if none is given. */
+  /** Returns true if no message is in flight to `server`. If `server` is undefined, all servers are checked. */
   #hasNothingInFlight(state: Uint16Array, server: number | undefined): boolean {
     return this.#start.connections.every(
       ({ to }, index) => state[this.#queuesAt + index] === emptyQueue || to !== (server ?? to),

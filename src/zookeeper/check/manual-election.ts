@@ -66,7 +66,7 @@ export function runWithManualElection<Value>(
  */
 export class ManualElection {
   readonly parts: SimulationParts;
-  /** The trace so far. */
+  /** The trace events that have been recorded so far. */
   readonly events: TraceEvent[];
   readonly #steps: Step[];
   #messages: Message[] = [];

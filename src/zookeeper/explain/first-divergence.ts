@@ -175,7 +175,7 @@ function castsOf(observers: ReadonlySet<number>): ActsOf {
   };
 }
 
-/** Lists each server's decisions on a leader in one section of an explanation. */
+/** Lists, for each server, when it chose or joined a leader. Covers one section of the explanation. */
 function decisionsOf({ facts }: Part): Acts {
   const acts = new Map<number, Act[]>();
   for (const fact of facts) {

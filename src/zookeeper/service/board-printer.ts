@@ -9,8 +9,8 @@ import { type BoardOptions, renderElectionBoard } from "../views/board/index.ts"
 import { collectView } from "./collect-trace-events.ts";
 
 /**
- * Creates a printer that renders a trace as the board, the default table with one column per server. It does not store
- * `send`, `receive` or `timeout` events.
+ * Creates a printer that renders a trace as the default election table, with one column per server. The printer does
+ * not store `send`, `receive` or `timeout` events.
  */
 export function createBoardPrinter(
   options: TableOptions,
@@ -37,7 +37,7 @@ export async function createDiagramPrinter(options: TableOptions, style: () => S
 }
 
 /**
- * Converts the command's options into options for the board, the default table of an election.
+ * Converts the command's options into options for the default election table.
  *
  * @throws InputError if `--step` names a step that the trace does not have
  */

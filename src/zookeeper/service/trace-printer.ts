@@ -3,7 +3,7 @@ import type { Style } from "../../render/style.ts";
 import { createBoardPrinter, createDiagramPrinter } from "./board-printer.ts";
 
 /**
- * Creates the printer that the options ask for: the default table (the board), the Mermaid diagram, the HTML page's
+ * Creates the printer that the options ask for: the default election table, the Mermaid diagram, the HTML page's
  * animation, or the round-by-round vote tables.
  */
 export async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {

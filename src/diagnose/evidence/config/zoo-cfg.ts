@@ -14,13 +14,13 @@ import { SourceText } from "./config-source-lines.ts";
 import { findCrlfLine, restoreLineEndings } from "./crlf.ts";
 import type { MyidFile } from "./myid.ts";
 
-/** A `server.N` line. */
+/** A parsed `server.N` line of zoo.cfg. */
 export interface ConfigServer extends ServerAddress {
   readonly id: number;
   readonly evidence: Evidence;
 }
 
-/** A `group.N` line. */
+/** A parsed `group.N` line of zoo.cfg. */
 interface ConfigGroup {
   readonly group: number;
   readonly ids: readonly number[];

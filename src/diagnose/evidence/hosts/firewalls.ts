@@ -14,7 +14,10 @@ export interface Firewall {
   readonly isStopped: boolean;
   /** Set if the firewall is only assumed to have been on, because the input shows a command that stops it. */
   readonly isGuessed?: true;
-  /** Returns whether other hosts may connect to a port, or undefined if the text does not show this. */
+  /**
+   * Returns true if the firewall lets other hosts connect to the port, and false if it blocks them. Returns undefined
+   * if the input does not show this.
+   */
   readonly admits: (port: number) => boolean | undefined;
   readonly evidence: Evidence;
 }

@@ -69,7 +69,10 @@ function ruleOf(target: string, protocol: string, options: string, isPartial: bo
 /** Maximum nesting of iptables chains. It stops the evaluation if chains call each other in a loop. */
 const maxChainDepth = 10;
 
-/** Returns whether a connection to a port is accepted, or undefined if the rules shown do not decide it. */
+/**
+ * Returns true if the iptables rules accept a connection to the port, and false if they block it. Returns undefined if
+ * the listed rules do not decide.
+ */
 export function allowsPort(
   port: number,
   chains: ReadonlyMap<string, Chain>,

@@ -21,7 +21,7 @@ const transientState =
   /^(?:Pending|ContainerCreating|PodInitializing|Init:\d|Terminating|ErrImagePull|ImagePullBackOff|Completed)/;
 /** Captures the namespace in `kubectl -n NAMESPACE`, whose output has no namespace column. */
 const namespaceOption = /\b(?:kubectl|oc)\b.* (?:-n|--namespace)[ =]?([\w-]+)/;
-/** Matches a command whose filter may hide some of the servers. */
+/** Matches a kubectl or oc command that is piped to grep or awk. Its output may lack some of the servers. */
 const filteredCommand = /\b(?:kubectl|oc)\b.*\| *(?:grep|awk)\b(?!.*(?:zoo|zk))/i;
 
 /** Maximum number of earlier rows of a pod that are compared with a new row. */

@@ -5,7 +5,7 @@ import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../document/pasted-text.ts";
 
 export interface StackTrace {
-  /** The innermost exception of the chain, which is the cause. */
+  /** The innermost exception in the stack trace's "Caused by" chain. */
   readonly evidence: Evidence;
   /**
    * Where the exception was thrown: in the server's startup code, elsewhere, or "untold" if the text does not show it.

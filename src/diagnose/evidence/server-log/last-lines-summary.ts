@@ -49,7 +49,7 @@ export interface TailSummary {
   readonly beganMs: number;
   /** The last group of errors that follow each other without a pause. The first of them is closest to the cause. */
   readonly lastErrors: readonly LastError[];
-  /** All errors in the tail. */
+  /** All errors in the last `tailBytes` bytes of the log. */
   readonly errors: readonly LastError[];
   /** The name in the line prefix, such as "zoo1_1  | ", if the file mixes several containers. */
   readonly name: string | undefined;

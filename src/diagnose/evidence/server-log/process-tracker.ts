@@ -219,7 +219,7 @@ export class ProcessTracker {
     if (signature === "up-to-date" && this.#pending) this.#recordServing();
     if (signature === "config-hint") this.#hint = { signature, said: evidenceOf(record), reason: args["text"] ?? null };
     if (signature === "caused-by" && !this.#pending && !this.isOver && /ConfigException: /.test(args["cause"] ?? "")) {
-      // An embedded server logs no "Invalid config" line before the exception.
+      // An embedded server logs a configuration exception without a preceding "Invalid config" line.
       this.#pending = { signature: "invalid-config", said: evidenceOf(record), reason: args["cause"] ?? null };
     } else if (signature === "caused-by" && this.#hint && informativeReason(args["cause"] ?? null) === null) {
       // Keep the earlier warning about the configuration, because it says more than this generic exception.

@@ -413,8 +413,8 @@ export class RoleTracker {
     const cause = gap ? "gap" : classifyFollowError(reason);
     this.#gap = undefined;
     const { leader } = this;
-    // A read timeout or a closed connection means that the leader is gone. Assume the same if the log omits the
-    // exception.
+    // A read timeout or a closed connection means that the leader is gone. If the log names no Java exception, also
+    // assume that the leader is gone.
     const isGone =
       cause === "read-timeout" || cause === "closed" || /^Exception when (?:follow|observ)ing/.test(reason);
     if (!this.#hasStates && isGone && !isJoining) {

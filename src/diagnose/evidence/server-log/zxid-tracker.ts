@@ -35,7 +35,7 @@ export interface OverwrittenData {
   readonly leader: number;
   /** The zxid of the leader, with the line in which the server synchronizes. */
   readonly taken: LoggedZxid;
-  /** Whether the server truncated its log. */
+  /** Whether the server truncated its transaction log. */
   readonly isCut: boolean;
 }
 

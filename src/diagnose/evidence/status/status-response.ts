@@ -8,7 +8,7 @@ import type { Evidence } from "../../model/finding.ts";
  */
 export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 
-/** One response of one server. */
+/** One server's response to a status command, such as `srvr` or `mntr`. */
 export interface StatusResponse {
   /** The id according to the command or the file name, or undefined if neither shows it. */
   readonly sid: number | undefined;

@@ -28,7 +28,7 @@ export type ConfigFinding =
       readonly keys: readonly string[];
       readonly read: string;
       readonly want: "number" | "switch" | "path" | "text" | "port";
-      /** Whether the cause is a comment after the value. */
+      /** True if the value is misread because a comment follows it on the same line. */
       readonly comment: boolean;
       /** Present if the server's version reads the value as false, instead of rejecting it. */
       readonly readAsFalse?: true;

@@ -1,4 +1,3 @@
-/** Findings about leaders. */
 export type LeaderFinding =
   /**
    * Several servers lead at the same time. `hosts` lists the leaders whose id is unknown. `both` lists the servers that

@@ -26,7 +26,7 @@ export type ProcessFinding =
     }
   /**
    * An error after which the server keeps running. `about` is the file or user that the error names, or "". `reason` is
-   * the exception, if any.
+   * the logged Java exception, if any.
    */
   | { readonly kind: "mishap"; readonly what: RecoverableError; readonly about: string; readonly reason: string | null }
   /** The JVM ran out of memory. `reason` is its message, such as "Java heap space". */

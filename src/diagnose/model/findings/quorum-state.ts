@@ -3,7 +3,7 @@ import type { Support } from "../../../trace/cluster/quorum.ts";
 /** The state of the quorum if the servers in `without` are missing. */
 export interface QuorumState {
   readonly without: readonly number[];
-  /** The remaining voting servers. */
+  /** The voting servers that are not in `without`. */
   readonly left: readonly number[];
   readonly support: Support;
   /** The missing servers, if they may form a quorum among themselves. Otherwise empty. */

@@ -16,7 +16,7 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   text: "another protocol",
 };
 
-/** The "Effect" sentence for a startup failure that a restart has resolved. */
+/** The sentence that describes the impact of a startup failure, if a restart has resolved the failure. */
 export const servedAfterRestart = "The server was unavailable until it restarted, and served after that.";
 
 /** Returns the fix for votes that only travel in one direction. */

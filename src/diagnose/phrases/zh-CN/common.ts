@@ -10,7 +10,7 @@ import { openPortCommands, usualPorts } from "../en/common.ts";
 import { numberSteps } from "../shared/procedures.ts";
 import { replaceContainer, restart } from "./procedures.ts";
 
-/** The "Effect" sentence for a startup failure that a restart has resolved. */
+/** The sentence that describes the impact of a startup failure, if a restart has resolved the failure. */
 export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
 
 /** Names all servers, with the space that must precede Chinese text: 「S1、S2 」. */

@@ -21,8 +21,8 @@ export const clientRefusedRule: Rule<"client-refused"> = {
 };
 
 /**
- * Failed TLS handshakes are reported if there are at least this many. Fewer may come from a port scanner. In a short
- * log excerpt, one is enough.
+ * The minimum number of failed TLS handshakes that is reported. Fewer failures may come from a port scanner. In a short
+ * log excerpt, even a single failure is reported.
  */
 const minFailures = 3;
 

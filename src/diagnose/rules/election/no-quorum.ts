@@ -26,7 +26,8 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // A `one-way` finding about the same silent server must not hide the `no-quorum` finding, which is more informative.
+  // Keep the `no-quorum` finding in the report even if a `one-way` finding names the same silent server. The
+  // `no-quorum` finding is more informative.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {

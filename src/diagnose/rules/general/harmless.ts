@@ -44,7 +44,10 @@ const patterns: readonly (readonly [Harmless, RegExp])[] = [
   ["admin", /Problem starting AdminServer(?! on address)|Unable to (?:start JettyAdminServer|load jetty)/],
 ];
 
-/** How often a harmless message must occur to get a note. In a short pasted excerpt, once is enough. */
+/**
+ * How often a harmless log message must occur before the report has a note about it. In a short pasted excerpt, a
+ * single occurrence gets a note.
+ */
 const minRepeats = 2;
 
 /**

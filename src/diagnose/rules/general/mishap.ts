@@ -101,7 +101,10 @@ function innermostCause({ stream, first }: FailureCount, logs: Facts["logs"]): s
   return own?.errors.find(({ said }) => said.line === first.line)?.reason ?? null;
 }
 
-/** For each recoverable error, the kinds of finding that describe the same fault in more detail, and so hide it. */
+/**
+ * Maps each recoverable error to the kinds of finding that describe the same fault in more detail. The report shows the
+ * more detailed finding instead.
+ */
 const moreSpecificKinds: Readonly<Record<RecoverableError, readonly Finding["kind"][]>> = {
   "members-unwritten": ["disk-failed"],
   "members-stale": ["members-differ", "members-disagree"],

@@ -151,8 +151,8 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   const out = serversExcludedByCertificate(other.certificate);
   const areOut = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => out.includes(sid));
   if (one.kind === "unreachable") {
-    // If a server with a rejected certificate also refused connections, it had not started yet. Hide those failures
-    // too.
+    // If a server with a rejected certificate also refused connections, it had not started yet. Omit those failed
+    // connections from the report too.
     if (one.cause === "refused") return areOut(one.peers);
     return one.cause === "other" && (areOut(one.sids) || areOut(one.peers));
   }

@@ -78,7 +78,10 @@ function isHostOf(host: string, id: number, { configs }: Facts): boolean {
   );
 }
 
-/** Returns whether a file was written after a server started, or undefined if that is unknown. */
+/**
+ * Returns true if a file was written after the server started, and false otherwise. Returns undefined if the order is
+ * unknown.
+ */
 function isWrittenAfter({ text }: Evidence, { start }: ServerLog): boolean | undefined {
   const started = findTimestamps(start?.at ?? "")[0]?.stamp;
   if (!started || started.yearless !== undefined) return undefined;

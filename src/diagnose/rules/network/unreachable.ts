@@ -119,8 +119,8 @@ function isUnreachableAcrossPartition(
 }
 
 /**
- * Returns whether `one` should be hidden because `other` reports the same broken link in the opposite direction. The
- * finding with more servers is kept. On a tie, the earlier finding is kept.
+ * Returns true if `one` can be omitted from the report because `other` reports the same broken link in the opposite
+ * direction. The finding with more servers is kept. On a tie, the earlier finding is kept.
  */
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
   const isBack =

@@ -185,8 +185,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const failed = logs.flatMap((log) => [
     ...[...log.service.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // In a short log excerpt, one failure is enough. The exception is a closed connection, which happens whenever a
-      // leader exits.
+      // In a short log excerpt, even a single failure is reported. This does not apply to a closed connection, which
+      // happens whenever a leader exits.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
@@ -218,7 +218,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       newer: sids.some((sid) => hasNewerDataThanLeader(sid, leader, data)),
       wildcard: wildcards.length > 0,
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
-      // Leave the reason empty if the log has only "Exception when following the leader", without the exception.
+      // Leave the reason empty if the log has only the line "Exception when following the leader", without the Java
+      // exception itself.
       reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
     // Quote the line with the wildcard address, which a follower cannot use.
@@ -267,8 +268,8 @@ function findLeaderAddress(leader: number | null, tried: readonly FailureCount[]
 }
 
 /**
- * Returns the leader's address to show in the finding. Takes it from the exception, or else from the last connection
- * attempt. If the host name does not resolve, returns only the name.
+ * Returns the leader's address to show in the finding. The address comes from the exception text in `reason`, or else
+ * from the last connection attempt. If the host name does not resolve, returns only the name.
  */
 function leaderAddress(cause: FollowCause, reason: string, tried: string): string {
   const named = /Failed connect to (\S+:\d+)/.exec(reason)?.[1] ?? tried;

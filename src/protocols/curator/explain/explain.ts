@@ -47,8 +47,8 @@ function wasInterrupted(trace: CuratorTrace): boolean {
 }
 
 /**
- * Returns whether servers that use Curator's LeaderSelector rejoin the queue after leading, or null if the scenario
- * uses LeaderLatch.
+ * Returns "again" if servers that use Curator's LeaderSelector rejoin the queue after leading, and "once" if they do
+ * not. Returns null if the scenario uses LeaderLatch.
  */
 function requeueModeOf(trace: CuratorTrace): RequeueMode | null {
   const { recipe, autoRequeue } = optionsOf(trace);
@@ -199,8 +199,8 @@ export function summarize(trace: CuratorTrace): Summary {
 }
 
 /**
- * Whether the event shows that a server checked if it is first in the queue. After such a check, the server becomes
- * leader, sets a watch, or finds that the preceding znode is already gone.
+ * Returns true for an event that results from a server checking its position in the queue. After such a check, the
+ * server becomes leader, sets a watch, or finds that the preceding znode is already gone.
  */
 function isLeadershipCheck(event: TracedCuratorEvent): boolean {
   if (event.type === "state") return event.to === "LEADING";

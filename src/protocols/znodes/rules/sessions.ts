@@ -1,4 +1,7 @@
-/** Session tracking: a session stays alive while the service hears from its client (SessionTrackerImpl). */
+/**
+ * Tracks client sessions. A session stays alive while the ZooKeeper ensemble hears from the client
+ * (SessionTrackerImpl).
+ */
 import { type Draft, emitEvent, reply, type Session, type StoreEffect } from "./store-state.ts";
 import { deleteZnode } from "./tree.ts";
 import { dropWatches } from "./watches.ts";

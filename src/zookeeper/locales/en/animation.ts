@@ -46,7 +46,7 @@ export const en = {
   duration,
   voteNotation: (withEpoch: boolean) => `A vote is (sid, zxid${withEpoch ? ", epoch" : ""}) of the proposed leader.`,
   /**
-   * Explains the zxid notation. `hasEpochStart` is true if a vote has a zxid with counter 0, which needs an extra
+   * Explains how zxids are written. `hasEpochStart` is true if a vote has a zxid with counter 0, which needs an extra
    * sentence.
    */
   zxidNotation: (hasEpochStart: boolean) =>

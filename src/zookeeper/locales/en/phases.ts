@@ -87,8 +87,8 @@ export const en = {
     return `${says}: ${formatSupport(support)}, ${isQuorum ? "a quorum" : needed(support)}.`;
   },
   /**
-   * States that servers begin to serve clients. `same` is true if the previous sentence named them, so that "It" or
-   * "They" is enough.
+   * States that servers begin to serve clients. `same` is true if the previous sentence named these servers. The
+   * sentence then starts with "It" or "They".
    */
   serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
     const who = !same ? servers(sids) : sids.length > 1 ? "They" : "It";

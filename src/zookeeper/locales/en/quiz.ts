@@ -39,8 +39,8 @@ export const en = {
     return `S${sid} votes ${holds}${where}${already}. Then it receives ${heardTexts(heard)}. What is its vote now?`;
   },
   /**
-   * Asks who leads in the end. `votes` lists the initial votes if the board has no room to show them, and is otherwise
-   * empty.
+   * Asks which server leads in the end. `votes` lists the initial votes if the election table has no room for them, and
+   * is otherwise empty.
    */
   leader: (leads: number | undefined, votes: readonly string[]) => {
     const now = leads === undefined ? "" : `S${leads} leads now. `;

@@ -1,4 +1,4 @@
-/** Looks up the page for a term or a question, which may be written in any supported language. */
+/** Looks up the FAQ answer for a term or a question, which may be written in any supported language. */
 
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
@@ -38,7 +38,7 @@ const looksLikeCode = /\w[(.#]\w|\w\(\)/;
 const dictionaries = new Map<Language, Dictionary>();
 
 /**
- * Returns the page for a term, given by any of its names, or for a question.
+ * Returns the FAQ answer for a question or a glossary term. A term can be given by any of its names.
  *
  * @throws InputError if there is no answer and no related entry
  */
@@ -84,13 +84,14 @@ function findAnswerPage(question: string, words: readonly Token[], language: Lan
   const listed = appendRelatedEntries(page, words, language);
   if (!counting) return markAsBestMatch(listed, language);
   const computed = prependQuorumAnswers(counts, listed, language);
-  // If the question has an unknown word, it may be about something else. Mark the page as only the closest match.
+  // If the question has an unknown word, it may be about something else. Add a notice that the answer is only the
+  // closest match.
   return words.some(({ means }) => means.size === 0) ? markAsClosestMatch(computed, language) : computed;
 }
 
 /**
- * Returns the page of the misconception with this id. Users get such ids from the related entries listed below an
- * answer.
+ * Returns the FAQ answer that corrects the misconception with this id. Users get such ids from the related entries
+ * listed below an answer.
  */
 function findPageForEntryId(id: string, language: Language): FaqPage | undefined {
   const found = faqAnswers.find(({ entry }) => "myth" in entry && entry.myth === id);
@@ -116,8 +117,8 @@ function listQuestionWords() {
 }
 
 /**
- * Returns the page for the first glossary name found inside a phrase. The phrase must look like code, or consist only
- * of known names.
+ * Returns the FAQ answer for the first glossary name found inside a phrase. The phrase must look like code, or consist
+ * only of known names.
  */
 function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const isQuestion = words.some(({ means }) => [...means].some((one) => Object.hasOwn(en, one)));

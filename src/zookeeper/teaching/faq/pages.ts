@@ -43,8 +43,8 @@ export interface Counted extends QuorumCounts {
 }
 
 /**
- * Builds a page that shows every glossary term, rule and source tour step with one of these names. Returns undefined if
- * nothing matches.
+ * Builds an FAQ answer from every glossary term, election rule and step of the source code tour that has one of these
+ * names. Returns undefined if nothing matches.
  */
 export function buildPageForNames(names: readonly string[], language: Language): FaqPage | undefined {
   const rules = rulesMessagesOf(language);
@@ -74,7 +74,7 @@ export function buildPageForEntry(entry: FaqEntry, language: Language): FaqPage 
   const found = findRulesForTerm(rulesMessagesOf(language), id);
   const questions = found.questions.filter((one) => one.id === id);
   const page = buildPage({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);
-  // The page has only one question, which serves as its heading. Drop the general heading "Common questions".
+  // The answer covers only one question, which serves as its heading. Drop the general heading "Common questions".
   return questions.length > 0 ? { ...page, blocks: page.blocks.slice(1) } : page;
 }
 
@@ -114,19 +114,19 @@ function commandFor({ servers, mayFail, failed = mayFail }: QuorumCounts): Pick<
   return { command: `zk-elect simulate --servers ${servers}${failing}` };
 }
 
-/** Prepends a notice that the page is only the closest match and may not answer the question. */
+/** Prepends a notice that the FAQ answer is only the closest match and may not fit the user's question. */
 export function markAsClosestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
   const { nearest } = rulesMessagesOf(language);
   return { blocks: [{ kind: "line", text: nearest }, ...blocks], data: { ...data, nearest: true } };
 }
 
-/** Prepends a notice that the page is the best search result for the question. */
+/** Prepends a notice that the FAQ answer is the best search result for the user's question. */
 export function markAsBestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
   return { blocks: [{ kind: "line", text: rulesMessagesOf(language).bestMatch }, ...blocks], data };
 }
 
 interface Found {
-  /** The matching content from the rules page. */
+  /** The matching parts of the text that `zk-elect rules` prints. */
   readonly about: RulesData;
   readonly entries: readonly Entry[];
   readonly place?: TourStop | undefined;

@@ -9,7 +9,10 @@ import type { Token } from "./tokenize.ts";
 
 const maxRelated = 2;
 
-/** Adds the headings of the next best matches to a page, each with the command that shows it. */
+/**
+ * Appends the headings of the next best search results to an FAQ answer. Each heading comes with the command that shows
+ * that entry.
+ */
 export function appendRelatedEntries(page: FaqPage, words: readonly Token[], language: Language): FaqPage {
   const { questions, misunderstandings, myths, terms } = page.data;
   const shown = new Set<string>([...questions, ...misunderstandings, ...myths, ...terms].map(({ id }) => id));

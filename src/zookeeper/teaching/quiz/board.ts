@@ -15,7 +15,10 @@ import type { Question } from "../questions/question.ts";
 /** The maximum number of rows in a quiz question's election table. A longer table shows only the last scenario step. */
 const maxRows = 8;
 
-/** Chooses one notation for the votes and zxids in all questions about an election. */
+/**
+ * Chooses how votes and zxids are written, for example with or without epochs. All questions about one election use the
+ * same format.
+ */
 export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): BoardNotation {
   const { split, withEpoch } = chooseBoardNotation(
     view,

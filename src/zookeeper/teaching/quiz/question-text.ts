@@ -99,7 +99,8 @@ function textsOf(question: Question, view: ZooKeeperView, notation: BoardNotatio
       return voteTexts(question, notation, words);
     case "leader": {
       const { leads, votes, choices } = question;
-      // With many servers, votes with epochs are too wide for the board, so the question lists them instead.
+      // With many servers, votes with epochs are too wide for the election table, so the question lists the votes
+      // instead.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
       const rendered = isWide ? votes.map((vote) => formatBoardVote(vote, notation)) : [];
       return {

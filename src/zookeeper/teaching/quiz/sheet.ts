@@ -9,7 +9,7 @@ interface Words {
   readonly board: BoardMessages;
 }
 
-/** Renders one question with its board and its choices. */
+/** Renders one quiz question with its election table and its choices. */
 export function renderQuestion({ board, text, choices }: RenderedQuestion, progress: string): Block[] {
   return [
     { kind: "heading", text: progress },

@@ -112,8 +112,8 @@ function buildClosingScene(caption: string, last: Scene | undefined, rowCount: n
 }
 
 /**
- * Returns the animation's legend, which explains the quorum and the vote notation. Unlike the table's legend, it has no
- * example vote, because that would reveal the winner.
+ * Returns the animation's legend, which explains the quorum and how votes are written. Unlike the legend of the
+ * election table, it has no example vote, because that would reveal the winner.
  */
 function describeRule(
   view: ZooKeeperView,

@@ -11,7 +11,7 @@ import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../boa
 import { countVotes, type VoteCount } from "../board/vote-counts.ts";
 import { formatBoardZxid } from "../common/notation.ts";
 
-/** The context shared by all scenes. */
+/** The data shared by all scenes of an election's animation. */
 export interface SceneContext {
   readonly view: ZooKeeperView;
   readonly rows: RowContext;

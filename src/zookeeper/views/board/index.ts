@@ -69,8 +69,8 @@ export function renderElectionBoard(whole: ZooKeeperView, options: BoardOptions)
 }
 
 /**
- * Chooses the notation for votes and zxids on a slide or diagram. The choice considers the whole election table, even
- * if the slide omits rows.
+ * Chooses how votes and zxids are written on a slide or diagram, for example with or without epochs. The choice
+ * considers the whole election table, even if the slide omits rows.
  *
  * @param shown the trace up to the last scenario step that is shown
  */

@@ -100,8 +100,8 @@ export interface RoundNotation extends Notation {
 }
 
 export function chooseSectionNotation(section: Section): RoundNotation {
-  // Collect the votes that determine the notation. Skip votes that are never compared: those from decided servers or
-  // older elections.
+  // Collect the votes that determine whether epochs must be printed. Skip votes that are never compared: those from
+  // older elections, or from servers that have already chosen a leader.
   const votes = section.rounds.flatMap((round) =>
     round.rows.flatMap((row) => [
       row.held,

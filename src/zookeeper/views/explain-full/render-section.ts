@@ -80,8 +80,8 @@ function entries(items: readonly ExplanationEntry[], part: Part, { selection, ex
 }
 
 /**
- * Returns the vote notation legend of the previous election, so that the caller can avoid printing the same legend
- * again.
+ * Returns the previous election's legend, which explains how votes are written. The caller uses it to avoid printing
+ * the same legend again.
  */
 function legendOf(before: readonly Part[], messages: ExplainContext["messages"]): string | undefined {
   const last = before.findLast(({ facts }) => votesOf(facts).length > 0);
@@ -89,8 +89,8 @@ function legendOf(before: readonly Part[], messages: ExplainContext["messages"])
 }
 
 /**
- * Returns the votes that determine the notation of an explanation section. Votes from decided servers and older
- * elections are left out.
+ * Returns the votes that determine whether one section of the explanation must print epochs. Omits votes from older
+ * elections, and from servers that have already chosen a leader.
  */
 function votesOf(facts: readonly Fact[]) {
   return facts.flatMap((fact) => {

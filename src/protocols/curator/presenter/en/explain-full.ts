@@ -12,7 +12,7 @@ export type CuratorTraceEvent =
 export interface CuratorFullMessages {
   readonly facts: FactMessages<CuratorFact>;
   readonly decides: string;
-  /** The lines above the board, which state the election rule. */
+  /** The lines that state the election rule. They are printed above the election table. */
   readonly above: (inTurns: boolean) => readonly string[];
   readonly table: {
     readonly head: readonly string[];

@@ -18,7 +18,7 @@ export const steppedDown = {
   "told-to": () => "the other master told it to step down",
 };
 
-/** The English messages of Elasticsearch's board. */
+/** The English messages of Elasticsearch's election table. */
 export const en = {
   seen: "seen",
   count: (have: number, of: number, check: string | undefined) =>

@@ -14,15 +14,18 @@ import { words } from "./explain-full.ts";
  */
 export type LossReason = Away | "late" | "taken" | "before" | "back";
 
-/** The messages of Kafka's short explanation and board, which every language must provide. */
+/** The messages of Kafka's short explanation and election table. Every language must provide them. */
 export interface KafkaShortMessages {
   readonly facts: ShortFactMessages<KafkaFact>;
   readonly why: (why: LossReason) => string;
   /** Describes a step's command as a clause. Returns undefined if the step has no command. */
   readonly command: (action: StepAction) => string | undefined;
-  /** Describes a step's command as a board row label. Returns undefined if the step has no command. */
+  /**
+   * Returns the row label in the election table for a scenario step's command. Returns undefined if the step has no
+   * command.
+   */
   readonly label: (action: StepAction) => string | undefined;
-  /** The lines above the board, which state the election rule. */
+  /** The lines that state the election rule. They are printed above the election table. */
   readonly above: (withEpochs: boolean) => readonly string[];
   /** Heading of the table of partition leaders. */
   readonly partitionLeaders: string;

@@ -14,7 +14,7 @@ export function describeOlderLog({ sids, end, candidate }: Answer): string {
     : `it ends in term ${candidate.term}, ${theirs} in term ${end.term}`;
 }
 
-/** The English messages of Raft's board. */
+/** The English messages of Raft's election table. */
 export const en = {
   votes: "votes",
   count: (have: number, of: number, check: string | undefined) =>

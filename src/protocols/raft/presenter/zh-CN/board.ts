@@ -13,7 +13,7 @@ export function older({ sids, end, candidate }: Answer): string {
     : `它的最后条目属于 term ${candidate.term}，${servers(sids)} 的属于 term ${end.term}`;
 }
 
-/** The simplified Chinese messages of Raft's board. */
+/** The simplified Chinese messages of Raft's election table. */
 export const zhCN: RaftBoardMessages = {
   votes: "得票",
   count: (have, of, check) => `${have}/${of}${check === undefined ? "" : " 过半"}`,

@@ -15,7 +15,7 @@ export type Row =
 export interface RaceFullMessages {
   readonly facts: FactMessages<RaceFact>;
   readonly decides: string;
-  /** The lines above the board, which state the election rule. */
+  /** The lines that state the election rule. They are printed above the election table. */
   readonly above: (partitions: number) => readonly string[];
   readonly table: {
     readonly head: readonly string[];

@@ -1,9 +1,11 @@
 import { pluralForm, servers } from "../../../../locales/en/grammar.ts";
 import { orderedLabel } from "../../../../locales/shared/lists.ts";
 
-/** English board messages shared by the protocols that use the ZooKeeper service. */
+/**
+ * English messages of the election table, shared by the protocols whose servers are clients of a ZooKeeper ensemble.
+ */
 export const en = {
-  // Text for the servers' cells.
+  // Text for the servers' cells in the election table.
   woken: "woken",
   creates: "creates",
   late: "too late",
@@ -16,7 +18,7 @@ export const en = {
   leads: "LEADS",
   controls: "CONTROLS",
 
-  // Text for the ZooKeeper column.
+  // Text for the column of the election table that shows the ZooKeeper ensemble.
   service: "ZooKeeper",
   lineOf: "znodes of",
   /** Names the owner of the leader znode, with the controller epoch if one is given. */
@@ -26,7 +28,7 @@ export const en = {
   line: (sids: readonly number[], longest: number) =>
     sids.length === 0 ? "no znode" : `${orderedLabel(sids.slice(0, longest))}${sids.length > longest ? " …" : ""}`,
 
-  // Labels for the rows of the board.
+  // Labels for the rows of the election table.
   ends: (sid: number, why: "request" | "session-expired" | "session-closed") =>
     why === "session-expired" ? `S${sid}'s session ends` : `S${sid}'s znode deleted`,
   race: (sids: readonly number[]) => `${sids.length} race for it`,
@@ -35,5 +37,5 @@ export const en = {
   oldMessages: (sid: number) => `S${sid}'s old messages`,
 };
 
-/** The board messages that every language must provide for the protocols that elect with znodes. */
+/** The messages of the election table for the protocols that elect with znodes. Every language must provide them. */
 export type ZnodeBoardMessages = typeof en;

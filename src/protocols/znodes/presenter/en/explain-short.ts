@@ -16,7 +16,10 @@ export interface SessionShortMessages {
   readonly away: (standing: Absence) => string;
 }
 
-/** Describes a step that partitions the network, using the board's messages. Returns undefined for any other step. */
+/**
+ * Describes a scenario step that partitions the network, in the same words as the election table. Returns undefined for
+ * any other step.
+ */
 export function describePartition({ partition }: StepAction, words: BoardMessages): string | undefined {
   return Array.isArray(partition) ? words.sides(partition.map(parseSidList)) : undefined;
 }

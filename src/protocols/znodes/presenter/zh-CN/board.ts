@@ -2,7 +2,10 @@ import { orderedLabel } from "../../../../locales/shared/lists.ts";
 import { servers } from "../../../../locales/zh-CN/grammar.ts";
 import type { ZnodeBoardMessages } from "../en/board.ts";
 
-/** Simplified Chinese board messages shared by the protocols that use the ZooKeeper service. */
+/**
+ * Simplified Chinese messages of the election table, shared by the protocols whose servers are clients of a ZooKeeper
+ * ensemble.
+ */
 export const zhCN: ZnodeBoardMessages = {
   woken: "被唤醒",
   creates: "创建",
