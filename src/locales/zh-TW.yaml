@@ -93,6 +93,7 @@ HashiCorp 库: HashiCorp 函式庫
 条消息: 則訊息
 
 # Characters that OpenCC converts wrongly
+个: 個
 只: 只
 钟: 鐘
 “: 「
